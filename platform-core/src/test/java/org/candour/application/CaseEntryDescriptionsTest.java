@@ -69,62 +69,62 @@ class CaseEntryDescriptionsTest {
   private static final String SAID =
       """
       1 Case opened
-      2 Facts recorded
+      2 Case details updated
       3 Referred: Rapid review | By Northshire Police.
-      4 Agencies asked for what they hold | Northshire Council, Northshire Police.
+      4 Agencies added to the review | Northshire Council, Northshire Police.
       5 Return what you hold | Northshire Police: nothing held.
-      6 Meeting set for: What happens next | Review Panel, 1 April 2026.
-      7 Day set for: What happens next | 1 April 2026.
+      6 Meeting booked: What happens next | Review Panel, 1 April 2026.
+      7 Date set: What happens next | 1 April 2026.
       8 Date changed: Return what you hold | Now due by the end of 1 April 2026.
       9 No agreement: What happens next | Review Panel, with Chief inspector. 0 for, 1 \
-      against, 0 abstained. 1 stood aside because of an interest.
-      10 Disagreement went up: What happens next | It came to the Chief Executive. Review \
+      against, 0 abstained. 1 withdrew because of a conflict of interest.
+      10 Disagreement escalated: What happens next | It came to the Chief Executive. Review \
       Panel, with Chief inspector. 0 for, 1 against, 0 abstained. 1 stood aside because of \
       an interest.
       11 Disagreement settled: Learning exercise | Review Panel, with Chief inspector. 0 \
-      for, 1 against, 0 abstained. 1 stood aside because of an interest. \
+      for, 1 against, 0 abstained. 1 withdrew because of a conflict of interest. \
       Adopts the report in entry 7.
       12 Decided: Learning exercise | Review Panel, with Chief inspector. 0 for, 1 \
-      against, 0 abstained. 1 stood aside because of an interest.
+      against, 0 abstained. 1 withdrew because of a conflict of interest.
       13 Scrutineer's answer: Agrees
       14 Attendance corrected at the Review Panel
       15 Entry 2 corrected | Corrected: The child died.
-      16 Entry 3 corrected | When it happened was wrong.
-      17 Entry 4 corrected | It never happened and is withdrawn.
-      18 Personal answers erased | What happened, in entry 3.
+      16 Entry 3 corrected | The date was corrected.
+      17 Entry 4 corrected | Withdrawn because it was recorded in error.
+      18 Personal information erased | What happened, in entry 3.
       19 Scrutineer’s challenge
-      20 Challenge in entry 19 answered
-      21 Conflict of interest declared: Mo Field | The case is closed to them.
+      20 Response to the challenge in entry 19 recorded
+      21 Conflict of interest declared: Mo Field | They can no longer see this case.
       22 Conflict of interest ended: Mo Field
       23 Declared: Mo Field
-      24 Mo Field asked to open the case
+      24 Mo Field requested access to the case
       25 Mo Field may open the case | Up to and with 1 April 2026.
       26 Request refused: Mo Field
-      27 May no longer open the case: Ash Ford
-      28 Agreed: Scrutineer's answer: Agrees | One member, for their part.
-      29 Agreed: more time for “Return what you hold”, until 1 April 2026 | One member, for \
+      27 Access ended: Ash Ford
+      28 Agreed: Scrutineer's answer: Agrees | Individual agreement by one member.
+      29 Agreed: an extension for “Return what you hold”, until 1 April 2026 | One member, for \
       their part.
-      30 Of the meeting in entry 12: “I was not there”
-      31 Meeting not held for: What happens next | Review Panel.
+      30 Meeting record in entry 12: “I did not attend”
+      31 Meeting cancelled: What happens next | Review Panel.
       32 Opened by mistake | The case is NS-2.
       33 Contact of Northshire Police: Mo Field
-      34 No longer answers for Northshire Police: Mo Field
-      35 Goes by version 2 of the policy from here on | What was judged before stays judged by the earlier version.
-      36 Agreed: Mo Field may open the case, until 1 April 2026 | One member, for their part.
+      34 No longer represents Northshire Police: Mo Field
+      35 Moved to version 2 of the policy | Earlier entries still follow the previous version.
+      36 Agreed: Mo Field may open the case, until 1 April 2026 | Individual agreement by one member.
       37 New version of a file: Return what you hold, Northshire Police | It replaces the one in \
       entry 4.
       38 Reminded: Return what you hold | Northshire Police.
-      39 Asked for: Return what you hold | Northshire Police have until the end of 1 April 2026.
+      39 Requested: Return what you hold | Northshire Police to reply by 1 April 2026.
       40 Recommendation 1 | From: What happens next.
-      41 Action 1 agreed | Northshire Police, by 1 April 2026. It answers recommendation 1.
-      42 Action 1 reported as done
+      41 Action 1 agreed | Northshire Police, by 1 April 2026. It addresses recommendation 1.
+      42 Action 1 sent for sign-off
       43 Action 1 changed | Northshire Council, by 1 April 2026.
       44 Action 1 accepted
-      45 Reminded of action 2, 10
-      46 Notice sent by mail: Return what you hold | To Mo Field. It counts as given once the \
+      45 Reminder sent for action 2, 10
+      46 Notice emailed: Return what you hold | To Mo Field. It counts as given once the \
       mail has gone to all of them.
-      47 Return what you hold | The notice of entry 46 went by mail to everybody it goes to.
-      48 Put on hold | Nothing of it can be erased.
+      47 Return what you hold | The notice in entry 46 was emailed to all recipients.
+      48 Put on hold | Nothing in this record can be erased.
       49 Hold lifted
       50 Erased as past its time
       51 Family member added

@@ -45,8 +45,7 @@ class ActOrReportTest {
 
       assertEquals(
           List.of(
-              "Review Panel: Not quorate: 2 of 3 required representatives are here. There is no one"
-                  + " from the police. To become quorate you need someone from the police."),
+              "Review Panel: Not quorate: 2 of 3 required representatives are present." + " There is no representative from the police. To become quorate you need a" + " representative from the police."),
           CaseScenario.messages(refused));
       assertEquals(Northshire.QUORUM, refused.get(0).rule().orElseThrow());
       assertEquals(Reason.Kind.RULE, refused.get(0).kind());
@@ -65,17 +64,14 @@ class ActOrReportTest {
 
       assertEquals(
           List.of(
-              "An act cannot lie in the future. You gave 12 March 2026 at 9am.",
+              "The date and time must not be in the future. You entered 12 March 2026 at 9am.",
               "“Return what you hold” comes first, and it has not been recorded.",
-              "“What happens next” has no such option. Choose one of: “review”, Learning exercise,"
-                  + " “nothing”.",
+              "“What happens next” does not have that option. Select one of: “review”," + " Learning exercise, “nothing”.",
               "“Reasons” has no answer.",
               "No question called “reason” is asked here. Did you mean “reasons”?",
-              "There is no report without effect of this same decision at that place.",
-              "Review Panel: Not quorate: 2 of 3 required representatives are here. There is no one"
-                  + " from the police. To become quorate you need someone from the police.",
-              "A decision of the Review Panel is recorded by the business unit or by a member who"
-                  + " was there."),
+              "That entry is not an earlier, invalid report of the same decision.",
+              "Review Panel: Not quorate: 2 of 3 required representatives are present." + " There is no representative from the police. To become quorate you need a" + " representative from the police.",
+              "A decision of the Review Panel can only be recorded by the business unit or" + " a member who attended."),
           CaseScenario.messages(
               ((Ruling.Refused)
                       CaseScenario.referred()
@@ -107,7 +103,7 @@ class ActOrReportTest {
     @Test
     void cannot_be_in_the_future() {
       assertEquals(
-          List.of("An act cannot lie in the future. You gave 12 March 2026 at 9am."),
+          List.of("The date and time must not be in the future. You entered 12 March 2026 at 9am."),
           CaseScenario.messages(
               ((Ruling.Refused)
                       ready
@@ -130,9 +126,9 @@ class ActOrReportTest {
         Reason refused = ((Ruling.Refused) ruling).reasons().get(0);
 
         assertEquals(
-            "An act happens now, not earlier. You gave " + past.words() + ".", refused.says());
+            "You cannot enter an earlier time for something you are doing now. You entered " + past.words() + ".", refused.says());
         assertEquals(Reason.Kind.INTEGRITY, refused.kind());
-        assertTrue(refused.remedy().orElseThrow().contains("as a report"));
+        assertTrue(refused.remedy().orElseThrow().contains("as a past event"));
       }
     }
 
@@ -181,8 +177,7 @@ class ActOrReportTest {
     void cannot_be_in_the_future_either() {
       assertEquals(
           List.of(
-              "Something that is reported as having happened cannot lie in the future. You gave 12"
-                  + " March 2026."),
+              "The date it happened must not be in the future. You entered 12 March 2026."),
           CaseScenario.messages(
               ready
                   .by(PeopleFixtures.MANAGER)
@@ -218,7 +213,7 @@ class ActOrReportTest {
                 .orElseThrow();
 
         assertEquals(Optional.of("NS-C-01"), mark.rule());
-        assertTrue(mark.says().contains("There is no one from the police."));
+        assertTrue(mark.says().contains("There is no representative from the police."));
       }
 
       @Test
@@ -237,10 +232,10 @@ class ActOrReportTest {
             finding
                 .reason()
                 .says()
-                .startsWith("Recorded, but without effect: Review Panel: Not quorate"));
+                .startsWith("Recorded, but not valid: Review Panel: Not quorate"));
         assertEquals(
             Optional.of(
-                "Decide or do it again in a way that keeps the rule, and adopt what was recorded."),
+                "Repeat the decision or task in line with the procedure. You can adopt" + " what was already recorded."),
             finding.reason().remedy());
       }
 
@@ -262,7 +257,7 @@ class ActOrReportTest {
         long place = breach.last().place();
 
         assertEquals(
-            List.of("There is no report without effect of this same decision at that place."),
+            List.of("That entry is not an earlier, invalid report of the same decision."),
             CaseScenario.messages(
                 breach
                     .by(PeopleFixtures.MANAGER)
@@ -330,13 +325,11 @@ class ActOrReportTest {
 
       assertEquals(
           List.of(
-              "3 March 2026 at 9am is too early for “What happens next”. The first day is 5 March"
-                  + " 2026."),
+              "3 March 2026 at 9am is too early for “What happens next”. The earliest date" + " is 5 March 2026."),
           CaseScenario.messages(refused));
       assertEquals(
           Optional.of(
-              "Choose 5 March 2026 or later. If it has to be so, give the reason. It is recorded"
-                  + " with the entry."),
+              "Choose 5 March 2026 or later. To go ahead anyway, enter a reason. It will" + " be saved in the history."),
           refused.get(0).remedy());
     }
 
@@ -493,7 +486,7 @@ class ActOrReportTest {
       CaseScenario story = CaseScenario.blank("Mon 2 Mar 2026 9:00");
 
       assertEquals(
-          List.of("No version of this partnership's framework was in force on that day."),
+          List.of("No version of the partnership’s policy was in force on that date."),
           CaseScenario.messages(
               story
                   .by(PeopleFixtures.OFFICER)

@@ -95,7 +95,7 @@ class ActionsTest {
   void is_open_again_with_what_is_still_to_be_done() {
     CaseScenario done = agreed.by(PeopleFixtures.NURSE).does(reports(Progress.DONE, "One course."));
     assertEquals(
-        List.of("Say what is still to be done."),
+        List.of("Enter what still needs to be done."),
         CaseScenario.messages(done.by(PeopleFixtures.MANAGER).isRefused(answers(false, ""))));
     CaseScenario again = done.by(PeopleFixtures.MANAGER).does(answers(false, "The second course."));
     assertEquals(State.UNDER_WAY, action(again).state());
@@ -114,7 +114,7 @@ class ActionsTest {
   @Test
   void is_managed_by_the_business_unit_and_reported_on_by_its_owner() {
     assertEquals(
-        List.of("The business unit keeps the recommendations and actions of a case."),
+        List.of("Only the business unit can manage recommendations and actions."),
         CaseScenario.messages(agreed.by(PeopleFixtures.NURSE).isRefused(answers(false, "More.")))
             .stream()
             .limit(1)
@@ -131,7 +131,7 @@ class ActionsTest {
     JournalEvent file = CaseScenario.attaches("action-1", Optional.empty());
     agreed.by(PeopleFixtures.CLERK).does(file);
     assertEquals(
-        List.of("Files on this action are attached by Northshire ICB or by the business unit."),
+        List.of("Files can only be attached to this action by Northshire ICB or the business unit."),
         CaseScenario.messages(agreed.by(PeopleFixtures.OFFICER).isRefused(file)));
   }
 
@@ -140,7 +140,7 @@ class ActionsTest {
     JournalEvent reminds = new ActionPlanEvent.ActionsReminded(java.util.Set.of("action-1"));
     agreed.by(PeopleFixtures.MANAGER).does(reminds);
     assertEquals(
-        List.of("Nobody owes anything in one of these actions."),
+        List.of("One of these actions is no longer outstanding."),
         CaseScenario.messages(
             agreed
                 .by(PeopleFixtures.NURSE)
@@ -156,7 +156,7 @@ class ActionsTest {
             .on("Thu 2 Apr 2026 9:00")
             .by(PeopleFixtures.NURSE)
             .does(reports(Progress.DONE, "Both courses."));
-    assertEquals(List.of("It was to be done by 31 March 2026."), late.flagged(EntryFlag.Kind.LATE));
+    assertEquals(List.of("It was due on 31 March 2026."), late.flagged(EntryFlag.Kind.LATE));
     assertTrue(action(agreed).isOverdue(day("Wed 1 Apr 2026")));
     assertFalse(action(agreed).isOverdue(day("Tue 31 Mar 2026")));
     assertFalse(action(late).isOverdue(day("Thu 2 Apr 2026")));
@@ -172,7 +172,7 @@ class ActionsTest {
             day("Thu 30 Apr 2026"),
             Map.of("reason", new Value.Text("They run the courses now.")));
     assertEquals(
-        List.of("Say why it is changed."),
+        List.of("Enter a reason for the change."),
         CaseScenario.messages(
             agreed.by(PeopleFixtures.MANAGER).isRefused(changed.withAnswers(Map.of()))));
     ActionStatus action = action(agreed.by(PeopleFixtures.MANAGER).does(changed));
@@ -195,11 +195,11 @@ class ActionsTest {
             Map.of());
     assertEquals(
         List.of(
-            "This review has no such step.",
-            "Say what is to be done.",
-            "There is no such recommendation in this case.",
-            "Choose the agency that is to do it. Did you mean “police”?",
-            "2 March 2026 is before the day on which this happened."),
+            "That step is not part of this review.",
+            "Enter the action to be taken.",
+            "That recommendation is not part of this case.",
+            "Select the agency responsible for the action. Did you mean “police”?",
+            "2 March 2026 is before the date this was agreed."),
         CaseScenario.messages(referred.by(PeopleFixtures.MANAGER).isRefused(wrong)));
   }
 

@@ -131,7 +131,7 @@ class AgencyRepresentativeAccessTest {
     assertTrue(hasAccess(nobody, PeopleFixtures.CLERK));
     assertTrue(hasAccess(nobody, AIDE));
     CaseScenario set = nobody.by(PeopleFixtures.MANAGER).does(contact(PeopleFixtures.CLERK, "icb"));
-    assertEquals(List.of("Contact of Northshire ICB"), accessReasons(set, PeopleFixtures.CLERK));
+    assertEquals(List.of("Contact for Northshire ICB"), accessReasons(set, PeopleFixtures.CLERK));
     assertFalse(hasAccess(set, AIDE));
   }
 
@@ -169,30 +169,29 @@ class AgencyRepresentativeAccessTest {
         hasAccess(named.by(PeopleFixtures.CLERK).does(new TakesPartNoLonger("icb", AIDE)), AIDE));
     assertEquals(
         List.of(
-            "Who answers for Northshire ICB in this case is said by its contact there, or by the"
-                + " business unit."),
+            "Representatives of Northshire ICB can only be changed by its contact for this" + " case or by the business unit."),
         CaseScenario.messages(named.by(AIDE).isRefused(new TakesPartNoLonger("icb", AIDE))));
   }
 
   @Test
   void the_business_unit_can_replace_the_contact() {
     assertEquals(
-        List.of("The contact of an agency is set by the business unit."),
+        List.of("Only the business unit can set an agency’s contact."),
         CaseScenario.messages(SET.by(PeopleFixtures.CLERK).isRefused(contact(AIDE, "icb"))));
     assertEquals(
-        List.of("The contact of an agency is set by the business unit."),
+        List.of("Only the business unit can set an agency’s contact."),
         CaseScenario.messages(
             SET.by(PeopleFixtures.CLERK)
                 .isRefused(new TakesPartNoLonger("icb", PeopleFixtures.CLERK))));
     CaseScenario next = SET.by(PeopleFixtures.MANAGER).does(contact(AIDE, "icb"));
-    assertEquals(List.of("Contact of Northshire ICB"), accessReasons(next, AIDE));
+    assertEquals(List.of("Contact for Northshire ICB"), accessReasons(next, AIDE));
     assertEquals(List.of("Answers for Northshire ICB"), accessReasons(next, PeopleFixtures.CLERK));
   }
 
   @Test
   void a_person_from_another_agency_cannot_name_or_be_named() {
     assertEquals(
-        List.of("That person holds nothing for Northshire ICB."),
+        List.of("That person has no role with Northshire ICB."),
         CaseScenario.messages(
             SET.by(PeopleFixtures.CLERK).isRefused(answers(PeopleFixtures.OFFICER, "icb"))));
     assertEquals(
@@ -200,7 +199,7 @@ class AgencyRepresentativeAccessTest {
         SET.by(PeopleFixtures.CLERK).isRefused(answers(PeopleFixtures.OFFICER, "police")).size());
     assertEquals(1, SET.by(PeopleFixtures.OFFICER).isRefused(answers(AIDE, "icb")).size());
     assertEquals(
-        List.of("That person holds nothing for Northshire Council."),
+        List.of("That person has no role with Northshire Council."),
         CaseScenario.messages(
             SET.by(PeopleFixtures.MANAGER)
                 .isRefused(contact(PeopleFixtures.SCRUTINEER, "council"))));
@@ -210,7 +209,7 @@ class AgencyRepresentativeAccessTest {
   void an_unknown_or_uninvolved_agency_cannot_have_a_representative() {
     assertEquals(1, SET.by(PeopleFixtures.MANAGER).isRefused(contact(AIDE, "fire")).size());
     assertEquals(
-        List.of("Northshire Schools has nothing to do with this case."),
+        List.of("Northshire Schools is not involved in this case."),
         CaseScenario.messages(
             SET.by(PeopleFixtures.MANAGER).isRefused(contact(PeopleFixtures.HEAD, "schools"))));
     CaseScenario named =

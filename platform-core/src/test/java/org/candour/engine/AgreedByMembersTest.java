@@ -44,7 +44,7 @@ class AgreedByMembersTest {
         Optional.of(TestDates.day("Fri 27 Mar 2026")), all.due("commission", "NS-H-10").day());
     assertTrue(
         all.flagged(EntryFlag.Kind.NOTE).stream()
-            .anyMatch(says -> says.startsWith("Agreed without a meeting")));
+            .anyMatch(says -> says.startsWith("Agreed individually, without a meeting")));
   }
 
   @Test
@@ -52,7 +52,7 @@ class AgreedByMembersTest {
     CaseScenario caseScenario = decided.by(PeopleFixtures.DIRECTOR).does(AGREED);
 
     assertEquals(
-        List.of("You have agreed to this already."),
+        List.of("You have already agreed to this."),
         CaseScenario.messages(caseScenario.by(PeopleFixtures.DIRECTOR).isRefused(AGREED)));
     JournalEvent later = Agreed.to((Extended) extended("commission", "NS-H-10", "Tue 31 Mar 2026"));
     CaseScenario mixed =
@@ -90,7 +90,7 @@ class AgreedByMembersTest {
     assertTrue(reported.last().effective());
     assertTrue(
         reported.flagged(EntryFlag.Kind.NOTE).stream()
-            .anyMatch(says -> says.startsWith("Reported by the business unit, without")));
+            .anyMatch(says -> says.startsWith("Reported by the business unit, with no record")));
   }
 
   @Test
@@ -107,8 +107,7 @@ class AgreedByMembersTest {
 
     assertEquals(
         List.of(
-            "“Scrutineer's answer” was answered before something was changed on which “What happens"
-                + " next” rests."),
+            "“Scrutineer's answer” was recorded before a change to the information behind" + " “What happens next”."),
         changed.assessment().findings().stream().map(f -> f.reason().says()).toList());
     CaseScenario again =
         changed.by(PeopleFixtures.SCRUTINEER).does(CaseScenario.answers("scrutiny", "challenge"));
@@ -123,8 +122,7 @@ class AgreedByMembersTest {
 
     assertEquals(
         List.of(
-            "The time for “Return what you hold” was over on 13 March 2026. More can only be given"
-                + " before that."),
+            "The deadline for “Return what you hold” passed on 13 March 2026. It can only" + " be extended before it passes."),
         CaseScenario.messages(
             late.by(PeopleFixtures.DIRECTOR)
                 .isRefused(extended("returns", "NS-H-03", "Fri 27 Mar 2026"))));

@@ -111,8 +111,7 @@ class BeforeAnotherEventTest {
 
       assertEquals(
           List.of(
-              "31 March 2026 is too early for “Publish the report”. The first day is 1 April"
-                  + " 2026."),
+              "31 March 2026 is too early for “Publish the report”. The earliest date is 1" + " April 2026."),
           CaseScenario.messages(refused));
       assertEquals("NS-H-30", refused.get(0).rule().orElseThrow().id().value());
       assertTrue(
@@ -146,7 +145,7 @@ class BeforeAnotherEventTest {
     void is_planned_by_its_owner_or_the_business_unit() {
       assertEquals(
           List.of(
-              "The day of “Publish the report” is set by the Director or by the business unit."),
+              "The date of “Publish the report” can only be set by the Director or by the" + " business unit."),
           CaseScenario.messages(
               story.by(PeopleFixtures.OFFICER).isRefused(planned("Wed 1 Apr 2026"))));
     }
@@ -155,7 +154,7 @@ class BeforeAnotherEventTest {
     void is_offered_a_day_since_the_copy_counts_from_its_plan() {
       Offer plan = story.offer(Offer.Act.PLAN_DAY, "publish").orElseThrow();
 
-      assertEquals("Plan the day of: Publish the report", plan.label());
+      assertEquals("Set a date: Publish the report", plan.label());
       assertTrue(plan.open());
       assertEquals(Optional.empty(), story.offer(Offer.Act.PLAN_DAY, "copy"));
     }
@@ -166,7 +165,7 @@ class BeforeAnotherEventTest {
 
       assertEquals(Optional.of(on("Tue 14 Apr 2026")), set.step("publish").planned());
       assertEquals(
-          "Change the day of: Publish the report",
+          "Change the date: Publish the report",
           set.offer(Offer.Act.PLAN_DAY, "publish").orElseThrow().label());
     }
 
@@ -189,7 +188,7 @@ class BeforeAnotherEventTest {
               .does(done("publish"));
 
       assertEquals(
-          List.of("“Publish the report” has already been recorded, so its day no longer changes."),
+          List.of("“Publish the report” has already been recorded, so its date cannot be changed."),
           CaseScenario.messages(
               out.by(PeopleFixtures.DIRECTOR).isRefused(planned("Fri 1 May 2026"))));
     }

@@ -280,7 +280,7 @@ class BeforePapersAreShownTest {
                   EntryFlag.Kind.NOTE, Optional.of("NS-F-01"), "“Summary” has no answer."),
               new EntryFlag(
                   EntryFlag.Kind.BREACH, Optional.of("NS-F-02"), "“Safe?” is answered No."),
-              new EntryFlag(EntryFlag.Kind.LATE, Optional.of("NS-H-01"), "Done after it was due."));
+              new EntryFlag(EntryFlag.Kind.LATE, Optional.of("NS-H-01"), "Completed after the due date."));
       List<EntryFlag> seen =
           Engine.visibleTo(caseFile, story.assessment(), PeopleFixtures.CLERK).journal().stream()
               .filter(e -> e.what() instanceof ReviewEvent.ReviewOpened)
@@ -289,8 +289,8 @@ class BeforePapersAreShownTest {
       assertEquals(
           List.of(EntryFlag.Kind.BREACH, EntryFlag.Kind.LATE),
           seen.stream().map(EntryFlag::kind).toList());
-      assertEquals("What this mark says is withheld with the answers.", seen.get(0).says());
-      assertEquals("Done after it was due.", seen.get(1).says());
+      assertEquals("You cannot see the details of this flag.", seen.get(0).says());
+      assertEquals("Completed after the due date.", seen.get(1).says());
     }
 
     private static Map<String, String> returns(VisibleCase visible) {

@@ -53,7 +53,7 @@ class BodyAnswersRequestsTest {
   @Test
   void is_not_answered_by_one_of_its_members() {
     List<String> says = messages(ASKED.by(PeopleFixtures.DIRECTOR).isRefused(GIVEN));
-    assertTrue(says.toString().contains("not enough of its members have agreed"), says.toString());
+    assertTrue(says.toString().contains("not enough members have agreed"), says.toString());
   }
 
   @Test
@@ -88,7 +88,7 @@ class BodyAnswersRequestsTest {
   @Test
   void is_agreed_to_once_by_members_alone() {
     assertEquals(
-        List.of("You have agreed to this already."),
+        List.of("You have already agreed to this."),
         messages(
             ASKED
                 .by(PeopleFixtures.DIRECTOR)
@@ -96,7 +96,7 @@ class BodyAnswersRequestsTest {
                 .by(PeopleFixtures.DIRECTOR)
                 .isRefused(AGREED)));
     assertEquals(
-        List.of("Only members of a body that answers requests agree to an answer."),
+        List.of("Only members of a group that decides access requests can agree to this."),
         messages(ASKED.by(PeopleFixtures.MANAGER).isRefused(AGREED)));
   }
 

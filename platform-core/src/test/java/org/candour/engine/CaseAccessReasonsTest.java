@@ -285,7 +285,7 @@ class CaseAccessReasonsTest {
           Optional.of("A sibling."),
           Engine.access(asked.caseFile()).waiting().get(PeopleFixtures.CLERK).reason());
       assertEquals(
-          List.of("On request, until 9 March 2026"), accessReasons(given, PeopleFixtures.CLERK));
+          List.of("Access granted until 9 March 2026"), accessReasons(given, PeopleFixtures.CLERK));
     }
 
     @Test
@@ -319,7 +319,7 @@ class CaseAccessReasonsTest {
                   .by(PeopleFixtures.CLERK)
                   .isRefused(new AccessAsked(PeopleFixtures.CLERK, Map.of()))));
       assertEquals(
-          List.of("Everybody asks for themself."),
+          List.of("You cannot request access for another person."),
           messages(
               REFERRED
                   .by(PeopleFixtures.MANAGER)
@@ -329,16 +329,16 @@ class CaseAccessReasonsTest {
     @Test
     void is_answered_by_the_business_unit_for_a_time_and_only_when_it_was_asked() {
       assertEquals(
-          List.of("Requests are answered by the business unit."),
+          List.of("Access requests are decided by the business unit."),
           messages(asked.by(PeopleFixtures.DIRECTOR).isRefused(given("Mon 9 Mar 2026"))));
       assertEquals(
-          List.of("That person has no request that waits for an answer."),
+          List.of("That person has no access request awaiting a decision."),
           messages(REFERRED.by(PeopleFixtures.MANAGER).isRefused(given("Mon 9 Mar 2026"))));
       assertEquals(
-          List.of("The last day has passed."),
+          List.of("The end date must be today or in the future."),
           messages(asked.by(PeopleFixtures.MANAGER).isRefused(given("Sun 1 Mar 2026"))));
       assertEquals(
-          List.of("The last day cannot be later than 3 March 2027."),
+          List.of("The end date must be on or before 3 March 2027."),
           messages(asked.by(PeopleFixtures.MANAGER).isRefused(given("Thu 4 Mar 2027"))));
     }
 
@@ -395,8 +395,7 @@ class CaseAccessReasonsTest {
       CaseScenario caseScenario = excluded(ASSISTANT);
       assertEquals(
           List.of(
-              "Nobody else of the business unit could open this case then, so it would be lost to"
-                  + " the partnership."),
+              "This would leave no one in the business unit able to open the case."),
           messages(
               caseScenario
                   .by(PeopleFixtures.MANAGER)

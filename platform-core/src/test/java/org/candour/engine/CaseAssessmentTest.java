@@ -122,8 +122,7 @@ class CaseAssessmentTest {
       assertEquals(WAITS, story.step("family").state());
       assertEquals(
           List.of(
-              "We cannot tell yet whether “Tell the family” is asked for. First say whether this is"
-                  + " so: the child died."),
+              "More information is needed to tell whether “Tell the family” applies to" + " this case. Confirm the following: the child died."),
           CaseScenario.messages(story.step("family").waitsFor()));
     }
 
@@ -202,7 +201,7 @@ class CaseAssessmentTest {
       StepStatus returns = CaseScenario.referred().returned().step("returns");
 
       assertEquals(MET, returns.state());
-      assertEquals(Optional.of("All have answered"), returns.outcomeLabel());
+      assertEquals(Optional.of("All returns received"), returns.outcomeLabel());
       assertEquals(Optional.of(at("Thu 5 Mar 2026 9:00")), returns.met());
     }
 
@@ -275,13 +274,11 @@ class CaseAssessmentTest {
       assertEquals(
           List.of(
               "“Return what you hold” comes first, and it has not been recorded.",
-              "2 March 2026 at 9am is too early for “What happens next”. The first day is 5 March"
-                  + " 2026."),
+              "2 March 2026 at 9am is too early for “What happens next”. The earliest date" + " is 5 March 2026."),
           CaseScenario.messages(decide.refused()));
       assertEquals(
           List.of(
-              "“Learning exercise” cannot be chosen in this case, because this is not so: the"
-                  + " child is alive."),
+              "“Learning exercise” cannot be chosen in this case, because the following" + " does not apply: the child is alive."),
           CaseScenario.messages(decide.options().get(1).refused()));
       assertEquals("reasons", decide.asks().get(0).field().id());
     }
@@ -305,7 +302,7 @@ class CaseAssessmentTest {
               .does(answers("scrutiny", "challenge"));
 
       assertEquals(
-          "What happens next: decide again, to answer “Challenges” (Scrutineer's answer)",
+          "What happens next: reconsider in response to “Challenges” (Scrutineer's answer)",
           story.offer(Offer.Act.DECIDE, "what-next").orElseThrow().label());
       assertTrue(story.offer(Offer.Act.ENDORSE, "scrutiny").isEmpty());
     }
@@ -337,8 +334,7 @@ class CaseAssessmentTest {
 
       assertEquals(
           List.of(
-              "2 March 2026 at 10am is too early for “What happens next”. The first day is 5 March"
-                  + " 2026."),
+              "2 March 2026 at 10am is too early for “What happens next”. The earliest" + " date is 5 March 2026."),
           CaseScenario.messages(early.refused()));
       assertTrue(
           CaseScenario.referred()

@@ -120,9 +120,7 @@ class CaseDeadlinesTest {
       assertEquals(StepDeadline.State.MET_LATE, story.due("notice", "NS-H-01").state());
       assertEquals(
           List.of(
-              "Done after it was due: 1 working day late. How the date was counted: 6 March 2026: 5"
-                  + " working days after 27 February 2026 (counted as day 0), not counting"
-                  + " weekends. Counted from: the council became aware."),
+              "Completed after the due date: 1 working day late. How this date is worked" + " out: 6 March 2026: 5 working days after 27 February 2026 (counted as day" + " 0), not counting weekends. Counted from: the council became aware."),
           story.flagged(EntryFlag.Kind.LATE));
       assertEquals(Optional.of("NS-H-01"), story.last().verdict().marks().get(0).rule());
     }
@@ -144,7 +142,7 @@ class CaseDeadlinesTest {
       CaseScenario story = CaseScenario.referred(CaseScenario.blank("Wed 23 Dec 2026 9:00"), false);
 
       assertTrue(story.due("returns", "NS-H-03").reckoning().orElseThrow().provisional());
-      assertTrue(story.due("returns", "NS-H-03").says().contains("so this date may move"));
+      assertTrue(story.due("returns", "NS-H-03").says().contains("so this date may change"));
     }
   }
 
@@ -171,7 +169,7 @@ class CaseDeadlinesTest {
       assertEquals(List.of(), story.flagged(EntryFlag.Kind.LATE));
       assertEquals(1, story.flagged(EntryFlag.Kind.NOTE).size());
       assertTrue(
-          story.flagged(EntryFlag.Kind.NOTE).get(0).startsWith("Done after its target date. "));
+          story.flagged(EntryFlag.Kind.NOTE).get(0).startsWith("Completed after its target date. "));
     }
   }
 
@@ -211,7 +209,7 @@ class CaseDeadlinesTest {
       StepDeadline due = CaseScenario.referred().due("what-next", "NS-H-07");
 
       assertEquals(Optional.of(day("Mon 23 Mar 2026")), due.day());
-      assertTrue(due.says().startsWith("The earliest clock governs. 23 March 2026: 15 working"));
+      assertTrue(due.says().startsWith("The earliest deadline applies. 23 March 2026: 15 working"));
       assertTrue(due.says().contains("Also counted: 23 March 2026: 16 working days"));
     }
 

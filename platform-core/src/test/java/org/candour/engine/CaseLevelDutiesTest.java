@@ -225,14 +225,14 @@ class CaseLevelDutiesTest {
     @Test
     void a_step_of_a_review() {
       assertEquals(
-          Optional.of("Choose one of the duties of the case, or say which review it belongs to."),
+          Optional.of("Select one of the case’s own tasks, or select the review that it belongs to."),
           referred.by(PeopleFixtures.MANAGER).isRefused(done("request")).get(0).remedy());
     }
 
     @Test
     void to_name_agencies() {
       assertEquals(
-          List.of("Agencies are asked in a review. Say which one it is."),
+          List.of("Select the review that the agencies are being added to."),
           CaseScenario.messages(
               referred
                   .by(PeopleFixtures.MANAGER)
@@ -243,7 +243,7 @@ class CaseLevelDutiesTest {
     @Test
     void a_duty_where_its_framework_says_nothing() {
       assertEquals(
-          List.of("This framework sets no duties of a case itself."),
+          List.of("The policy has no tasks that belong to the case as a whole."),
           CaseScenario.messages(
               CaseScenario.referred().by(PeopleFixtures.MANAGER).isRefused(done("told"))));
     }

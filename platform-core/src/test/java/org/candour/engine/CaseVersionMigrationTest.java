@@ -90,7 +90,7 @@ class CaseVersionMigrationTest {
       CaseScenario may = CaseScenario.referred(CaseScenario.blank("Thu 28 May 2026 9:00"), false);
       assertEquals(List.of("Version 2 is not in force today."), refused(may, SECOND));
       assertEquals(
-          List.of("This partnership has published no version 7."),
+          List.of("This partnership has not published version 7."),
           refused(story, new GoesByVersion(7, Set.of("r1"))));
       assertEquals(
           List.of("Version 1 is not in force today."),
@@ -99,7 +99,7 @@ class CaseVersionMigrationTest {
 
     @Test
     void a_second_time() {
-      assertEquals(List.of("This case goes by version 2 already."), refused(moved, SECOND));
+      assertEquals(List.of("This case already follows version 2."), refused(moved, SECOND));
     }
 
     @Test
@@ -108,7 +108,7 @@ class CaseVersionMigrationTest {
           List.of("The business unit says by which version of the policy a case goes."),
           CaseScenario.messages(story.by(PeopleFixtures.OFFICER).isRefused(SECOND)));
       assertEquals(
-          List.of("A case goes by another version from now on, not from an earlier day."),
+          List.of("A move to another policy version cannot be backdated."),
           CaseScenario.messages(
               story.by(PeopleFixtures.MANAGER).isRefusedToReport(on("Mon 1 Jun 2026"), SECOND)));
     }
@@ -116,7 +116,7 @@ class CaseVersionMigrationTest {
     @Test
     void for_only_some_of_its_reviews() {
       assertEquals(
-          List.of("Every review that is open goes by that version, and no other."),
+          List.of("All open reviews in the case must move to the new version together."),
           refused(story, new GoesByVersion(2, Set.of())));
     }
 
@@ -124,7 +124,7 @@ class CaseVersionMigrationTest {
     void for_an_older_version() {
       long place = moved.caseFile().journal().size();
       assertEquals(
-          List.of("By which version a case goes cannot be taken back."),
+          List.of("A move to another policy version cannot be withdrawn."),
           CaseScenario.messages(
               moved.by(PeopleFixtures.MANAGER).isRefused(CaseScenario.withdraws(place))));
     }
@@ -145,11 +145,10 @@ class CaseVersionMigrationTest {
       assertEquals(List.of(), against(returned));
       assertEquals(
           List.of(
-              "“What happens next” waits for an answer: “Scrutineer's answer”. Record the"
-                  + " answer first."),
+              "“What happens next” is awaiting a response: “Scrutineer's answer”. Record" + " the response first."),
           against(CaseScenario.referred().decided("review")));
       assertEquals(
-          List.of("Those who decide on “What happens next” disagree. Settle that first."),
+          List.of("There is an unresolved disagreement on “What happens next”. Settle the" + " disagreement first."),
           against(returned.by(PeopleFixtures.DIRECTOR).does(CaseScenario.disagree())));
     }
 
@@ -171,8 +170,7 @@ class CaseVersionMigrationTest {
       assertEquals(List.of(), against(planned));
       assertEquals(
           List.of(
-              "“What happens next” was to be decided on 11 March 2026 at 2pm, and nothing is"
-                  + " recorded of it. Record what was decided, or set another day."),
+              "“What happens next” was due to be decided on 11 March 2026 at 2pm, but no" + " decision has been recorded. Record the decision, or set a new date."),
           against(planned.on("Wed 11 Mar 2026 14:30")));
     }
 
@@ -182,8 +180,7 @@ class CaseVersionMigrationTest {
           Northshire.version(2, TestDates.day("Mon 1 Jun 2026"), PathwayFixtures.forumReview());
       assertEquals(
           List.of(
-              "Version 2 has no “Rapid review” any more. Let the case end by the version that it"
-                  + " goes by."),
+              "Version 2 no longer includes “Rapid review”. Keep the case on its current" + " version until it ends."),
           new VersionTrial(new FrameworkHistory(List.of(Northshire.FIRST, lacking)), lacking)
               .runOn(story.caseFile(), story.now().instant()).against().stream()
                   .map(r -> r.says() + " " + r.remedy().orElse(""))

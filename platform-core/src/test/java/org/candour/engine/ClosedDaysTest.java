@@ -61,12 +61,12 @@ class ClosedDaysTest {
   @Test
   void cannot_be_entered_by_other_users_or_as_a_report() {
     assertEquals(
-        List.of("Days are closed and opened again by the business unit."),
+        List.of("Only the business unit can add or remove non-working days."),
         two.by(CAT).refused(closed("Fri 30 Jan 2026")));
     assertEquals(
         Reason.Kind.AUTHORITY, two.by(CAT).reasons(closed("Fri 30 Jan 2026")).get(0).kind());
     assertEquals(
-        List.of("Days are closed here and now, and cannot be reported."),
+        List.of("Non-working days cannot be recorded as a past event."),
         two.reports("Fri 9 Jan 2026").refused(closed("Fri 30 Jan 2026")));
   }
 
@@ -74,18 +74,14 @@ class ClosedDaysTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "Fri 30 Jan 2026 | Thu 29 Jan 2026 | The last day cannot be before the first.",
+        "Fri 30 Jan 2026 | Thu 29 Jan 2026 | The end date must be the same as or after the" + " start date.",
         "Fri 30 Jan 2026 | Sat 30 Jan 2027"
             + " | From 30 January 2026 to 30 January 2027 is more than 31 days.",
-        "Fri 28 Jan 2028 | Fri 28 Jan 2028"
-            + " | A day can be closed from a year ago to 2 years ahead.",
-        "Fri 10 Jan 2025 | Fri 10 Jan 2025"
-            + " | A day can be closed from a year ago to 2 years ahead.",
-        "Sat 31 Jan 2026 | Sat 31 Jan 2026"
-            + " | Nobody works on 31 January 2026 anyway: Saturday.",
-        "Fri 3 Apr 2026 | Fri 3 Apr 2026 | Nobody works on 3 April 2026 anyway: Good Friday.",
-        "Fri 3 Apr 2026 | Mon 6 Apr 2026"
-            + " | Nobody works on any day from 3 April 2026 to 6 April 2026 anyway."
+        "Fri 28 Jan 2028 | Fri 28 Jan 2028 | The dates must be between 1 year ago and 2" + " years from now.",
+        "Fri 10 Jan 2025 | Fri 10 Jan 2025 | The dates must be between 1 year ago and 2" + " years from now.",
+        "Sat 31 Jan 2026 | Sat 31 Jan 2026 | 31 January 2026 is already a non-working day:" + " Saturday.",
+        "Fri 3 Apr 2026 | Fri 3 Apr 2026 | 3 April 2026 is already a non-working day: Good" + " Friday.",
+        "Fri 3 Apr 2026 | Mon 6 Apr 2026 | Every day from 3 April 2026 to 6 April 2026 is" + " already a non-working day."
       })
   void is_refused_with_a_message_if_the_dates_are_implausible(
       String from, String until, String says) {
@@ -98,7 +94,7 @@ class ClosedDaysTest {
   void may_have_a_bank_holiday_within_but_no_other_closed_day() {
     PeopleJournalScenario easter = two.does(closed("Thu 2 Apr 2026", "Tue 7 Apr 2026"));
     assertEquals(
-        List.of("7 April 2026 is closed already: Staff training."),
+        List.of("7 April 2026 is already a non-working day: Staff training."),
         easter.refused(closed("Tue 7 Apr 2026", "Wed 8 Apr 2026")));
     easter.does(closed("Wed 8 Apr 2026"));
   }
@@ -106,11 +102,11 @@ class ClosedDaysTest {
   @Test
   void has_a_name_of_one_line() {
     assertEquals(
-        List.of("Say why, in a few words."),
+        List.of("Enter a short reason."),
         two.refused(new DaysClosed(day("Fri 30 Jan 2026"), day("Fri 30 Jan 2026"), " ")));
     for (String name : List.of("x".repeat(61), "two\nlines")) {
       assertEquals(
-          List.of("Why it is closed has at most 60 characters, in one line."),
+          List.of("The reason must be one line of 60 characters or fewer."),
           two.refused(new DaysClosed(day("Fri 30 Jan 2026"), day("Fri 30 Jan 2026"), name)));
     }
   }
@@ -125,10 +121,10 @@ class ClosedDaysTest {
       assertEquals(State.TO_CLOSE, last(asked).state());
       assertFalse(asked.last().effective());
       assertEquals(
-          "It is about days that have passed, so a second person is asked to agree.",
+          "The dates are in the past, so a colleague must approve the change.",
           asked.last().verdict().marks().get(0).says());
       assertEquals(
-          List.of("9 January 2026 is to be closed already: Staff training."),
+          List.of("9 January 2026 is already awaiting approval as a non-working day: Staff" + " training."),
           asked.refused(closed("Fri 9 Jan 2026")));
     }
 
@@ -137,14 +133,14 @@ class ClosedDaysTest {
       PeopleJournalScenario agreed = asked.by(BEN).does(new DaysAnswered(place, true, Map.of()));
       assertEquals(State.CLOSED, last(agreed).state());
       assertEquals(
-          List.of("Nothing waits for a second person there."),
+          List.of("This change is not awaiting approval."),
           agreed.refused(new DaysAnswered(place, true, Map.of())));
     }
 
     @Test
     void is_approved_only_by_another_member_of_the_business_unit() {
       assertEquals(
-          List.of("You entered it yourself, so you cannot be the second person."),
+          List.of("You cannot approve your own change."),
           asked.by(ANN).refused(new DaysAnswered(place, true, Map.of())));
       assertEquals(
           Reason.Kind.AUTHORITY,
@@ -154,7 +150,7 @@ class ClosedDaysTest {
     @Test
     void never_applies_if_rejected_or_abandoned() {
       assertEquals(
-          List.of("Say why you do not agree."),
+          List.of("Enter a reason for rejecting the change."),
           asked.by(BEN).refused(new DaysAnswered(place, false, Map.of())));
       PeopleJournalScenario no = asked.by(BEN).does(new DaysAnswered(place, false, WHY));
       assertEquals(State.OPEN, last(no).state());
@@ -174,7 +170,7 @@ class ClosedDaysTest {
       PeopleJournalScenario open = closed.does(new DaysOpened(place, false, WHY));
       assertEquals(State.OPEN, last(open).state());
       assertEquals(
-          List.of("These days are open again already."),
+          List.of("These are already working days again."),
           open.refused(new DaysOpened(place, false, WHY)));
       assertEquals(State.CLOSED, last(open.does(closed("Fri 30 Jan 2026"))).state());
     }
@@ -182,10 +178,10 @@ class ClosedDaysTest {
     @Test
     void needs_a_reason() {
       assertEquals(
-          List.of("Say why these days are worked after all."),
+          List.of("Enter why these should be working days again."),
           closed.refused(new DaysOpened(place, false, Map.of())));
       assertEquals(
-          List.of("There is no such closure."), closed.refused(new DaysOpened(1, false, WHY)));
+          List.of("That closure could not be found."), closed.refused(new DaysOpened(1, false, WHY)));
     }
 
     @Test

@@ -113,16 +113,16 @@ class CorrectionTest {
 
       List<Reason> refused = story.by(PeopleFixtures.MANAGER).isRefused(two);
       assertEquals(
-          List.of("A correction replaces one value at a time."), CaseScenario.messages(refused));
+          List.of("You can only correct one answer at a time."), CaseScenario.messages(refused));
       assertEquals(
-          Optional.of("Correct “The child died” with a correction of its own."),
+          Optional.of("Correct “The child died” separately."),
           refused.get(0).remedy());
     }
 
     @Test
     void must_state_the_correct_value() {
       assertEquals(
-          List.of("Give the value that replaces the wrong one."),
+          List.of("Enter the correct answer."),
           CaseScenario.messages(
               story
                   .by(PeopleFixtures.MANAGER)
@@ -172,8 +172,7 @@ class CorrectionTest {
                         : corrects(note, field, moment("Fri 27 Feb 2026")));
         assertEquals(
             List.of(
-                "A scrutineer's note is corrected only by the scrutineer who made it: those who are"
-                    + " scrutinised answer it."),
+                "Only the scrutineer who wrote this note can correct it."),
             CaseScenario.messages(refused));
       }
     }
@@ -184,7 +183,7 @@ class CorrectionTest {
           new ErasureEvent.ValuesErased(
               List.of(new ErasureEvent.Erasure(note, ScrutinyEvent.ScrutinyNoted.TEXT, "v1")),
               Map.of("reason", new Value.Text("Tidy.")));
-      String open = "This challenge of the scrutineer has not been answered.";
+      String open = "This challenge from the scrutineer needs a response.";
       assertTrue(
           CaseScenario.messages(noted.by(PeopleFixtures.MANAGER).isRefused(erased)).contains(open));
       CaseScenario answered =
@@ -236,7 +235,7 @@ class CorrectionTest {
     @Test
     void is_never_to_the_future() {
       assertEquals(
-          List.of("What happened cannot lie in the future. You gave 4 March 2026."),
+          List.of("The date must not be in the future. You entered 4 March 2026."),
           CaseScenario.messages(
               story
                   .by(PeopleFixtures.MANAGER)
@@ -248,7 +247,7 @@ class CorrectionTest {
     @Test
     void gives_a_date() {
       assertEquals(
-          List.of("Give the date when it happened."),
+          List.of("Enter the date it happened."),
           CaseScenario.messages(
               story
                   .by(PeopleFixtures.MANAGER)
@@ -294,13 +293,13 @@ class CorrectionTest {
               .does(withdraws(4));
 
       assertEquals(
-          List.of("That entry has been withdrawn already."),
+          List.of("That entry has already been withdrawn."),
           CaseScenario.messages(withdrawn.by(PeopleFixtures.DIRECTOR).isRefused(withdraws(4))));
     }
 
     @Test
     void is_not_the_opening_of_a_case_or_review_nor_a_correction() {
-      String never = "The opening of a case or review, and a correction, cannot be withdrawn.";
+      String never = "You cannot withdraw a correction, or the entry that opened a case or review.";
       CaseScenario corrected =
           story.by(PeopleFixtures.MANAGER).does(corrects(FACTS, "abuse", no()));
 
@@ -340,7 +339,7 @@ class CorrectionTest {
     @Test
     void by_who_recorded_it_or_the_business_unit() {
       assertEquals(
-          List.of("An entry is corrected by the person who recorded it or by the business unit."),
+          List.of("Only the person who recorded this entry, or the business unit, can correct it."),
           CaseScenario.messages(
               story.by(PeopleFixtures.CLERK).isRefused(corrects(FACTS, "abuse", no()))));
       assertTrue(
@@ -350,11 +349,11 @@ class CorrectionTest {
     @Test
     void only_to_an_existing_entry_and_value() {
       assertEquals(
-          List.of("There is no such entry in this case."),
+          List.of("That entry is not in this case’s history."),
           CaseScenario.messages(
               story.by(PeopleFixtures.MANAGER).isRefused(corrects(99, "abuse", no()))));
       assertEquals(
-          List.of("That entry does not answer “Kind of incident”."),
+          List.of("That entry has no answer for “Kind of incident”."),
           CaseScenario.messages(
               story
                   .by(PeopleFixtures.MANAGER)
@@ -413,9 +412,7 @@ class CorrectionTest {
 
       assertEquals(place, finding.place());
       assertEquals(
-          "This decision stands as it was made, but on what is known now it would not have been"
-              + " valid. “Learning exercise” cannot be chosen in this case, because this is not so:"
-              + " the child is alive.",
+          "This decision remains in effect, but it would not have been valid on the" + " information now recorded. “Learning exercise” cannot be chosen in this case," + " because the following does not apply: the child is alive.",
           finding.reason().says());
       assertEquals("NS-I-03", finding.reason().rule().orElseThrow().id().value());
     }
@@ -423,7 +420,7 @@ class CorrectionTest {
     @Test
     void it_may_be_decided_anew_and_is_offered() {
       assertEquals(
-          "What happens next: look at it again",
+          "What happens next: reconsider",
           corrected.offer(Offer.Act.DECIDE, "what-next").orElseThrow().label());
       assertTrue(decided.offer(Offer.Act.DECIDE, "what-next").isEmpty());
 
@@ -456,7 +453,7 @@ class CorrectionTest {
 
       assertEquals(1, other.assessment().findings().size());
       assertTrue(
-          other.assessment().findings().get(0).reason().says().contains("may not take the chair"));
+          other.assessment().findings().get(0).reason().says().contains("cannot chair"));
     }
 
     @Test
@@ -514,8 +511,7 @@ class CorrectionTest {
       assertTrue(
           says.get(0)
               .startsWith(
-                  "This decision stands as it was made, but on what is known now it would not have"
-                      + " been valid. Review Panel: Not quorate: 2 of 3"));
+                  "This decision remains in effect, but it would not have been valid on" + " the information now recorded. Review Panel: Not quorate: 2 of 3"));
       assertEquals(StepStatus.State.MET, corrected.step("what-next").state());
     }
 
@@ -540,7 +536,7 @@ class CorrectionTest {
               "r1", "what-next", "panel", "m2", "i1", panel(PeopleFixtures.DIRECTOR));
 
       assertEquals(
-          List.of("Nothing in this case rests on that item of that meeting."),
+          List.of("Nothing was recorded in this case at that agenda item."),
           CaseScenario.messages(decided.by(PeopleFixtures.MANAGER).isRefused(elsewhere)));
     }
 

@@ -53,7 +53,7 @@ class DisagreementTest {
           CaseScenario.messages(refused));
       assertEquals(Northshire.DISPUTE, refused.get(0).rule().orElseThrow());
       assertEquals(
-          Optional.of("Record the disagreement: it goes up instead of being voted down."),
+          Optional.of("Record the disagreement so that it can be escalated."),
           refused.get(0).remedy());
     }
 
@@ -67,15 +67,14 @@ class DisagreementTest {
 
       assertTrue(refused.get(0).says().startsWith("Not agreed yet: 2 for, 0 against."));
       assertEquals(
-          Optional.of("Record a vote for everybody who may vote."), refused.get(0).remedy());
+          Optional.of("Record a vote for every voting member."), refused.get(0).remedy());
     }
 
     @Test
     void no_longer_decides_after_escalation() {
       assertEquals(
           List.of(
-              "Those who decide “What happens next” disagreed, so it now lies with the Chief"
-                  + " Executive."),
+              "There was no agreement on “What happens next”, so it has been escalated to" + " the Chief Executive."),
           CaseScenario.messages(
               ready
                   .by(PeopleFixtures.DIRECTOR)
@@ -102,7 +101,7 @@ class DisagreementTest {
     @Test
     void only_when_there_is_something_to_decide() {
       assertEquals(
-          List.of("“What happens next” is not open, so there is nothing to disagree on."),
+          List.of("“What happens next” is not awaiting a decision, so you cannot record a" + " disagreement."),
           CaseScenario.messages(
               CaseScenario.referred().by(PeopleFixtures.DIRECTOR).isRefused(disagree())));
       assertEquals(
@@ -117,7 +116,7 @@ class DisagreementTest {
     @Test
     void recorded_by_those_who_decide_or_the_business_unit() {
       assertEquals(
-          List.of("A disagreement is recorded by the Review Panel or by the business unit."),
+          List.of("A disagreement can only be recorded by the Review Panel or the business unit."),
           CaseScenario.messages(ready.by(PeopleFixtures.OFFICER).isRefused(disagree())));
     }
 
@@ -144,7 +143,7 @@ class DisagreementTest {
 
       assertEquals(
           List.of(
-              "Where a disagreement on “Method of the review” goes is not set by this framework."),
+              "The escalation route for “Method of the review” is not set in the policy."),
           CaseScenario.messages(ready.by(PeopleFixtures.DIRECTOR).isRefused(onMethod)));
     }
   }
@@ -166,7 +165,7 @@ class DisagreementTest {
     @Test
     void by_no_other_level() {
       assertEquals(
-          List.of("Only the Chief Executive can do this: “Settle: What happens next”."),
+          List.of("Only the Chief Executive can do this: “Settle the disagreement: What" + " happens next”."),
           CaseScenario.messages(up.by(PeopleFixtures.COMMISSIONER).isRefused(settles("review"))));
       assertEquals(1, up.by(PeopleFixtures.DIRECTOR).isRefused(settles("review")).size());
     }
@@ -190,10 +189,10 @@ class DisagreementTest {
 
       assertEquals(
           List.of(
-              "Who settles “What happens next” in this case cannot be told from what is known."),
+              "Who settles “What happens next” in this case depends on information that" + " has not been recorded."),
           CaseScenario.messages(unknown.by(PeopleFixtures.CHIEF).isRefused(settles("review"))));
       assertEquals(
-          Optional.of("Record in the facts of the case whether this is so: the child died."),
+          Optional.of("Confirm the following in the case details: the child died."),
           unknown.by(PeopleFixtures.CHIEF).isRefused(settles("review")).get(0).remedy());
       assertFalse(unknown.offer(Offer.Act.SETTLE_DISAGREEMENT, "what-next").orElseThrow().open());
     }
@@ -209,8 +208,7 @@ class DisagreementTest {
           CaseScenario.messages(refused));
       assertEquals(
           Optional.of(
-              "The question goes to the Review Panel first. Record their disagreement before it"
-                  + " goes up."),
+              "The decision goes to the Review Panel first. Record their disagreement" + " before you escalate it."),
           refused.get(0).remedy());
     }
 

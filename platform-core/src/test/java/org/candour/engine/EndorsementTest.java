@@ -21,7 +21,7 @@ class EndorsementTest {
   @Test
   void has_nothing_to_answer_before_the_decision() {
     assertEquals(
-        List.of("There is nothing to answer yet on “What happens next”: it has not been recorded."),
+        List.of("You cannot respond yet to “What happens next”: it has not been recorded."),
         CaseScenario.messages(
             CaseScenario.referred()
                 .by(PeopleFixtures.SCRUTINEER)
@@ -51,7 +51,7 @@ class EndorsementTest {
           agreed.by(PeopleFixtures.SCRUTINEER).isRefused(answers("scrutiny", "challenge"));
 
       assertEquals(
-          List.of("“Scrutineer's answer” has already been answered: Agrees."),
+          List.of("“Scrutineer's answer” already has a response: Agrees."),
           CaseScenario.messages(refused));
     }
   }
@@ -68,7 +68,7 @@ class EndorsementTest {
     void is_corrected_only_by_who_made_it() {
       long place = challenged.caseFile().journal().size();
       assertEquals(
-          List.of("What somebody said for themself is corrected only by that person."),
+          List.of("Only the person who made this statement can correct it."),
           CaseScenario.messages(
               challenged.by(PeopleFixtures.MANAGER).isRefused(CaseScenario.withdraws(place))));
       CaseScenario withdrawn =
@@ -80,7 +80,7 @@ class EndorsementTest {
     void returns_the_decision_and_pauses_the_review() {
       assertEquals(StepStatus.State.RETURNED, challenged.step("what-next").state());
       assertEquals(
-          List.of("“What happens next” comes first, and it was sent back to be answered."),
+          List.of("“What happens next” comes first, and it was sent back for reconsideration."),
           challenged.step("commission").waitsFor().stream()
               .map(Reason::says)
               .filter(s -> s.startsWith("“What"))
@@ -93,7 +93,7 @@ class EndorsementTest {
           challenged.by(PeopleFixtures.SCRUTINEER).isRefused(answers("scrutiny", "agree"));
 
       assertEquals(
-          Optional.of("It can be answered again once there is a new decision."),
+          Optional.of("You can respond again when there is a new decision."),
           refused.get(0).remedy());
     }
 

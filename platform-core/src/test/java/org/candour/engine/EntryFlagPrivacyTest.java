@@ -56,8 +56,7 @@ class EntryFlagPrivacyTest {
 
     assertEquals(
         List.of(
-            "Done after it was due. The date is not repeated here, because it was counted from a"
-                + " personal fact."),
+            "Completed after the due date. The date is not shown because it is calculated" + " from personal information."),
         late.flagged(EntryFlag.Kind.LATE));
     assertTrue(late.due("family", "NS-H-09").says().contains("17 March 2026"));
   }
@@ -90,7 +89,7 @@ class EntryFlagPrivacyTest {
 
     CaseScenario reported = story.by(PeopleFixtures.MANAGER).reports(on("Mon 2 Mar 2026"), signed);
     assertEquals(
-        List.of("“Signed by” is not answered as it has to be. The Director signs."),
+        List.of("“Signed by” does not meet the requirement. The Director signs."),
         reported.flagged(EntryFlag.Kind.BREACH));
   }
 

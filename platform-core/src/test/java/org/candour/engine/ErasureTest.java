@@ -87,14 +87,14 @@ class ErasureTest {
             EntryBasis.ACT,
             new Value.YesNo(true),
             erasure(FACTS, "abuse", "v1"));
-    assertEquals("Personal values are erased by the business unit.", message);
+    assertEquals("Only the business unit can erase personal information.", message);
   }
 
   @Test
   void not_without_a_reason() {
     String message =
         refused(new ValuesErased(List.of(new Erasure(FACTS, "abuse", "v1")), Map.of()));
-    assertEquals("Give the reason for the erasure, and who asked for it.", message);
+    assertEquals("Enter the reason for the erasure and who requested it.", message);
   }
 
   @Test
@@ -105,21 +105,21 @@ class ErasureTest {
             EntryBasis.REPORT,
             new Value.YesNo(true),
             erasure(FACTS, "abuse", "v1"));
-    assertEquals("Values are erased here and now, not reported as erased.", message);
+    assertEquals("An erasure cannot be recorded as a past event.", message);
   }
 
   @Test
   void only_if_they_exist() {
     assertTrue(refused(erasure(99, "abuse", "")).startsWith("Entry 99 holds no answer"));
     assertTrue(refused(erasure(FACTS, "nothing", "")).startsWith("Entry 2 holds no answer"));
-    assertTrue(refused(erasure(FACTS, "child", "")).contains("is no personal value"));
+    assertTrue(refused(erasure(FACTS, "child", "")).contains("is not personal information"));
     assertTrue(refused(new ValuesErased(List.of(), REASON)).startsWith("Choose at least one"));
   }
 
   @Test
   void once() {
     assertEquals(
-        "“abuse” in entry 2 has been erased already.",
+        "“abuse” in entry 2 has already been erased.",
         refused(
             PeopleFixtures.MANAGER,
             EntryBasis.ACT,
@@ -127,7 +127,7 @@ class ErasureTest {
             erasure(FACTS, "abuse", "v1")));
     Erasure erasure = new Erasure(FACTS, "abuse", "v1");
     assertEquals(
-        "An answer is erased once: name each once.",
+        "Select each answer only once.",
         refused(new ValuesErased(List.of(erasure, erasure), REASON)));
   }
 
@@ -149,7 +149,7 @@ class ErasureTest {
             Optional.empty());
     Ruling.Refused refused = (Ruling.Refused) Engine.validate(caseFile, erases);
     assertEquals(
-        "An erasure cannot be withdrawn: what was erased is gone.",
+        "An erasure is permanent and cannot be withdrawn.",
         refused.reasons().get(0).says());
   }
 }

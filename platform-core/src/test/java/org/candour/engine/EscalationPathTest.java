@@ -91,7 +91,7 @@ class EscalationPathTest {
       assertEquals(Optional.of(day("Wed 18 Mar 2026")), due.day());
       assertEquals("the Director", due.owesName());
       assertEquals(StepDeadline.State.OPEN, due.state());
-      assertTrue(due.says().contains("Counted from: the disagreement came to the Director."));
+      assertTrue(due.says().contains("Counted from the date the disagreement was escalated to the Director."));
     }
 
     @Test
@@ -126,7 +126,7 @@ class EscalationPathTest {
       List<Reason> refused = first.by(PeopleFixtures.CHIEF).isRefused(settles("review"));
 
       assertEquals(
-          List.of("“What happens next” is with the Director, and no rung is skipped."),
+          List.of("“What happens next” is with the Director. You cannot skip a stage of the" + " escalation route."),
           CaseScenario.messages(refused));
       assertEquals(Optional.of(Northshire.DISPUTE), refused.get(0).rule());
     }
@@ -134,7 +134,7 @@ class EscalationPathTest {
     @Test
     void by_escalating_past_the_next_level() {
       assertEquals(
-          List.of("“What happens next” goes to the Chief Executive next, and no rung is skipped."),
+          List.of("“What happens next” must go to the Chief Executive next. You cannot skip a" + " stage."),
           CaseScenario.messages(first.by(PeopleFixtures.DIRECTOR).isRefused(escalates(3))));
     }
 
@@ -175,7 +175,7 @@ class EscalationPathTest {
     @Test
     void once_at_a_time() {
       assertEquals(
-          List.of("“What happens next” has already come to that rung or past it."),
+          List.of("“What happens next” has already reached that stage."),
           CaseScenario.messages(second.by(PeopleFixtures.CHIEF).isRefused(escalates(2))));
     }
 
@@ -185,8 +185,7 @@ class EscalationPathTest {
 
       assertEquals(
           List.of(
-              "“What happens next” is with the Scrutineer, the last to settle it. It goes no"
-                  + " further."),
+              "“What happens next” is with the Scrutineer, the final stage of the" + " escalation route."),
           CaseScenario.messages(third.by(PeopleFixtures.SCRUTINEER).isRefused(escalates(4))));
       assertTrue(third.offer(Offer.Act.ESCALATE_DISAGREEMENT, "what-next").isEmpty());
     }
@@ -207,8 +206,7 @@ class EscalationPathTest {
 
       assertEquals(
           List.of(
-              "No disagreement on “What happens next” has been recorded, so there is nothing to"
-                  + " take up."),
+              "No disagreement on “What happens next” has been recorded, so there is" + " nothing to escalate."),
           CaseScenario.messages(ready.by(PeopleFixtures.DIRECTOR).isRefused(escalates(2))));
     }
 
@@ -222,7 +220,7 @@ class EscalationPathTest {
               .does(CaseScenario.answers("scrutiny", "challenge"));
 
       assertEquals(
-          List.of("“What happens next” is not open, so there is nothing to disagree on."),
+          List.of("“What happens next” is not awaiting a decision, so you cannot record a" + " disagreement."),
           CaseScenario.messages(challenged.by(PeopleFixtures.MANAGER).isRefused(disagree())));
       assertTrue(
           CaseScenario.messages(
@@ -269,8 +267,7 @@ class EscalationPathTest {
     void are_the_only_ones_besides_the_level_itself_who_may_escalate() {
       assertEquals(
           List.of(
-              "“What happens next” is taken up by the Director or by those who disagree."
-                  + " Nothing that you hold here lets you do it."),
+              "“What happens next” can only be escalated by the Director or by those who" + " disagree."),
           CaseScenario.messages(first.by(PeopleFixtures.OFFICER).isRefused(escalates(2))));
     }
   }
@@ -282,8 +279,7 @@ class EscalationPathTest {
 
     assertEquals(
         List.of(
-            "Who next settles “What happens next” in this case cannot be told from what is"
-                + " known."),
+            "Who next settles “What happens next” in this case depends on information that" + " has not been recorded."),
         CaseScenario.messages(unknown.by(PeopleFixtures.DIRECTOR).isRefused(escalates(2))));
     CaseScenario known = unknown.by(PeopleFixtures.MANAGER).does(fact("died", yes()));
     assertTrue(known.by(PeopleFixtures.DIRECTOR).does(escalates(2)).last().effective());
@@ -293,7 +289,7 @@ class EscalationPathTest {
   void the_offer_names_who_comes_next() {
     Offer offer = first.offer(Offer.Act.ESCALATE_DISAGREEMENT, "what-next").orElseThrow();
 
-    assertEquals("Let it go up to the Chief Executive", offer.label());
+    assertEquals("Escalate it to the Chief Executive", offer.label());
     assertEquals("2", offer.options().get(0).id());
   }
 }

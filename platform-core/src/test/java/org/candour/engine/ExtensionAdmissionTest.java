@@ -41,7 +41,7 @@ class ExtensionAdmissionTest {
       assertTrue(
           due.says()
               .startsWith(
-                  "Extended to 20 March 2026. Before that it was: 13 March 2026: working day 10"));
+                  "Extended to 20 March 2026. Original deadline: 13 March 2026: working day 10"));
     }
 
     @Test
@@ -92,7 +92,7 @@ class ExtensionAdmissionTest {
     @Test
     void it_is_never_to_an_earlier_day() {
       assertEquals(
-          List.of("The new day has to be later than 20 March 2026."),
+          List.of("The new due date must be after 20 March 2026."),
           CaseScenario.messages(
               given
                   .by(PeopleFixtures.DIRECTOR)
@@ -107,7 +107,7 @@ class ExtensionAdmissionTest {
       List<Reason> refused = asked.by(PeopleFixtures.OFFICER).isRefused(extended);
 
       assertEquals(
-          List.of("Only the chair of the Review Panel may extend this."),
+          List.of("Only the chair of the Review Panel can extend this deadline."),
           CaseScenario.messages(refused));
       assertEquals("NS-H-04", refused.get(0).rule().orElseThrow().id().value());
     }
@@ -131,10 +131,10 @@ class ExtensionAdmissionTest {
               .isRefused(extended("notice", "NS-H-01", "Fri 20 Mar 2026"));
 
       assertEquals(
-          List.of("The time limit of “Notify the national panel” cannot be extended."),
+          List.of("The deadline for “Notify the national panel” cannot be extended."),
           CaseScenario.messages(refused));
       assertEquals(
-          Optional.of("If it will be missed, carry on: it is recorded and marked late."),
+          Optional.of("If you miss it, you can still complete the task. It will be marked as late."),
           refused.get(0).remedy());
     }
 
@@ -158,7 +158,7 @@ class ExtensionAdmissionTest {
               .isRefused(extended("commission", "NS-H-10", "Tue 10 Mar 2026"));
 
       assertEquals(
-          List.of("10 March 2026 had passed by 11 March 2026 at 2pm."),
+          List.of("10 March 2026 was already in the past on 11 March 2026 at 2pm."),
           CaseScenario.messages(refused));
       assertEquals(Optional.of("until"), refused.get(0).field());
     }
@@ -166,7 +166,7 @@ class ExtensionAdmissionTest {
     @Test
     void without_a_reason() {
       assertEquals(
-          List.of("Give the reason for the new date."),
+          List.of("Enter a reason for the new date."),
           CaseScenario.messages(
               asked
                   .by(PeopleFixtures.DIRECTOR)
@@ -178,7 +178,7 @@ class ExtensionAdmissionTest {
     @Test
     void for_a_limit_the_step_does_not_have() {
       assertEquals(
-          List.of("“Return what you hold” has no time limit of that rule."),
+          List.of("“Return what you hold” has no deadline under that rule."),
           CaseScenario.messages(
               asked
                   .by(PeopleFixtures.DIRECTOR)
@@ -191,7 +191,7 @@ class ExtensionAdmissionTest {
 
       assertEquals(
           List.of(
-              "“Return what you hold” has already been recorded, so its date no longer changes."),
+              "“Return what you hold” has already been completed, so its deadline cannot" + " be changed."),
           CaseScenario.messages(done.by(PeopleFixtures.DIRECTOR).isRefused(extended)));
     }
 

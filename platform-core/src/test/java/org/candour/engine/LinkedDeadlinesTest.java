@@ -116,8 +116,7 @@ class LinkedDeadlinesTest {
               .due("answer", "NS-H-52")
               .says()
               .startsWith(
-                  "Moved to 27 March 2026, because “What follows” was given more time. Before that"
-                      + " it was: 20 March 2026"));
+                  "Moved to 27 March 2026, because “What follows” was extended. Original" + " deadline: 20 March 2026"));
     }
 
     @Test

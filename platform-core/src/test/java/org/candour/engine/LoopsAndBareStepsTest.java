@@ -180,8 +180,8 @@ class LoopsAndBareStepsTest {
 
     assertEquals(
         List.of(
-            "Quorum is not set by this framework.",
-            "How this body decides is not set by this framework."),
+            "Quorum is not set in the policy.",
+            "How this group decides is not set in the policy."),
         decided.flagged(org.candour.domain.journal.EntryFlag.Kind.NOTE));
   }
 }

@@ -52,8 +52,7 @@ class MeetingRecordConfirmationTest {
       assertEquals(State.OPEN, byANurse.step("what-next").state());
       assertEquals(
           List.of(
-              "A member recorded this of a meeting. It counts once whoever chaired the meeting, or"
-                  + " the business unit, has confirmed it."),
+              "A member recorded this meeting’s decision. It takes effect when the" + " meeting’s chair or the business unit confirms it."),
           findings(byANurse));
     }
 
@@ -75,11 +74,11 @@ class MeetingRecordConfirmationTest {
     @Test
     void cannot_be_confirmed_by_its_recorder_or_another_member() {
       assertEquals(
-          List.of("You recorded this yourself, so somebody else has to confirm it."),
+          List.of("You recorded this, so another person must confirm it."),
           CaseScenario.messages(
               byANurse.by(PeopleFixtures.NURSE).isRefused(says(Answer.CONFIRMED))));
       assertEquals(
-          List.of("This is confirmed by whoever chaired the meeting, or by the business unit."),
+          List.of("Only the meeting’s chair or the business unit can confirm this."),
           CaseScenario.messages(
               byANurse.by(PeopleFixtures.INSPECTOR).isRefused(says(Answer.CONFIRMED))));
     }
@@ -89,7 +88,7 @@ class MeetingRecordConfirmationTest {
       CaseScenario denied = byANurse.by(PeopleFixtures.INSPECTOR).does(says(Answer.NOT_THERE));
 
       assertEquals(2, findings(denied).size());
-      assertTrue(findings(denied).get(1).endsWith("that they were not there."));
+      assertTrue(findings(denied).get(1).endsWith("that they did not attend."));
     }
 
     @Test
@@ -107,7 +106,7 @@ class MeetingRecordConfirmationTest {
           confirmed
               .flagged(EntryFlag.Kind.NOTE)
               .contains(
-                  "A challenge of the scrutineer had not been answered when this was confirmed."));
+                  "A scrutineer’s challenge was still unanswered when this was confirmed."));
     }
 
     @Test
@@ -127,7 +126,7 @@ class MeetingRecordConfirmationTest {
       CaseScenario confirmed = byANurse.by(PeopleFixtures.DIRECTOR).does(says(Answer.CONFIRMED));
 
       assertEquals(
-          List.of("This counts already."),
+          List.of("This has already taken effect."),
           CaseScenario.messages(
               confirmed.by(PeopleFixtures.MANAGER).isRefused(says(Answer.CONFIRMED))));
     }
@@ -179,8 +178,7 @@ class MeetingRecordConfirmationTest {
       assertEquals(State.MET, disputed.step("what-next").state());
       assertEquals(
           List.of(
-              "One person who is recorded as having been at this meeting says that they were not"
-                  + " there."),
+              "One person recorded as attending this meeting says that they did not attend."),
           findings(disputed));
       assertEquals(
           List.of(), findings(disputed.by(PeopleFixtures.INSPECTOR).does(says(Answer.RIGHT))));
@@ -189,11 +187,11 @@ class MeetingRecordConfirmationTest {
     @Test
     void is_the_only_one_who_may_deny_it() {
       assertEquals(
-          List.of("You are not recorded as having been at that meeting."),
+          List.of("You are not recorded as attending that meeting."),
           CaseScenario.messages(
               decided.by(PeopleFixtures.HEAD).isRefused(says(Answer.VOTED_OTHERWISE))));
       assertEquals(
-          List.of("What somebody said for themself is corrected only by that person."),
+          List.of("Only the person who made this statement can correct it."),
           CaseScenario.messages(
               decided
                   .by(PeopleFixtures.INSPECTOR)

@@ -65,7 +65,7 @@ class MeetingRsvpTest {
         new Invitees(sent.bodyFile(), sent.status()).people().contains(PeopleFixtures.SERGEANT),
         "the deputy has it in their calendar");
     assertEquals(
-        List.of("That person may not take their seat as a deputy."),
+        List.of("That person is not a deputy for this member."),
         CaseScenario.messages(
             ahead
                 .by(PeopleFixtures.NURSE)
@@ -75,7 +75,7 @@ class MeetingRsvpTest {
   @Test
   void for_themselves_and_the_business_unit_for_others() {
     assertEquals(
-        List.of("People say themselves whether they come."),
+        List.of("You cannot reply to an invitation for another person."),
         CaseScenario.messages(
             ahead.by(PeopleFixtures.NURSE).isRefused(rsvp(PeopleFixtures.INSPECTOR, false))));
     assertEquals(
@@ -99,7 +99,7 @@ class MeetingRsvpTest {
     assertEquals(3, awaitingReply(moved).size());
     MeetingScenario over = moved.on("Fri 13 Mar 2026 9:00");
     assertEquals(
-        List.of("This meeting is over."),
+        List.of("This meeting has already taken place."),
         CaseScenario.messages(
             over.by(PeopleFixtures.NURSE).isRefused(rsvp(PeopleFixtures.NURSE, false))));
     assertEquals(

@@ -108,8 +108,8 @@ class MeetingTest {
               .with(PeopleFixtures.DIRECTOR);
 
       assertEquals(NOT_SET, forum.item("baby").quorum().state());
-      assertEquals("Quorum is not set by this framework.", forum.item("baby").quorum().says());
-      assertEquals("Who chairs is not set by this framework.", forum.item("baby").chair());
+      assertEquals("Quorum is not set in the policy.", forum.item("baby").quorum().says());
+      assertEquals("The chair is not set in the policy.", forum.item("baby").chair());
     }
 
     @Test
@@ -127,7 +127,7 @@ class MeetingTest {
       for (MeetingScenario nobody : List.of(forum, onlyAGuest)) {
         assertEquals(NOT_QUORATE, nobody.item("baby").quorum().state());
         assertEquals(
-            "Nobody with a seat is recorded as being there. Quorum is not set by this framework.",
+            "No members are recorded as present. Quorum is not set in the policy.",
             nobody.item("baby").quorum().says());
         assertEquals(List.of(), nobody.item("baby").quorum().needs());
       }
@@ -143,7 +143,7 @@ class MeetingTest {
 
       assertEquals(
           List.of(
-              "On 6 March 1950 no framework of this partnership with such a body was in force."),
+              "On 6 March 1950 this group was not part of the policy in force."),
           CaseScenario.messages(refused));
       assertEquals(Optional.of("startsAt"), refused.get(0).field());
     }
@@ -174,8 +174,7 @@ class MeetingTest {
     void attends_as_a_deputy_and_not_as_the_member() {
       assertEquals(
           List.of(
-              "This person has a seat here, but not as a member. This person may take: the seat of"
-                  + " police as a deputy."),
+              "This person can attend, but not as a member. This person can attend for:" + " the seat of police as a deputy."),
           CaseScenario.messages(
               empty
                   .by(PeopleFixtures.MANAGER)
@@ -254,9 +253,7 @@ class MeetingTest {
 
       assertEquals(
           List.of(
-              "This person holds no seat on the Review Panel for this case: the Northshire Schools"
-                  + " seat for the Head of Safeguarding in Schools is not part of this case, since"
-                  + " it is not so that the child was of school age."),
+              "This person is not a member of the Review Panel for this case: the" + " Northshire Schools seat for the Head of Safeguarding in Schools does not" + " apply to this case, because this condition is not met: the child was of" + " school age."),
           CaseScenario.messages(
               baby.by(PeopleFixtures.MANAGER).isRefused(arrives(PeopleFixtures.HEAD, MEMBER))));
     }
@@ -298,8 +295,7 @@ class MeetingTest {
 
       assertEquals(
           List.of(
-              "This person holds no seat on the Review Panel for this case: the Northshire Police"
-                  + " seat is for the Detective Chief Inspector."),
+              "This person is not a member of the Review Panel for this case: the" + " Northshire Police seat is for the Detective Chief Inspector."),
           CaseScenario.messages(refused));
       assertEquals(Reason.Kind.RULE, refused.get(0).kind());
       assertEquals(Optional.of("person"), refused.get(0).field());
@@ -405,7 +401,7 @@ class MeetingTest {
 
       assertEquals(NOT_QUORATE, corrected.item("school").quorum().state());
       assertEquals(
-          List.of("That entry has been withdrawn already."),
+          List.of("That entry has already been withdrawn."),
           CaseScenario.messages(corrected.by(PeopleFixtures.MANAGER).isRefused(withdrawn)));
     }
 
@@ -413,8 +409,7 @@ class MeetingTest {
     void is_all_that_can_be_corrected_here() {
       assertEquals(
           List.of(
-              "In a body's journal only an arrival, or who took the chair, can be corrected, by"
-                  + " withdrawing it."),
+              "You can only withdraw a record of who arrived or who chaired."),
           CaseScenario.messages(
               full.by(PeopleFixtures.MANAGER)
                   .isRefused(new CorrectionEvent.Corrected(1, "withdrawn", Map.of()))));
@@ -426,7 +421,7 @@ class MeetingTest {
     @Test
     void names_an_item_once() {
       assertEquals(
-          List.of("This is already on the agenda of the meeting."),
+          List.of("This is already on the meeting’s agenda."),
           CaseScenario.messages(empty.by(PeopleFixtures.MANAGER).isRefused(listed("baby"))));
     }
 
@@ -445,11 +440,11 @@ class MeetingTest {
     @Test
     void is_of_a_meeting_that_was_called() {
       assertEquals(
-          List.of("This body has no such meeting."),
+          List.of("That meeting could not be found."),
           CaseScenario.messages(
               MeetingScenario.of("panel").by(PeopleFixtures.MANAGER).isRefused(listed("baby"))));
       assertEquals(
-          List.of("That meeting has already been called."),
+          List.of("That meeting has already been booked."),
           CaseScenario.messages(
               empty.by(PeopleFixtures.MANAGER).isRefused(called("m1", "Thu 12 Mar 2026 14:00"))));
     }
@@ -457,7 +452,7 @@ class MeetingTest {
     @Test
     void must_contain_the_item_an_interest_is_declared_in() {
       assertEquals(
-          List.of("That is not on the agenda of this meeting."),
+          List.of("That item is not on this meeting’s agenda."),
           CaseScenario.messages(
               full.by(PeopleFixtures.NURSE)
                   .isRefused(standsAside("budget", PeopleFixtures.NURSE))));
@@ -484,7 +479,7 @@ class MeetingTest {
     @Test
     void by_the_business_unit_or_its_members() {
       assertEquals(
-          List.of("Meetings of the Review Panel are kept by the business unit or by its members."),
+          List.of("Meetings of the Review Panel can only be managed by its members or the" + " business unit."),
           CaseScenario.messages(
               empty.by(PeopleFixtures.OFFICER).isRefused(arrives(PeopleFixtures.NURSE, MEMBER))));
       assertEquals(
@@ -506,7 +501,7 @@ class MeetingTest {
     @Test
     void by_a_body_that_the_framework_knows() {
       assertEquals(
-          List.of("This partnership's framework has no such body."),
+          List.of("That group is not in the partnership’s policy."),
           CaseScenario.messages(
               MeetingScenario.of("committee")
                   .by(PeopleFixtures.MANAGER)
@@ -516,7 +511,7 @@ class MeetingTest {
     @Test
     void without_what_belongs_to_a_case() {
       assertEquals(
-          List.of("That is written in the journal of a case, not of a body."),
+          List.of("This must be recorded against a case, not a group."),
           CaseScenario.messages(
               empty
                   .by(PeopleFixtures.MANAGER)

@@ -78,7 +78,7 @@ class OpenedByMistakeTest {
     @Test
     void by_the_business_unit_alone() {
       assertEquals(
-          List.of("The business unit closes a case that was opened by mistake."),
+          List.of("Only the business unit can close a case that was opened by mistake."),
           CaseScenario.messages(
               story.by(PeopleFixtures.OFFICER).isRefused(mistake(Optional.empty()))));
     }
@@ -87,9 +87,9 @@ class OpenedByMistakeTest {
     void now_with_a_reason_and_beside_another_case() {
       assertEquals(
           List.of(
-              "A case is closed as a mistake here and now, not reported as closed.",
-              "Say how the case came to be opened by mistake.",
-              "That is this very case."),
+              "Closing a case that was opened by mistake cannot be backdated.",
+              "Enter how the case was opened by mistake.",
+              "That is the reference of this case."),
           CaseScenario.messages(
               story
                   .by(PeopleFixtures.MANAGER)
@@ -104,8 +104,7 @@ class OpenedByMistakeTest {
           decided.by(PeopleFixtures.MANAGER).isRefused(mistake(Optional.empty()));
       assertEquals(
           List.of(
-              "“What happens next” was decided in this case on 11 March 2026 at 2pm: “review”."
-                  + " Others may rest on that."),
+              "“What happens next” was decided in this case on 11 March 2026 at 2pm:" + " “review”. Other people may be relying on that decision."),
           CaseScenario.messages(refused));
       CaseScenario all =
           decided

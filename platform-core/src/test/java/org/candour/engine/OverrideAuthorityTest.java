@@ -59,8 +59,7 @@ class OverrideAuthorityTest {
         judgement().refusals(asking(EntryBasis.ACT, "It suits us.", "business-manager"));
     assertEquals(1, refused.size());
     assertEquals(
-        "Only the Independent Chair may go past this rule, with a reason. If they have, the"
-            + " business unit records it as a report that says so and why.",
+        "Only the Independent Chair can depart from this rule, and must give a reason. If" + " they have, the business unit can record it as a past event with their name and" + " reason.",
         refused.get(0).remedy().orElseThrow());
     assertEquals(
         Enforcement.REFUSE,
@@ -72,7 +71,7 @@ class OverrideAuthorityTest {
   void asks_an_authorised_user_for_a_reason() {
     List<Reason> refused = judgement().refusals(asking(EntryBasis.ACT, "", "chair"));
     assertEquals(
-        "If it has to be so, give the reason. It is recorded with the entry.",
+        "To go ahead anyway, enter a reason. It will be saved in the history.",
         refused.get(0).remedy().orElseThrow());
   }
 
@@ -90,8 +89,7 @@ class OverrideAuthorityTest {
   void is_flagged_as_reported_when_another_person_overrode_it() {
     OverrideContext told = asking(EntryBasis.REPORT, "The chair said so.", "business-manager");
     assertEquals(
-        "29 December is over Christmas. The business unit reports that the Independent Chair set"
-            + " the rule aside.",
+        "29 December is over Christmas. The business unit reports that the Independent" + " Chair agreed to depart from the rule.",
         judgement().verdict(told).marks().get(0).says());
     assertEquals(
         "29 December is over Christmas.",

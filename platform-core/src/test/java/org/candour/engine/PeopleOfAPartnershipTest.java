@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 class PeopleOfAPartnershipTest {
   private static final HoldsPost MANAGER = new HoldsPost("manager");
   private static final String ALONE =
-      "Then nobody would hold a post of the business unit on %s, and nobody could appoint anybody.";
+      "This would leave no one in the business unit on %s to manage people and roles.";
 
   private static String alone(String day) {
     return ALONE.formatted(day);
@@ -53,7 +53,7 @@ class PeopleOfAPartnershipTest {
     @Test
     void and_nothing_else() {
       assertEquals(
-          List.of("The first people of a partnership hold a post of its business unit."),
+          List.of("The first people in a partnership must have a business unit role."),
           founding("Mon 5 Jan 2026 9:00")
               .refused(named(ANN), post("p1", ANN, "council", "director")));
     }
@@ -65,7 +65,7 @@ class PeopleOfAPartnershipTest {
               .does(named(ANN), post("m1", ANN, "council", "manager"))
               .on("Mon 5 Jan 2026 10:00");
       assertEquals(
-          List.of("Somebody holds a post of the business unit here already."),
+          List.of("This partnership already has a business unit."),
           run.refused(named(BEN), post("m2", BEN, "council", "manager")));
     }
   }
@@ -77,7 +77,7 @@ class PeopleOfAPartnershipTest {
       PeopleJournalScenario made = begun().does(post("d1", BEN, "council", "director"));
       assertTrue(made.hasRole(BEN, new HoldsPost("director"), "Mon 5 Jan 2026 9:00"));
       assertEquals(
-          List.of("Appointments here are made by the business unit."),
+          List.of("Only the business unit can make this appointment."),
           made.by(BEN).refused(post("n1", CAT, "icb", "nurse")));
       assertEquals(Reason.Kind.AUTHORITY, made.by(CAT).reasons(named(BEN)).get(0).kind());
     }
@@ -89,8 +89,7 @@ class PeopleOfAPartnershipTest {
       PeopleJournalScenario director = begun().does(post("d1", BEN, "council", "director"));
       assertEquals(
           List.of(
-              "This appointment is made by whoever holds the post of Director of Children's"
-                  + " Services."),
+              "This appointment can only be made by the Director of Children's Services."),
           director.refused(clinician));
       assertTrue(
           director
@@ -130,8 +129,7 @@ class PeopleOfAPartnershipTest {
       PeopleJournalScenario taken = begun().does(lay("l1", BEN, "Mon 5 Jan 2026"));
       assertEquals(
           List.of(
-              "The seat “Lay member” of Members' Group is full: it has one place, and that is"
-                  + " taken."),
+              "The place “Lay member” on Members' Group is full: its only place is taken."),
           taken.refused(lay("l2", CAT, "Mon 2 Feb 2026")));
     }
 
@@ -158,14 +156,14 @@ class PeopleOfAPartnershipTest {
               new EntryFlag(
                   EntryFlag.Kind.LATE,
                   Optional.empty(),
-                  "It began on 5 January 2026 and was recorded on 2 February 2026.")),
+                  "It started on 5 January 2026 and was recorded on 2 February 2026.")),
           late.last().verdict().marks());
     }
 
     @Test
     void uses_a_version_in_force_on_its_first_day() {
       assertEquals(
-          List.of("No version of this partnership's framework is in force on that day."),
+          List.of("No version of the partnership’s policy is in force on that date."),
           begun().refused(lay("l1", BEN, "Wed 31 Dec 2025")));
     }
   }
@@ -174,7 +172,7 @@ class PeopleOfAPartnershipTest {
   @DisplayName("Users cannot appoint themselves")
   class Self_appointment {
     private static final String NO =
-        "Nobody appoints themself, nor makes their own appointment longer.";
+        "You cannot give yourself a role or extend your own appointment.";
 
     /** Ann and Ben are both managers. */
     private PeopleJournalScenario two() {
@@ -205,7 +203,7 @@ class PeopleOfAPartnershipTest {
     void by_ending_it_later_than_it_would_have() {
       PeopleJournalScenario ending = two().does(ends("m1", "Fri 30 Jan 2026"));
       assertEquals(
-          List.of("It ends on 30 January 2026 already."),
+          List.of("It already ends on 30 January 2026."),
           ending.refused(ends("m1", "Sat 28 Feb 2026")));
     }
 
@@ -267,14 +265,14 @@ class PeopleOfAPartnershipTest {
     void before_the_beginning_is_a_withdrawal() {
       Reason reason = seated().reasons(ends("l1", "Sun 4 Jan 2026")).get(0);
       assertEquals(
-          "It begins on 5 January 2026, so it cannot end on 4 January 2026.", reason.says());
-      assertEquals(Optional.of("If it should never have been made, withdraw it."), reason.remedy());
+          "It starts on 5 January 2026, so it cannot end on 4 January 2026.", reason.says());
+      assertEquals(Optional.of("If the appointment was made by mistake, withdraw it."), reason.remedy());
     }
 
     @Test
     void of_what_is_not_there_is_refused() {
       assertEquals(
-          List.of("This partnership has made no such appointment."),
+          List.of("That appointment could not be found."),
           seated().refused(ends("l9", "Fri 6 Feb 2026")));
     }
 
@@ -297,7 +295,7 @@ class PeopleOfAPartnershipTest {
       assertFalse(undone.hasRole(BEN, NominatedGroupFixture.LAY, "Mon 5 Jan 2026 9:00"));
       undone.does(lay("l2", CAT, "Mon 5 Jan 2026"));
       assertEquals(
-          List.of("That entry has been withdrawn already."),
+          List.of("That entry has already been withdrawn."),
           undone.refused(withdrawn(made.last().place())));
     }
 
@@ -309,8 +307,7 @@ class PeopleOfAPartnershipTest {
       PeopleJournalScenario followed = ended.does(lay("l2", CAT, "Sat 31 Jan 2026"));
       assertEquals(
           List.of(
-              "The seat “Lay member” of Members' Group is full: it has one place, and that is"
-                  + " taken."),
+              "The place “Lay member” on Members' Group is full: its only place is taken."),
           followed.refused(withdrawn(end)));
       assertTrue(
           ended
@@ -353,7 +350,7 @@ class PeopleOfAPartnershipTest {
   @Test
   void an_entry_of_a_case_is_not_written_there() {
     assertEquals(
-        List.of("That is written in the journal of a case or of a body."),
+        List.of("This must be recorded against a case or a group."),
         begun().refused(new ReviewEvent.CaseOpened("NS-1")));
   }
 

@@ -125,7 +125,7 @@ class PermissionsByRoleTest {
       List<Reason> refused = story.by(PeopleFixtures.MANAGER).isRefused(notified(yes()));
 
       assertEquals(
-          Optional.of("If they have done it, say that it has already happened, and give the date."),
+          Optional.of("If they have already done it, record it as a past event and enter the date."),
           refused.get(0).remedy());
     }
 
@@ -165,7 +165,7 @@ class PermissionsByRoleTest {
     @Test
     void alone_names_the_agencies_that_are_asked() {
       assertEquals(
-          List.of("The business unit names the agencies that are asked."),
+          List.of("Only the business unit can add agencies to a review."),
           CaseScenario.messages(
               story
                   .by(PeopleFixtures.DIRECTOR)
@@ -181,8 +181,7 @@ class PermissionsByRoleTest {
 
       assertEquals(
           List.of(
-              "A decision of the Review Panel is recorded by the business unit or by a member who"
-                  + " was there."),
+              "A decision of the Review Panel can only be recorded by the business unit or" + " a member who attended."),
           CaseScenario.messages(
               ready.by(PeopleFixtures.SERGEANT).isRefused(decides("review", fullPanel()))));
       assertFalse(
@@ -218,8 +217,7 @@ class PermissionsByRoleTest {
           CaseScenario.messages(
                   ready.by(PeopleFixtures.MANAGER).isRefused(decides("review", forum)))
               .contains(
-                  "This meeting is not one of the Review Panel, which decides “What happens"
-                      + " next”."));
+                  "This is not a meeting of the Review Panel, which decides “What happens" + " next”."));
     }
 
     @Test
@@ -249,9 +247,9 @@ class PermissionsByRoleTest {
                   .by(PeopleFixtures.STRANGER)
                   .isRefused(new ReviewEvent.CaseOpened("NS-1"), opened("rapid", "police")));
 
-      assertTrue(says.contains("You hold no post or seat in this partnership."));
+      assertTrue(says.contains("You do not have a role in this partnership."));
       assertTrue(
-          says.contains("A referral for “Rapid review” comes from an agency of this partnership."));
+          says.contains("A referral for “Rapid review” must come from an agency in this partnership."));
     }
 
     @Test
@@ -263,8 +261,7 @@ class PermissionsByRoleTest {
 
       assertEquals(
           List.of(
-              "You can refer only for an agency that you act for, and you hold nothing for"
-                  + " Northshire Police."),
+              "You can only make a referral for your own agency. You have no role with" + " Northshire Police."),
           CaseScenario.messages(
               child.by(PeopleFixtures.CLERK).isRefused(opened("rapid", "police"))));
       assertTrue(child.by(PeopleFixtures.CLERK).does(opened("rapid", "icb")).last().effective());
@@ -291,7 +288,7 @@ class PermissionsByRoleTest {
               .isRefused(new ReviewEvent.ReviewOpened("r2", "forum-review", "icb", Map.of()));
 
       assertEquals(
-          List.of("A referral for “Forum review” comes from the Director."),
+          List.of("A referral for “Forum review” must come from the Director."),
           CaseScenario.messages(refused));
       assertTrue(
           story
@@ -305,8 +302,7 @@ class PermissionsByRoleTest {
     void of_a_case_it_is_not_for_is_refused_and_says_why() {
       assertEquals(
           List.of(
-              "“Rapid review” is not for this case, because this is not so: the person is a"
-                  + " child."),
+              "“Rapid review” is not for this case, because the following does not apply:" + " the person is a child."),
           CaseScenario.messages(
               blank
                   .by(PeopleFixtures.CLERK)
@@ -347,7 +343,7 @@ class PermissionsByRoleTest {
           CaseScenario.messages(
               story.by(PeopleFixtures.OFFICER).isRefused(opened("rapid", "police"))));
       assertEquals(
-          List.of("This case has been opened already."),
+          List.of("This case has already been opened."),
           CaseScenario.messages(
               story.by(PeopleFixtures.OFFICER).isRefused(new ReviewEvent.CaseOpened("NS-2"))));
     }
@@ -358,7 +354,7 @@ class PermissionsByRoleTest {
     @Test
     void cannot_even_record_a_fact() {
       assertEquals(
-          List.of("You hold no post or seat in this partnership."),
+          List.of("You do not have a role in this partnership."),
           CaseScenario.messages(story.by(PeopleFixtures.STRANGER).isRefused(fact("died", no()))));
       assertEquals(1, story.by(PeopleFixtures.FORMER_NURSE).isRefused(fact("died", no())).size());
     }

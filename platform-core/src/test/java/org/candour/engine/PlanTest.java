@@ -45,7 +45,7 @@ class PlanTest {
 
     assertEquals(
         List.of(
-            "4 March 2026 is too early for “What happens next”. The first day is 5 March 2026."),
+            "4 March 2026 is too early for “What happens next”. The earliest date is 5" + " March 2026."),
         CaseScenario.messages(refused));
   }
 
@@ -59,12 +59,10 @@ class PlanTest {
             .get(1)
             .says()
             .startsWith(
-                "24 March 2026 is after the date for “What happens next”. The earliest clock"
-                    + " governs. 23 March 2026: 15 working days"));
+                "24 March 2026 is after the due date for “What happens next”. The earliest" + " deadline applies. 23 March 2026: 15 working days"));
     assertEquals(
         Optional.of(
-            "Choose an earlier day if you can. If it has to be so, give the reason. It is recorded"
-                + " with the entry."),
+            "Enter an earlier date if you can. To go ahead anyway, enter a reason. It will" + " be saved in the history."),
         refused.get(1).remedy());
   }
 
@@ -162,7 +160,7 @@ class PlanTest {
   @Test
   void is_set_by_the_business_unit_or_a_member() {
     assertEquals(
-        List.of("The agenda is set by the business unit or by a member of the body."),
+        List.of("Only the business unit or a member of the group can change the agenda."),
         CaseScenario.messages(
             story.by(PeopleFixtures.OFFICER).isRefused(planned("Wed 11 Mar 2026"))));
     assertTrue(story.by(PeopleFixtures.NURSE).does(planned("Wed 11 Mar 2026")).last().effective());

@@ -37,7 +37,7 @@ class PolicyApprovedTest {
   void is_approved_by_a_user_who_did_not_edit_it() {
     PeopleJournalScenario waits = two.by(ANN).does(sent(LATER));
     assertEquals(
-        List.of("You wrote in this version, so somebody else approves it."),
+        List.of("You cannot approve a version that you helped to write."),
         waits.by(ANN).refused(new PolicyApproved(2, "00ff")));
     PeopleJournalScenario approved = waits.by(BEN).does(new PolicyApproved(2, "00ff"));
     assertTrue(ProposedVersion.in(approved.peopleFile().journal()).get(0).approved());
@@ -56,8 +56,7 @@ class PolicyApprovedTest {
         two.by(ANN).does(new PersonNamed(ANN, ann), new PersonNamed(BEN, ann));
     assertEquals(
         List.of(
-            "Somebody of the same name and email address wrote in it under another account. The"
-                + " service knows accounts, not whose they are."),
+            "A person with the same name and email address edited this version from" + " another account. Check that they are not the same person."),
         alike.does(sent(LATER)).by(BEN).does(approves).last().verdict().marks().stream()
             .map(EntryFlag::says)
             .toList());
@@ -67,17 +66,17 @@ class PolicyApprovedTest {
   void is_approved_as_the_text_that_was_sent_and_no_other() {
     PeopleJournalScenario waits = two.by(ANN).does(sent(LATER));
     assertEquals(
-        List.of("That is not the text that was sent for approval."),
+        List.of("This is not the text that was sent for approval."),
         waits.by(BEN).refused(new PolicyApproved(2, "0000")));
     assertEquals(
-        List.of("Version 3 does not wait for approval."),
+        List.of("Version 3 is not awaiting approval."),
         waits.by(BEN).refused(new PolicyApproved(3, "00ff")));
   }
 
   @Test
   void takes_effect_the_next_day_at_the_earliest() {
     assertEquals(
-        List.of("A version takes effect tomorrow at the earliest. You gave 5 January 2026."),
+        List.of("The start date must be tomorrow or later. You entered 5 January 2026."),
         two.by(ANN).refused(sent(LocalDate.of(2026, 1, 5))));
   }
 
@@ -85,7 +84,7 @@ class PolicyApprovedTest {
   void is_the_only_one_awaiting_approval() {
     PeopleJournalScenario waits = two.by(ANN).does(sent(LATER));
     assertEquals(
-        List.of("Version 2 waits for approval already."),
+        List.of("Version 2 is already awaiting approval."),
         waits.by(ANN).refused(sent(LATER.plusDays(1))));
   }
 
@@ -93,7 +92,7 @@ class PolicyApprovedTest {
   void is_returned_with_a_reason_and_is_then_no_longer_pending() {
     PeopleJournalScenario waits = two.by(ANN).does(sent(LATER));
     assertEquals(
-        List.of("Say what is to be changed before it can be approved."),
+        List.of("Enter what needs to change before it can be approved."),
         waits.by(BEN).refused(new PolicyReturned(2, "00ff", Map.of())));
     PeopleJournalScenario returned =
         waits
@@ -111,6 +110,6 @@ class PolicyApprovedTest {
             .refused(
                 new PolicyWithdrawn(
                     1, "00ff", Map.of(PolicyReturned.REASON, new Value.Text("Too soon."))));
-    assertTrue(why.get(0).contains("what is in force cannot be withdrawn"), why::toString);
+    assertTrue(why.get(0).contains("can no longer be withdrawn"), why::toString);
   }
 }

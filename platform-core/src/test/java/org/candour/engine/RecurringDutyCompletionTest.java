@@ -137,7 +137,7 @@ public class RecurringDutyCompletionTest {
               .get(0)
               .remedy()
               .orElse("")
-              .contains("record it as a report"));
+              .contains("record it as a past event"));
     }
 
     @Test
@@ -167,12 +167,12 @@ public class RecurringDutyCompletionTest {
     @Test
     void in_the_journal_of_no_body_when_it_is_something_else() {
       assertEquals(
-          List.of("This partnership's framework has no such body."),
+          List.of("That group is not in the partnership’s policy."),
           CaseScenario.messages(
               none.by(PeopleFixtures.MANAGER)
                   .isRefused(MeetingScenario.called("m1", "Wed 11 Mar 2026 14:00"))));
       assertEquals(
-          List.of("There is no such entry."),
+          List.of("That entry could not be found."),
           CaseScenario.messages(none.by(PeopleFixtures.MANAGER).isRefused(withdrawn(1))));
     }
   }
@@ -197,7 +197,7 @@ public class RecurringDutyCompletionTest {
       assertEquals(1, recorded.by(PeopleFixtures.DIRECTOR).isRefused(withdrawn(1)).size());
       MeetingScenario back = recorded.by(PeopleFixtures.SCRUTINEER).records(withdrawn(1));
       assertEquals(
-          List.of("That entry has been withdrawn already."),
+          List.of("That entry has already been withdrawn."),
           CaseScenario.messages(back.by(PeopleFixtures.SCRUTINEER).isRefused(withdrawn(1))));
     }
 

@@ -67,7 +67,7 @@ class SampleDrawnTest {
   void cannot_be_drawn_by_other_users() {
     List<Reason> reasons = scrutinised.by(ANN).reasons(sample("1", 5, 9));
     assertEquals(
-        List.of("A sample for an audit is drawn by the scrutineer of the partnership."),
+        List.of("Only the scrutineer can choose an audit sample."),
         reasons.stream().map(Reason::says).toList());
     assertEquals(Reason.Kind.AUTHORITY, reasons.get(0).kind());
   }
@@ -89,8 +89,7 @@ class SampleDrawnTest {
   void is_refused_with_a_message_if_the_population_is_empty() {
     assertEquals(
         List.of(
-            "There is nothing to draw from: no cases referred from 1 January 2025 to 31 December"
-                + " 2025 are open to you."),
+            "There are no cases to sample: you cannot see any cases referred from 1" + " January 2025 to 31 December 2025."),
         scrutinised.by(BEN).refused(sample("1", 5, 0)));
   }
 
@@ -98,7 +97,7 @@ class SampleDrawnTest {
   @ValueSource(ints = {0, -1, 51})
   void has_one_to_fifty_cases(int size) {
     List<Reason> reasons = scrutinised.by(BEN).reasons(sample("1", size, 99));
-    assertEquals("A sample has 1 to 50 cases.", reasons.get(0).says());
+    assertEquals("The sample size must be between 1 and 50 cases.", reasons.get(0).says());
     assertEquals(Optional.of("size"), reasons.get(0).field());
   }
 
@@ -114,14 +113,14 @@ class SampleDrawnTest {
         new SampleDrawn(
             "1", 5, Optional.empty(), LAST, FIRST, 0, SampleDraw.hash(List.of()), List.of());
     assertEquals(
-        "The last day of a period is no earlier than the first.",
+        "The end date must be the same as or after the start date.",
         scrutinised.by(BEN).refused(sampleDrawn).get(0));
   }
 
   @Test
   void is_not_reported() {
     assertEquals(
-        List.of("A sample is drawn here and now, and cannot be reported."),
+        List.of("A sample cannot be recorded as a past event."),
         scrutinised
             .on("Tue 6 Jan 2026 9:00")
             .by(BEN)
@@ -134,7 +133,7 @@ class SampleDrawnTest {
   void has_the_cases_that_its_seed_draws_and_no_others() {
     List<String> two = new SampleDraw("1", 2).of(List.of("A", "B"));
     scrutinised.by(BEN).does(of(two));
-    List<String> wrong = List.of("These are not the cases that the seed draws.");
+    List<String> wrong = List.of("These cases do not match the seed.");
     assertEquals(wrong, scrutinised.by(BEN).refused(of(List.of(two.get(1), two.get(0)))));
     assertEquals(wrong, scrutinised.by(BEN).refused(of(List.of("A"))));
     assertEquals(wrong, scrutinised.by(BEN).refused(of(List.of("A", "A"))));

@@ -137,8 +137,7 @@ class SettledAtAMeetingTest {
       assertEquals(List.of("NS-J-02"), rules(refused));
       assertEquals(
           Optional.of(
-              "Put it on the agenda of a meeting of the Board, and record there how it was"
-                  + " settled."),
+              "Put it on the agenda of a meeting of the Board and record the outcome there."),
           refused.get(0).remedy());
       assertEquals(1, up.by(PeopleFixtures.MANAGER).isRefused(settles("review")).size());
     }
@@ -154,7 +153,7 @@ class SettledAtAMeetingTest {
                       Map.of(ScrutinyEvent.ScrutinyNoted.TEXT, new Value.Text("Why?"))));
 
       assertEquals(
-          List.of("A challenge of the scrutineer has not been answered."),
+          List.of("A challenge from the scrutineer needs a response."),
           CaseScenario.messages(challenged.by(PeopleFixtures.CHIEF).isRefused(agreed)));
       up.by(PeopleFixtures.CHIEF).does(agreed);
     }
@@ -194,8 +193,7 @@ class SettledAtAMeetingTest {
     void not_at_a_meeting_of_those_who_disagreed() {
       assertEquals(
           List.of(
-              "This meeting is not one of the Board, which has the disagreement on “What happens"
-                  + " next”."),
+              "This is not a meeting of the Board, which has the disagreement on “What" + " happens next”."),
           CaseScenario.messages(
               up
                   .by(PeopleFixtures.MANAGER)
@@ -208,7 +206,7 @@ class SettledAtAMeetingTest {
     @Test
     void not_at_a_meeting_of_a_higher_level() {
       assertEquals(
-          List.of("“What happens next” is with the Board, and no rung is skipped."),
+          List.of("“What happens next” is with the Board. You cannot skip a stage of the" + " escalation route."),
           CaseScenario.messages(
               up.by(PeopleFixtures.MANAGER).isRefused(settles("review", executive()))));
     }
@@ -221,8 +219,7 @@ class SettledAtAMeetingTest {
           up.by(PeopleFixtures.NURSE).does(settles("review", quorate())).last().effective());
       assertEquals(
           List.of(
-              "A decision of the Board is recorded by the business unit or by a member who was"
-                  + " there."),
+              "A decision of the Board can only be recorded by the business unit or a" + " member who attended."),
           CaseScenario.messages(
               up.by(PeopleFixtures.OFFICER).isRefused(settles("review", quorate()))));
     }
@@ -234,8 +231,7 @@ class SettledAtAMeetingTest {
                   up.by(PeopleFixtures.MANAGER)
                       .isRefusedToReport(on("Tue 10 Mar 2026"), settles("review", quorate())))
               .contains(
-                  "The disagreement on “What happens next” came up on 11 March 2026 at 2pm. You"
-                      + " gave 10 March 2026."));
+                  "The disagreement on “What happens next” was escalated on 11 March 2026" + " at 2pm. You entered 10 March 2026."));
     }
 
     @Test
@@ -283,7 +279,7 @@ class SettledAtAMeetingTest {
       assertEquals(State.MET, reported.step("what-next").state());
       assertTrue(
           reported.flagged(EntryFlag.Kind.NOTE).stream()
-              .anyMatch(says -> says.startsWith("Reported by the business unit, without")));
+              .anyMatch(says -> says.startsWith("Reported by the business unit, with no record")));
     }
 
     @Test
@@ -295,7 +291,7 @@ class SettledAtAMeetingTest {
       assertEquals(State.MET, adopted.step("what-next").state());
       assertEquals(List.of(), adopted.assessment().findings());
       assertEquals(
-          List.of("There is no report without effect of this same decision at that place."),
+          List.of("That entry is not an earlier, invalid report of the same decision."),
           CaseScenario.messages(up.by(PeopleFixtures.MANAGER).isRefused(adopting)));
     }
 
@@ -340,8 +336,8 @@ class SettledAtAMeetingTest {
     void for_no_other() {
       assertEquals(
           List.of(
-              "Those who decide “What happens next” disagreed, so it now lies with the Board.",
-              "“What happens next” is with the Board, not with this meeting."),
+              "There was no agreement on “What happens next”, so it has been escalated to" + " the Board.",
+              "“What happens next” has been escalated to the Board, so this meeting cannot" + " settle it."),
           CaseScenario.messages(up.by(PeopleFixtures.MANAGER).isRefused(planned("executive"))));
       assertEquals(1, up.by(PeopleFixtures.MANAGER).isRefused(planned("panel")).size());
     }
@@ -349,14 +345,14 @@ class SettledAtAMeetingTest {
     @Test
     void by_its_members_or_the_business_unit() {
       assertEquals(
-          List.of("The agenda is set by the business unit or by a member of the body."),
+          List.of("Only the business unit or a member of the group can change the agenda."),
           CaseScenario.messages(up.by(PeopleFixtures.DIRECTOR).isRefused(planned("board"))));
     }
 
     @Test
     void and_that_is_what_is_offered() {
       assertEquals(
-          "Set the meeting of the Board for: What happens next",
+          "Book a meeting of the Board: What happens next",
           up.offer(Offer.Act.PLAN_MEETING, "what-next").orElseThrow().label());
       assertEquals(
           "Settle the disagreement: with the Board",
@@ -389,7 +385,7 @@ class SettledAtAMeetingTest {
     @Test
     void not_by_a_single_member() {
       assertEquals(
-          List.of("“What happens next” is with the Board, which lets it go up at a meeting."),
+          List.of("“What happens next” is with the Board, which can only escalate it at a meeting."),
           CaseScenario.messages(
               up.by(PeopleFixtures.COMMISSIONER).isRefused(escalates(2, Optional.empty()))));
     }
@@ -435,7 +431,7 @@ class SettledAtAMeetingTest {
               .does(escalates(3, executive()));
 
       assertEquals(
-          List.of("“What happens next” is with the Chief Constable, not with this meeting."),
+          List.of("“What happens next” has been escalated to the Chief Constable, so this" + " meeting cannot settle it."),
           CaseScenario.messages(
               last.by(PeopleFixtures.COMMISSIONER).isRefused(settles("review", executive()))));
       assertTrue(last.by(PeopleFixtures.COMMISSIONER).does(settles("review")).last().effective());
@@ -466,7 +462,7 @@ class SettledAtAMeetingTest {
     void by_the_same_body_and_not_by_those_who_disagreed() {
       assertTrue(corrected.offer(Offer.Act.DECIDE, "what-next").isEmpty());
       assertEquals(
-          "What happens next: look at it again: with the Board",
+          "What happens next: reconsider: with the Board",
           corrected.offer(Offer.Act.SETTLE_DISAGREEMENT, "what-next").orElseThrow().label());
       assertEquals(
           List.of("The disagreement on “What happens next” was settled by the Board."),

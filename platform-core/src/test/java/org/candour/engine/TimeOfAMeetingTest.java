@@ -61,10 +61,9 @@ class TimeOfAMeetingTest {
 
       assertEquals(
           List.of(
-              "This meeting is set for 11 March 2026 at 2pm, so it cannot have settled anything"
-                  + " before."),
+              "This meeting is booked for 11 March 2026 at 2pm, so you cannot record a" + " decision before then."),
           CaseScenario.messages(refused));
-      assertTrue(refused.get(0).remedy().orElse("").contains("move the meeting"));
+      assertTrue(refused.get(0).remedy().orElse("").contains("change the start time"));
       assertTrue(
           early
               .on("Wed 11 Mar 2026 14:00")
@@ -95,7 +94,7 @@ class TimeOfAMeetingTest {
     @Test
     void by_people_recorded_as_arriving_days_early() {
       assertEquals(
-          List.of("This meeting is on 11 March 2026, so nobody can have come to it yet."),
+          List.of("This meeting is on 11 March 2026, so you cannot record attendance yet."),
           CaseScenario.messages(
               ahead.by(PeopleFixtures.MANAGER).isRefused(arrives(PeopleFixtures.NURSE, MEMBER))));
     }
@@ -130,7 +129,7 @@ class TimeOfAMeetingTest {
           ahead.on("Wed 11 Mar 2026 13:50").with(PeopleFixtures.NURSE);
 
       assertEquals(
-          List.of("People are recorded as having come, so it is not on another day."),
+          List.of("You cannot change the date because attendance has been recorded."),
           CaseScenario.messages(
               meetingScenario
                   .by(PeopleFixtures.MANAGER)
@@ -144,8 +143,7 @@ class TimeOfAMeetingTest {
               .startsAt());
       assertEquals(
           List.of(
-              "This meeting has begun and people are recorded as having come, so it can no longer"
-                  + " be moved."),
+              "This meeting has started and attendance has been recorded, so it cannot be" + " moved."),
           CaseScenario.messages(
               meetingScenario
                   .on("Wed 11 Mar 2026 14:00")
@@ -166,11 +164,11 @@ class TimeOfAMeetingTest {
           ahead.on("Wed 11 Mar 2026 14:00").by(PeopleFixtures.MANAGER).records(CONCLUDED);
 
       assertEquals(
-          List.of("Something was decided at this meeting, so it can no longer be moved."),
+          List.of("A decision was recorded at this meeting, so it cannot be moved."),
           CaseScenario.messages(
               decided.by(PeopleFixtures.MANAGER).isRefused(moved("Thu 12 Mar 2026 10:00"))));
       assertEquals(
-          List.of("Something was decided at this meeting, so it can no longer be called off."),
+          List.of("A decision was recorded at this meeting, so it cannot be called off."),
           CaseScenario.messages(
               decided.by(PeopleFixtures.MANAGER).isRefused(cancelled("Nobody can come."))));
     }
@@ -180,7 +178,7 @@ class TimeOfAMeetingTest {
       assertEquals(
           1, ahead.by(PeopleFixtures.OFFICER).isRefused(moved("Thu 12 Mar 2026 10:00")).size());
       assertEquals(
-          List.of("The meeting is set for that time already."),
+          List.of("The meeting is already booked for that time."),
           CaseScenario.messages(
               ahead.by(PeopleFixtures.MANAGER).isRefused(moved("Wed 11 Mar 2026 14:00"))));
       assertEquals(
@@ -201,7 +199,7 @@ class TimeOfAMeetingTest {
           List.of(
               listed("school"), moved("Thu 12 Mar 2026 10:00"), cancelled("Again."), CONCLUDED)) {
         assertEquals(
-            List.of("This meeting was called off."),
+            List.of("This meeting was cancelled."),
             CaseScenario.messages(
                 not.on("Wed 11 Mar 2026 14:00").by(PeopleFixtures.MANAGER).isRefused(more)));
       }
@@ -223,7 +221,7 @@ class TimeOfAMeetingTest {
     void it_needs_a_reason() {
       List<Reason> refused = ahead.by(PeopleFixtures.MANAGER).isRefused(cancelled(" "));
 
-      assertEquals(List.of("Say why the meeting is not held."), CaseScenario.messages(refused));
+      assertEquals(List.of("Enter a reason for cancelling the meeting."), CaseScenario.messages(refused));
       assertEquals(Optional.of("reason"), refused.get(0).field());
     }
   }

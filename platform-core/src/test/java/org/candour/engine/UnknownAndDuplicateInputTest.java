@@ -42,7 +42,7 @@ class UnknownAndDuplicateInputTest {
           new ProgressEvent.StepDone("r9", "notice", Optional.empty(), Optional.empty(), Map.of());
 
       assertEquals(
-          List.of("This case has no such review."),
+          List.of("That review is not part of this case."),
           messages(story.by(PeopleFixtures.DIRECTOR).isRefused(elsewhere)));
     }
 
@@ -63,10 +63,10 @@ class UnknownAndDuplicateInputTest {
     @Test
     void is_not_a_step_that_is_something_else() {
       assertEquals(
-          List.of("“What happens next” is not a duty to be done."),
+          List.of("“What happens next” is not a task."),
           messages(story.by(PeopleFixtures.DIRECTOR).isRefused(done("what-next"))));
       assertEquals(
-          List.of("“Notify the national panel” is not an answer to a decision."),
+          List.of("“Notify the national panel” is not a response to a decision."),
           messages(story.by(PeopleFixtures.SCRUTINEER).isRefused(answers("notice", "agree"))));
     }
 
@@ -76,15 +76,14 @@ class UnknownAndDuplicateInputTest {
 
       assertEquals(
           List.of(
-              "“What happens next” has no such option. Choose one of: “review”, Learning exercise,"
-                  + " “nothing”."),
+              "“What happens next” does not have that option. Select one of: “review”," + " Learning exercise, “nothing”."),
           messages(ready.by(PeopleFixtures.MANAGER).isRefused(decides("revue", fullPanel()))));
     }
 
     @Test
     void is_an_outcome_of_an_endorsement() {
       assertEquals(
-          List.of("Choose one of: Agrees, Challenges."),
+          List.of("Select one of: Agrees, Challenges."),
           messages(
               CaseScenario.referred()
                   .decided("review")
@@ -95,14 +94,14 @@ class UnknownAndDuplicateInputTest {
     @Test
     void is_an_answer_to_a_duty() {
       assertEquals(
-          List.of("Choose one of: return, nothing held, not involved."),
+          List.of("Select one of: return, nothing held, not involved."),
           messages(
               CaseScenario.referred()
                   .asked()
                   .by(PeopleFixtures.OFFICER)
                   .isRefused(returns("police", "later"))));
       assertEquals(
-          List.of("“Send the incident log” takes no answer."),
+          List.of("“Send the incident log” has no options to select."),
           messages(
               story
                   .by(PeopleFixtures.OFFICER)
@@ -163,7 +162,7 @@ class UnknownAndDuplicateInputTest {
     @Test
     void is_what_belongs_in_the_journal_of_a_body() {
       assertEquals(
-          List.of("That is written in the journal of a body, not of a case."),
+          List.of("This must be recorded against a group or meeting, not a case."),
           messages(
               story
                   .by(PeopleFixtures.MANAGER)
@@ -190,7 +189,7 @@ class UnknownAndDuplicateInputTest {
       assertEquals(
           List.of("“Every agency was asked” is answered no. Every agency is asked first."),
           messages(refused));
-      assertEquals(Optional.of("Answer it differently once that is so."), refused.get(0).remedy());
+      assertEquals(Optional.of("Change your answer once this requirement is met."), refused.get(0).remedy());
     }
 
     @Test
@@ -200,7 +199,7 @@ class UnknownAndDuplicateInputTest {
               "r1", "returns", Optional.empty(), Optional.of("return"), Map.of());
 
       assertEquals(
-          List.of("Say which agency this is from."),
+          List.of("Select the agency that this is from."),
           messages(CaseScenario.referred().asked().by(PeopleFixtures.OFFICER).isRefused(nobodys)));
     }
 
@@ -226,7 +225,7 @@ class UnknownAndDuplicateInputTest {
       assertEquals(
           List.of("“Notify the national panel” has already been recorded."), messages(refused));
       assertEquals(
-          Optional.of("If what was recorded is wrong, correct that entry."),
+          Optional.of("If the record is wrong, correct that entry."),
           refused.get(0).remedy());
     }
 
@@ -263,7 +262,7 @@ class UnknownAndDuplicateInputTest {
     @Test
     void is_not_recorded_for_one() {
       assertEquals(
-          List.of("“Send the incident log” is not answered agency by agency."),
+          List.of("“Send the incident log” is not completed separately by each agency."),
           messages(story.by(PeopleFixtures.OFFICER).isRefused(log)));
     }
 
@@ -273,7 +272,7 @@ class UnknownAndDuplicateInputTest {
       assertEquals(
           List.of(
               "“Send the incident log” has already been recorded.",
-              "“Send the incident log” is not answered agency by agency."),
+              "“Send the incident log” is not completed separately by each agency."),
           messages(done.by(PeopleFixtures.OFFICER).isRefused(log)));
     }
   }
@@ -286,8 +285,8 @@ class UnknownAndDuplicateInputTest {
           CaseScenario.referred().asked().by(PeopleFixtures.HEAD).isRefused(returns("schools"));
 
       assertEquals(
-          List.of("Northshire Schools has not been asked in this review."), messages(refused));
-      assertEquals(Optional.of("Name it as an involved agency first."), refused.get(0).remedy());
+          List.of("Northshire Schools has not been asked for a return in this review."), messages(refused));
+      assertEquals(Optional.of("Add the agency to the review first."), refused.get(0).remedy());
     }
   }
 }

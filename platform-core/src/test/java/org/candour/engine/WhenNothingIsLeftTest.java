@@ -122,7 +122,7 @@ class WhenNothingIsLeftTest {
     @Test
     void reports_the_vacancy() {
       assertEquals(
-          Optional.of("Nobody holds this post"),
+          Optional.of("This role is vacant"),
           CaseScenario.due(without(PeopleFixtures.DIRECTOR), "notice", "NS-H-01").nobody());
       assertEquals(
           Optional.empty(),

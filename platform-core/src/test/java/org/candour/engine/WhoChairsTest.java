@@ -50,8 +50,7 @@ class WhoChairsTest {
 
       assertEquals(
           List.of(
-              "Review Panel: Nobody is recorded as chairing this meeting. The chair for this case"
-                  + " is the Director of Children's Services."),
+              "Review Panel: No chair is recorded for this meeting. The chair for this" + " case is the Director of Children's Services."),
           CaseScenario.messages(refused));
       assertEquals(Optional.of(Northshire.CHAIR), refused.get(0).rule());
       assertEquals(Optional.of("chair"), refused.get(0).field());
@@ -61,8 +60,7 @@ class WhoChairsTest {
     void is_refused_under_the_wrong_chair() {
       assertEquals(
           List.of(
-              "Review Panel: Member for icb may not take the chair. The chair for this case is the"
-                  + " Director of Children's Services."),
+              "Review Panel: Member for icb cannot chair. The chair for this case is the" + " Director of Children's Services."),
           CaseScenario.messages(
               living
                   .by(PeopleFixtures.MANAGER)
@@ -97,9 +95,7 @@ class WhoChairsTest {
           CaseScenario.messages(
                   living.by(PeopleFixtures.MANAGER).isRefused(decides("review", aside)))
               .contains(
-                  "Review Panel: Whoever is in the chair has an interest in this item, so they do"
-                      + " not chair it. The chair for this case is the Director of Children's"
-                      + " Services."));
+                  "Review Panel: The chair has declared an interest in this item and" + " cannot chair it. The chair for this case is the Director of Children's" + " Services."));
     }
 
     @Test
@@ -129,8 +125,7 @@ class WhoChairsTest {
             decided
                 .flagged(EntryFlag.Kind.NOTE)
                 .contains(
-                    "Review Panel: Nobody is recorded as chairing this meeting. The chair for this"
-                        + " case is the Director of Children's Services."));
+                    "Review Panel: No chair is recorded for this meeting. The chair for" + " this case is the Director of Children's Services."));
       }
     }
 
@@ -190,9 +185,7 @@ class WhoChairsTest {
     void is_validated_item_by_item() {
       assertEquals(Optional.empty(), chaired.item("school").underChair());
       assertEquals(
-          "Review Panel: Director of Children's Services (Northshire Council) may not take the"
-              + " chair. The chair for this case is the Detective Chief Inspector, since the child"
-              + " died.",
+          "Review Panel: Director of Children's Services (Northshire Council) cannot" + " chair. The chair for this case is the Detective Chief Inspector, since the" + " child died.",
           chaired.item("baby").underChair().orElseThrow().says());
       assertEquals(List.of(PeopleFixtures.DIRECTOR), chaired.item("school").mayChair());
       assertEquals(List.of(PeopleFixtures.INSPECTOR), chaired.item("baby").mayChair());
@@ -266,8 +259,7 @@ class WhoChairsTest {
       assertEquals(
           List.of(PeopleFixtures.INSPECTOR, PeopleFixtures.NURSE), two.item("school").mayChair());
       assertEquals(
-          "The chair for this case is the Director of Children's Services. Nobody who may is taking"
-              + " part, so those with a seat choose one of them.",
+          "The chair for this case is the Director of Children's Services. No eligible" + " chair is present, so the members choose one of their number.",
           two.item("school").chair());
       assertTrue(two.item("school").underChair().isPresent());
       assertEquals(Optional.empty(), chosen.item("school").underChair());

@@ -76,8 +76,7 @@ class AppointmentRulesTest {
       AppointmentValidationResult ruling = appoint(of("cat", "health", ICB), CLEAR);
       assertEquals(
           List.of(
-              "The seat “Integrated care board” of Forum is full: it has 2 places, and all are"
-                  + " taken."),
+              "The place “Integrated care board” on Forum is full: all 2 places are taken."),
           ruling.refused().stream().map(Reason::says).toList());
       assertEquals("SS-A-06", rule(ruling));
     }
@@ -113,8 +112,7 @@ class AppointmentRulesTest {
           appoint(of("ann", "health", ICB), declared("chairs-scrutiny", true));
       assertEquals(
           List.of(
-              "This person may not hold the seat “Integrated care board” of Forum: Chairs a"
-                  + " scrutiny committee."),
+              "This person is not eligible for the seat “Integrated care board” of Forum:" + " Chairs a scrutiny committee."),
           ruling.refused().stream().map(Reason::says).toList());
       assertEquals("SS-A-25", rule(ruling));
     }
@@ -203,8 +201,7 @@ class AppointmentRulesTest {
       AppointmentValidationResult ruling = appoint(reviewer, declared("conflict", false));
       assertEquals(
           List.of(
-              "This person may not hold the post of Independent Reviewer: they hold something for"
-                  + " the statutory partners."),
+              "This person is not eligible for the post of Independent Reviewer: they have" + " a role with the statutory partners."),
           ruling.refused().stream().map(Reason::says).toList());
       assertEquals("SS-B-09", rule(ruling));
     }
@@ -234,8 +231,7 @@ class AppointmentRulesTest {
       Appointment lee = of("lee", "council", new HoldsSeat("forum", "director"));
       assertEquals(
           List.of(
-              "The seat “Director of Public Health” of Forum goes with the post of Director of"
-                  + " Public Health, which this person does not hold on the first day."),
+              "The place “Director of Public Health” on Forum is reserved for the role of" + " Director of Public Health, which this person does not have on the start" + " date."),
           refused(lee, CLEAR));
       held.add(of("lee", "council", new HoldsPost("public-health")));
       assertTrue(appoint(lee, CLEAR).isAccepted());
@@ -244,7 +240,7 @@ class AppointmentRulesTest {
     @Test
     void of_one_agency_is_not_filled_by_another() {
       assertEquals(
-          List.of("The seat “Integrated care board” of Forum is for people of Southshire ICB."),
+          List.of("The place “Integrated care board” on Forum is only open to staff of" + " Southshire ICB."),
           refused(of("ann", "charity", ICB), CLEAR));
     }
 
@@ -254,7 +250,7 @@ class AppointmentRulesTest {
       Appointment not = of("dee", "council", new Deputises("forum", "ward"));
       assertTrue(appoint(allowed, CLEAR).isAccepted());
       assertEquals(
-          List.of("The seat “Ward councillors” of Forum may not be taken by a deputy."),
+          List.of("The place “Ward councillors” on Forum cannot be filled by a deputy."),
           refused(not, CLEAR));
     }
 
@@ -262,7 +258,7 @@ class AppointmentRulesTest {
     void is_not_deputised_for_by_its_own_member() {
       held.add(of("dee", "charity", new HoldsSeat("forum", "aid")));
       assertEquals(
-          List.of("A deputy is somebody else than the member."),
+          List.of("A member cannot be their own deputy."),
           refused(of("dee", "charity", new Deputises("forum", "aid")), CLEAR));
     }
   }
@@ -320,16 +316,16 @@ class AppointmentRulesTest {
             Optional.of(DAY.minusDays(1)));
     assertEquals(
         List.of(
-            "The last day is before the first.",
-            "This framework has no such agency.",
-            "This framework does not ask that.",
-            "This framework has no such seat."),
+            "The end date must be the same as or after the start date.",
+            "The policy does not include that agency.",
+            "The policy does not include that question.",
+            "The policy does not include that seat."),
         refused(proposed, declared("colour", true)));
     assertEquals(
-        List.of("This framework has no such body."),
+        List.of("The policy does not include that body."),
         refused(of("ann", "health", new HoldsSeat("attic", "icb")), Facts.none()));
     assertEquals(
-        List.of("This framework has no such post."),
+        List.of("The policy does not include that post."),
         refused(of("ann", "health", new HoldsPost("king")), Facts.none()));
   }
 
@@ -337,7 +333,7 @@ class AppointmentRulesTest {
   void overlapping_identical_appointments_are_refused() {
     held.add(of("ann", "health", ICB));
     assertEquals(
-        List.of("This person already holds it in that time."),
+        List.of("This person already has this role for those dates."),
         refused(of("ann", "health", ICB), CLEAR));
   }
 
@@ -358,11 +354,10 @@ class AppointmentRulesTest {
       held.add(of("dan", "charity", new HoldsSeat("forum", "aid")));
       assertEquals(
           List.of(
-              "The seat “Director of Public Health” of Forum is vacant: nobody holds the post of"
-                  + " Director of Public Health.",
-              "The seat “Ward councillors” of Forum has 3 places, of which 2 are vacant.",
-              "The seat “Integrated care board” of Forum has 2 places, of which 1 is vacant.",
-              "The seat “Integrated care board” of Forum has no named deputy."),
+              "The place “Director of Public Health” on Forum is vacant: no one has the" + " role of Director of Public Health.",
+              "The place “Ward councillors” on Forum has 3 places, of which 2 are vacant.",
+              "The place “Integrated care board” on Forum has 2 places, of which 1 is vacant.",
+              "The place “Integrated care board” on Forum has no named deputy."),
           vacant());
     }
 

@@ -33,15 +33,14 @@ class MeetingRulesTest {
   @Test
   void the_voters_the_room_and_the_casting_vote_are_described() {
     assertEquals(
-        "The statutory partners in the room vote; more than half of those voting carries. At a tie"
-            + " the chair has a casting vote, but not on financial business.",
+        "The statutory partners in the room vote; a simple majority of those voting" + " decides. In a tie, the chair has a casting vote, but not on financial business.",
         forum.voting().words());
   }
 
   @Test
   void a_majority_may_be_of_the_membership() {
     assertEquals(
-        "The statutory partners in the room vote; more than half of the membership carries.",
+        "The statutory partners in the room vote; more than half of the membership decides.",
         read(
                 "way: majority of those voting\n"
                     + "      casting vote: { by: a second vote, not on: financial }",
@@ -57,8 +56,7 @@ class MeetingRulesTest {
     @Test
     void has_its_own_quorum_and_way_to_decide() {
       assertEquals(
-          "At least half of the filled seats of the statutory partners. At least a third of the"
-              + " filled seats of others than the statutory partners.",
+          "At least half of the filled places for the statutory partners. At least a third" + " of the filled places for members other than the statutory partners.",
           financial.quorum().words());
       assertEquals(
           "Members vote; needed: at least 75 of the weight in seats of the statutory partners and"

@@ -95,7 +95,7 @@ class QuestionDescriberTest {
       done(
           asking(HOUSEHOLD),
           "without: household",
-          "refused: NS-G-01, says: \"Answer it, or choose “Nobody”.\"");
+          "refused: NS-G-01, says: \"Enter an answer, or select “Nobody”.\"");
     }
   }
 

@@ -45,8 +45,7 @@ class RemindersTest {
     assertTrue(words.contains("5 working days before the last day"), words);
     assertTrue(
         words.contains(
-            "3 working days after the last day; then the Director and the chair of the Case Panel,"
-                + " as far as they are of the agency that owes it, are told too"),
+            "3 working days after the due date; then the Director and the chair of the" + " Case Panel, if they belong to the agency responsible, are also notified"),
         words);
   }
 

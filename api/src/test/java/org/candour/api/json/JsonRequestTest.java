@@ -235,8 +235,7 @@ class JsonRequestTest {
         known.parseAll(form, "facts");
         assertEquals(
             List.of(
-                "facts.name: “facts.name” (A label) takes text of one line, of at most 200"
-                    + " characters. If it is not known, send {\"notKnown\": true}."),
+                "facts.name: “facts.name” (A label) must be one line of 200 characters or" + " fewer. If it is not known, send {\"notKnown\": true}."),
             errors(form));
       }
       JsonRequest form = form("{'facts': {'name': '" + "x".repeat(200) + "'}}");

@@ -63,7 +63,7 @@ class PolicyApprovalTest {
     PolicyVersionCommand.ApproveVersion approve =
         new PolicyVersionCommand.ApproveVersion(waits.version(), waits.sha256());
     String self = refused(office.version(ANN, approve));
-    assertTrue(self.contains("somebody else approves it"), self);
+    assertTrue(self.contains("cannot approve a version that you helped to write"), self);
     String other =
         refused(
             office.version(BEN, new PolicyVersionCommand.ApproveVersion(waits.version(), "00ff")));
@@ -86,7 +86,7 @@ class PolicyApprovalTest {
         PolicyEditingFixture.open(own, "dudley", "dudley-council", "business-manager");
     DraftView draft = office.renamed();
     String today = refused(office.sent(draft, LocalDate.of(2026, 12, 21)));
-    assertTrue(today.contains("tomorrow at the earliest"), today);
+    assertTrue(today.contains("must be tomorrow or later"), today);
     VersionView first = done(office.sent(draft, LocalDate.of(2027, 2, 1)));
     done(
         office.version(
@@ -94,7 +94,7 @@ class PolicyApprovalTest {
 
     DraftView second = office.renamed();
     String taken = refused(office.sent(second, LocalDate.of(2027, 2, 1)));
-    assertTrue(taken.contains("no two versions begin on one day"), taken);
+    assertTrue(taken.contains("Two versions cannot start on the same date"), taken);
     String lacks = refused(office.sent(second, LocalDate.of(2027, 3, 1)));
     assertTrue(lacks.contains("does not have its changes"), lacks);
 
@@ -151,7 +151,7 @@ class PolicyApprovalTest {
     VersionView waits = done(office.sent(office.renamed(), TOMORROW));
     List<String> before =
         office.versions().find(office.who(CAT), waits.version()).orElseThrow().noted();
-    assertTrue(before.get(0).startsWith("Somebody of the same name wrote in it"), before::toString);
+    assertTrue(before.get(0).startsWith("A person with the same name wrote in it"), before::toString);
     assertEquals(
         List.of(), office.versions().find(office.who(BEN), waits.version()).orElseThrow().noted());
     done(
@@ -265,6 +265,6 @@ class PolicyApprovalTest {
     assertEquals(List.of("ann"), by);
     String none =
         refused(office.version(ANN, new PolicyVersionCommand.ConfirmReading("no-such-rule")));
-    assertTrue(none.contains("no such reading"), none);
+    assertTrue(none.contains("not in the current policy"), none);
   }
 }

@@ -141,7 +141,7 @@ class StalePolicyFileTest {
 
     String further = file.replace("name: Hospitals", "name: Trusts");
     String why = refused(office.version(ANN, proposed(further, false)));
-    assertTrue(why.contains("no two versions begin on one day"), why);
+    assertTrue(why.contains("Two versions cannot start on the same date"), why);
     assertFalse(why.contains("a later version"), why);
   }
 

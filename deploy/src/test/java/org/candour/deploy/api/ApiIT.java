@@ -273,7 +273,7 @@ class ApiIT {
     assertTrue(itself.path("steps").toString().contains("serious-incident-notification"));
     String done = "{'do': 'do-step', 'step': 'serious-incident-notification'}";
     String at = MK + "/cases/" + reference + "/entries";
-    assertTrue(team.post(at, done).expectStatus(422).reasons().contains("cannot tell yet"));
+    assertTrue(team.post(at, done).expectStatus(422).reasons().contains("More information is needed"));
     team.post(at, "{'do': 'record-facts', 'facts': {'place': 'our-area'}}").expectStatus(200);
     JsonNode after = team.post(at, done).expectStatus(200).body();
     assertEquals("met", after.path("itself").path("steps").get(0).path("state").asText());
@@ -316,7 +316,7 @@ class ApiIT {
     JsonNode without = team.post(at, erase).expectStatus(200).body().path("duties").get(0);
     assertEquals("Erased", without.path("done").get(0).path("note").asText());
     assertTrue(
-        team.post(at, erase).expectStatus(422).reasons().contains("has been erased already"));
+        team.post(at, erase).expectStatus(422).reasons().contains("has already been erased"));
     String back = "{'do': 'take-back-duty', 'place': " + place + "}";
     assertEquals(
         0, team.post(at, back).expectStatus(200).body().path("duties").get(0).path("done").size());
@@ -504,7 +504,7 @@ class ApiIT {
         "{'do': 'note-scrutiny', 'note': 'challenge', 'text': 'Why was housing not asked?'}";
     TestApiClient.ApiResponse fact =
         scrutineer.post(of, "{'do': 'record-facts', 'facts': {'died': true}}").expectStatus(403);
-    assertTrue(fact.reasons().contains("You scrutinise this partnership"), fact.reasons());
+    assertTrue(fact.reasons().contains("Scrutineers cannot change case details"), fact.reasons());
     team.post(of, challenge).expectStatus(403);
     JsonNode after = scrutineer.post(of, challenge).expectStatus(200).body();
     JsonNode entries = team.get(MK + "/cases/MK-2026-0002/journal").body().path("entries");
@@ -569,7 +569,7 @@ class ApiIT {
     String samples = MK + "/scrutiny/samples";
     String draw = "{'from': '2020-01-01', 'to': '2099-12-31', 'size': 3, 'seed': 'mine'}";
     assertTrue(
-        team.post(samples, draw).expectStatus(403).reasons().contains("drawn by the scrutineer"));
+        team.post(samples, draw).expectStatus(403).reasons().contains("Only the scrutineer can choose an audit sample"));
     as("helen-marsh").post(samples, draw).expectStatus(404);
     as("helen-marsh").get(samples).expectStatus(404);
     scrutineer.post(DUDLEY + "/scrutiny/samples", draw).expectStatus(404);
@@ -582,7 +582,7 @@ class ApiIT {
             .post(samples, nothing)
             .expectStatus(422)
             .reasons()
-            .contains("nothing to draw from"));
+            .contains("no cases to sample"));
     scrutineer.post(samples, draw.replace("'size': 3", "'size': 51")).expectStatus(422);
     scrutineer.post(samples, draw.replace("'mine'", "'two words'")).expectStatus(422);
     scrutineer.post(samples, draw.replace("'seed'", "'sede'")).expectStatus(400);
@@ -881,7 +881,7 @@ class ApiIT {
         team.post(at, option, "If-Match", tag)
             .expectStatus(422)
             .reasons()
-            .contains("no such option"));
+            .contains("does not have that option"));
     team.post(MK + "/cases", "{'type': 'no-such-type', 'agency': 'mkcc'}").expectStatus(422);
     team.post(MK + "/bodies/no-such-body/meetings", "{'startsAt': '2027-01-04', 'mode': 'remote'}");
     assertEquals(before, entries(reference));
@@ -1146,7 +1146,7 @@ class ApiIT {
     TestApiClient council = as("marie-lennox");
     assertFalse(pendingConfirmation(council, reference).path("waits").asBoolean());
     JsonNode disputed = council.post(entries, says.formatted("not-there")).expectStatus(200).body();
-    assertTrue(disputed.path("findings").toString().contains("were not there"), disputed::toString);
+    assertTrue(disputed.path("findings").toString().contains("did not attend"), disputed::toString);
     assertTrue(pendingConfirmation(council, reference).isMissingNode());
   }
 
@@ -1199,7 +1199,7 @@ class ApiIT {
                 team.get(meeting, "Meeting").header("ETag"))
             .expectStatus(422)
             .reasons();
-    assertTrue(request.contains("cannot have settled anything"), request);
+    assertTrue(request.contains("cannot record a decision before then"), request);
   }
 
   @Test
@@ -1238,7 +1238,7 @@ class ApiIT {
                 "{'do': 'disagree-on-item', 'item': '" + item + "', 'reason': 'x', 'votes': []}")
             .expectStatus(422)
             .reasons();
-    assertTrue(last.contains("the last to settle it"), last);
+    assertTrue(last.contains("the final stage of the escalation route"), last);
     onMeeting(
             meeting,
             "{'do': 'decide-item', 'item': '" + item + "', 'option': 'neither', 'answers': {}}")
@@ -1295,7 +1295,7 @@ class ApiIT {
     team.post(entries, give.formatted(today)).expectStatus(200);
     priya.get(MK + "/cases/" + reference, "CaseFile");
     JsonNode reader = team.get(MK + "/cases/" + reference + "/access", "Access").body();
-    assertTrue(reader.path("readers").toString().contains("On request, until"));
+    assertTrue(reader.path("readers").toString().contains("Access granted until"));
     team.post(entries, "{'do': 'end-access', 'person': 'priya-nair'}").expectStatus(200);
     assertNotFound(priya, reference);
   }
@@ -1331,7 +1331,7 @@ class ApiIT {
         team.post(entries, "{'do': 'declare-conflict', 'person': 'grace-adeyemi'}")
             .expectStatus(422)
             .reasons();
-    assertTrue(last.contains("Nobody else of the business unit"), last);
+    assertTrue(last.contains("no one in the business unit"), last);
   }
 
   @Test
@@ -1507,7 +1507,7 @@ class ApiIT {
                     + own.path("appointment").asText()
                     + "'}")
             .expectStatus(422);
-    assertTrue(last.reasons().contains("nobody could appoint anybody"), last::reasons);
+    assertTrue(last.reasons().contains("no one in the business unit"), last::reasons);
   }
 
   @Test

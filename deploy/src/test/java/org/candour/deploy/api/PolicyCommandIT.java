@@ -95,7 +95,7 @@ class PolicyCommandIT {
         "--from",
         day);
     String other = file("other.yaml", text.replaceFirst("(\n  referral: Form) A", "$1 B"));
-    policy(1, "A version takes effect tomorrow", "propose", other, "--from", "2026-01-05");
+    policy(1, "The start date must be tomorrow", "propose", other, "--from", "2026-01-05");
     assertEquals(before, drafts());
 
     String printed = policy(0, " is awaiting approval by", "propose", other, "--from", day);

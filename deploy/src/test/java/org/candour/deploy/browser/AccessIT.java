@@ -199,7 +199,7 @@ class AccessIT extends BrowserTest {
     screenshot(page, "requests");
     v.date("until-karen-shaw", LocalDate.now(java.time.ZoneId.of("Europe/London")));
     v.press("Let them open it");
-    v.assertShows("On request, until");
+    v.assertShows("Access granted until");
     v.signInAs("Karen Shaw");
     assertEquals(200, page.navigate(aCase).status());
     assertTrue(isMentioned(v, aCase));
@@ -209,9 +209,9 @@ class AccessIT extends BrowserTest {
     page.navigate(aCase + "/history");
     for (String text :
         new String[] {
-          "Karen Shaw asked to open the case",
+          "Karen Shaw requested access to the case",
           "Karen Shaw may open the case",
-          "May no longer open the case: Karen Shaw"
+          "Access ended: Karen Shaw"
         }) {
       v.assertShows(text);
     }

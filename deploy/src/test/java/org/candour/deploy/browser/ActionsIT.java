@@ -52,7 +52,7 @@ class ActionsIT extends BrowserTest {
     assertAccessible(page);
     screenshot(page, "action-reported");
     v.press("Save");
-    v.assertShows("Reported as done");
+    v.assertShows("Awaiting sign-off");
 
     v.signInAs("Grace Adeyemi");
     page.navigate(aCase + "/actions/1");

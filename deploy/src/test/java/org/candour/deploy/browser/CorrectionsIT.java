@@ -112,7 +112,7 @@ class CorrectionsIT extends BrowserTest {
     v.assertShows("Withdraw this entry?");
     screenshot(page, "correct-withdraw");
     v.press("Withdraw the entry");
-    v.assertShows("Withdrawn by entry");
+    v.assertShows("Withdrawn in entry");
     page.navigate(aCase + "/steps");
     assertTrue(page.locator(".app-tasks a[href$='/steps/scoping-sent/do']").count() > 0);
   }
@@ -164,10 +164,10 @@ class CorrectionsIT extends BrowserTest {
     v.press("Record");
     v.assertShows("Your changes have been recorded");
     page.navigate(aCase + "/steps");
-    v.assertShows("Change the day of: Report published");
+    v.assertShows("Change the date: Report published");
     screenshot(page, "case-day-planned");
     page.navigate(aCase + "/history");
-    v.assertShows("Day set for: Report published");
+    v.assertShows("Date set: Report published");
   }
 
   @Test

@@ -148,7 +148,7 @@ class PeopleIT extends BrowserTest {
     v.press("Withdraw the entry");
     v.assertShows("The entry has been withdrawn");
     v.open("/people/history");
-    v.assertShows("Withdrawn by entry");
+    v.assertShows("Withdrawn in entry");
     v.assertShows("Another person was meant.");
   }
 
@@ -176,7 +176,7 @@ class PeopleIT extends BrowserTest {
     v.assertShows("Name erased");
     assertTrue(!page.content().contains("Invented Departed"), page.url());
     v.open("/people/history");
-    v.assertShows("Personal answers erased");
+    v.assertShows("Personal information erased");
     v.assertShows("Asked for by the person and granted.");
     assertTrue(!page.content().contains("Invented Departed"), page.url());
     Page seen = page();

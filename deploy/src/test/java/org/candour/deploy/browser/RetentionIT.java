@@ -61,11 +61,11 @@ class RetentionIT extends BrowserTest {
     page.locator("a:has-text('How long this is kept')").click();
     v.answer("reason", "A tribunal has asked for it.");
     v.press("Put it on hold");
-    v.assertShows("What is known of this person has been on hold since");
+    v.assertShows("This person’s record has been under a legal hold since");
     assertAccessible(page);
     screenshot(page, "retention-person");
     v.open("/people/history");
-    v.assertShows("Put on hold: Tom Ferris");
+    v.assertShows("Legal hold placed: Tom Ferris");
     v.open("/retention");
     page.locator("main dt a:has-text('Tom Ferris')").click();
     v.answer("reason", "It is over.");
@@ -102,7 +102,7 @@ class RetentionIT extends BrowserTest {
     page.locator("a:has-text('Records past their time')").click();
     v.assertShows("On hold since");
     page.locator("main dt a").click();
-    v.assertShows("nothing of it can be erased");
+    v.assertShows("so it cannot be erased");
     assertAccessible(page);
     screenshot(page, "retention-held");
     v.answer("reason", "The inquest is over.");

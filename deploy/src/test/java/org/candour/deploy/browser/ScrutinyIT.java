@@ -117,7 +117,7 @@ class ScrutinyIT extends BrowserTest {
     assertNotEquals(
         "No note yet", page.locator("tbody td a").first().innerText().split(" in", -1)[0]);
     v.open("/people/history");
-    v.assertShows("drawn for an audit");
+    v.assertShows("chosen for an audit");
     v.signInAs("Susan Bright");
     assertEquals(404, page.navigate(sample).status());
     assertEquals(404, page.navigate("/p/mk-together/scrutiny/samples").status());

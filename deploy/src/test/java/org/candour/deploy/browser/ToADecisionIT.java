@@ -99,8 +99,8 @@ class ToADecisionIT extends BrowserTest {
     v.does(aCase, "papers-sent", BrowserUser.weekdaysAgo(0));
     String meeting = v.schedulesMeeting(aCase, "decision");
     v.arrive(meeting, "amara-cole", "gareth-pugh", "rachel-tan");
-    v.assertShows("Quorum is not set by this framework");
-    v.assertShows("Nobody is recorded as chairing this meeting");
+    v.assertShows("Quorum is not set in the policy");
+    v.assertShows("No chair is recorded for this meeting");
     v.assignsChair(meeting);
     assertFitsScreen(page);
     screenshot(page, "meeting-narrow");
@@ -138,7 +138,7 @@ class ToADecisionIT extends BrowserTest {
     v.signInAs("Ben Yardley");
     String meeting = v.schedulesMeeting(aCase, "panel-decision");
     v.arrive(meeting, "fiona-grant", "alan-dixon", "sadia-rahman");
-    v.assertShows("Quorum is not set by this framework");
+    v.assertShows("Quorum is not set in the policy");
     v.assignsChair(meeting);
     v.decides(meeting, "malr");
     v.answersTheRest();

@@ -120,7 +120,7 @@ class BusinessManagerIT extends AbstractUserStory {
 
   private String preparesTheMeeting(StoryUser grace) {
     grace.opens(aCase + "/history");
-    grace.waitsFor("went by mail to everybody it goes to");
+    grace.waitsFor("was emailed to all recipients");
     job("Prepare a meeting");
     grace.takesUp("recommendation", "plan-meeting");
     if (grace.page().locator("#meeting-new").count() > 0) {
@@ -158,7 +158,7 @@ class BusinessManagerIT extends AbstractUserStory {
       grace.answers("where-" + person, "room");
     }
     grace.presses("Save attendance");
-    grace.reads("Attendance has been saved", "Quorum is not set by this framework");
+    grace.reads("Attendance has been saved", "Quorum is not set in the policy");
     grace.presses("Record the decision");
     grace.answers("option", "lcspr");
     grace.presses("Continue");

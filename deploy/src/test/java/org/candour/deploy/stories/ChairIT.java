@@ -53,7 +53,7 @@ class ChairIT extends AbstractUserStory {
     grace.arrive(meeting, "david-oyelaran", "susan-bright", "tom-ferris");
     grace.disagrees(meeting);
     grace.page().navigate(aCase);
-    grace.assertShows("Set the meeting of MK Together Safeguarding Partnership");
+    grace.assertShows("Book a meeting of MK Together Safeguarding Partnership");
     return aCase;
   }
 
@@ -65,7 +65,7 @@ class ChairIT extends AbstractUserStory {
     david.untracked().answersTheRest();
     david.presses("Record");
     david.followsTo("/history");
-    david.reads("One member, for their part");
+    david.reads("Individual agreement by one member");
   }
 
   private static void seesWhoIsMissing(StoryUser karen, String meeting) {
@@ -152,7 +152,7 @@ class ChairIT extends AbstractUserStory {
     grace.page().locator("a:has-text('Withdraw the arrival of Colin West')").first().click();
     grace.press("Withdraw the arrival");
     grace.page().navigate(aCase + "/steps");
-    grace.assertShows("on what is known now it would not have been valid");
+    grace.assertShows("it would not have been valid on the information now recorded");
     assertEquals(1, grace.page().locator("h2:has-text('To be looked at again')").count(), aCase);
   }
 }

@@ -47,7 +47,7 @@ public record AgendaItem(
   public String words() {
     return switch (publicity) {
       case PUBLIC -> name + " (in public)";
-      case EXEMPT -> name + " (exempt: " + because.orElse("no reason is given") + ")";
+      case EXEMPT -> name + " (exempt: " + because.orElse("no reason given") + ")";
       case NOT_SET -> name;
     };
   }

@@ -50,13 +50,13 @@ public record Chair(
 
   Chair withVice(Chair second) {
     String both =
-        says + " When the chair is away, the vice-chair: " + Sentence.uncapitalise(second.says);
+        says + " If the chair is absent, the vice-chair takes over: " + Sentence.uncapitalise(second.says);
     return new Chair(state, posts, agency, both, mayStay, Optional.of(second), nobodyElse);
   }
 
   /** Returns a copy for which the attendees may not choose a substitute. */
   Chair withoutSubstitute() {
-    String both = says + " When they are away, nobody else chairs.";
+    String both = says + " No one else can chair in their absence.";
     return new Chair(state, posts, agency, both, mayStay, vice, true);
   }
 
@@ -128,6 +128,6 @@ public record Chair(
   public Optional<String> refusal(Attendee attendee) {
     return allows(attendee)
         ? Optional.empty()
-        : Optional.of(attendee.shownAs() + " may not take the chair. " + says);
+        : Optional.of(attendee.shownAs() + " cannot chair. " + says);
   }
 }

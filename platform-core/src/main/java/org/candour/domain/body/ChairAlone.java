@@ -31,7 +31,7 @@ public record ChairAlone(ChairRule chair) implements ChairRule {
     RuleDescription ruleDescription = chair.describe(register, words);
     List<RuleDescription> ruleDescriptions = new ArrayList<>(ruleDescription.parts());
     ruleDescriptions.add(
-        RuleDescription.of("While nobody is there who may chair, nobody else does."));
+        RuleDescription.of("No one else can chair if the chair is absent."));
     return new RuleDescription(ruleDescription.says(), ruleDescriptions);
   }
 }

@@ -44,11 +44,11 @@ public record ChairByCase(List<Line> lines, String otherwise) implements ChairRu
             Chair.State.NOT_KNOWN,
             possible,
             Optional.empty(),
-            "Who chairs depends on something not known yet: " + why + ". It is the " + names + ".");
+            "The chair depends on information that has not been recorded: " + why + ". It will be the " + names + ".");
   }
 
   private static String sinceClause(String why) {
-    return why.isEmpty() ? "." : ", since " + why + ".";
+    return why.isEmpty() ? "." : ", because " + why + ".";
   }
 
   /** Returns every post that may still turn out to be the chair. */
@@ -93,7 +93,7 @@ public record ChairByCase(List<Line> lines, String otherwise) implements ChairRu
     ruleDescriptions.add(
         RuleDescription.of("Otherwise the " + register.postName(otherwise) + " chairs."));
     return new RuleDescription(
-        "Who chairs depends on the case. The first of these that is so decides:", ruleDescriptions);
+        "The chair depends on the case. The first of these that applies is used:", ruleDescriptions);
   }
 
   private static RuleDescription describeLine(Line line, Register register, Vocabulary words) {

@@ -15,7 +15,7 @@ public record ChairNotSet() implements ChairRule {
         Chair.State.NOT_SET,
         Set.of(),
         Optional.empty(),
-        "Who chairs is not set by this framework.");
+        "The chair is not set in the policy.");
   }
 
   @Override
@@ -25,6 +25,6 @@ public record ChairNotSet() implements ChairRule {
 
   @Override
   public RuleDescription describe(Register register, Vocabulary words) {
-    return RuleDescription.of("Who chairs is not set by this framework. Anybody who is there may.");
+    return RuleDescription.of("The chair is not set in the policy. Anyone present can chair.");
   }
 }

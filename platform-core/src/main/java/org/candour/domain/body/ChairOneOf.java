@@ -40,7 +40,7 @@ public record ChairOneOf(List<String> posts, Optional<ChairTerm> term) implement
   @Override
   public RuleDescription describe(Register register, Vocabulary words) {
     return RuleDescription.of(
-        "One of these chairs: "
+        "The chair is one of: "
             + Sentence.or(posts.stream().map(post -> "the " + register.postName(post)).toList())
             + "."
             + term.map(chairTerm -> " " + chairTerm.describe()).orElse(""));

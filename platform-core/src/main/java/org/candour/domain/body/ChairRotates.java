@@ -56,7 +56,7 @@ public record ChairRotates(
         inOrder.stream().filter(turn -> !passedOver || !aside.contains(turn)).toList();
     if (free.isEmpty()) {
       return Chair.open(
-          Chair.State.NOT_KNOWN, "Everybody whose turn it could be has an interest in this item.");
+          Chair.State.NOT_KNOWN, "Every member in the rotation has an interest in this item.");
     }
     ChairTurn current = free.get(0);
     return Chair.of(current, explain(inOrder.get(0), current, register))
@@ -65,9 +65,9 @@ public record ChairRotates(
 
   private String explain(ChairTurn due, ChairTurn current, Register register) {
     String turn =
-        "The chair passes round the "
-            + (due.post() ? "posts" : "agencies")
-            + "; this turn is "
+        "The chair rotates between "
+            + (due.post() ? "roles" : "agencies")
+            + "; the current turn is "
             + register.possessive(due)
             + ".";
     return due.equals(current)
@@ -119,10 +119,10 @@ public record ChairRotates(
     if (passedOver) {
       ruleDescriptions.add(
           RuleDescription.of(
-              "Whoever has an interest in an item gives the chair to the next in turn for it."));
+              "If the chair has an interest in an item, the next in the rotation chairs it."));
     }
     return new RuleDescription(
-        "The chair passes round in this order: "
+        "The chair rotates in this order: "
             + Sentence.and(turns.stream().map(turn -> turn.nameInSentence(register)).toList())
             + ".",
         ruleDescriptions);

@@ -15,9 +15,9 @@ public record ChairTerm(Period length, Optional<LocalDate> since, Ends ends) {
   /** What happens when a term ends. */
   public enum Ends {
     /** The chair must pass on. */
-    HARD("the chair passes on"),
+    HARD("the chair changes"),
     /** The chair normally passes on, but the holder may continue if a reason is given. */
-    NORMALLY("the chair normally passes on, and stays only with a reason");
+    NORMALLY("the chair normally changes, unless a reason is recorded");
 
     private final String words;
 

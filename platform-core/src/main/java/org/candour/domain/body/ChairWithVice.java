@@ -36,7 +36,7 @@ public record ChairWithVice(ChairRule chair, ChairRule vice) implements ChairRul
     List<RuleDescription> ruleDescriptions = new ArrayList<>(first.parts());
     ruleDescriptions.add(
         new RuleDescription(
-            "While nobody is there who may chair, the vice-chair does. "
+            "If the chair is absent, the vice-chair takes over. "
                 + Sentence.capitalise(second.says()),
             second.parts()));
     return new RuleDescription(first.says(), ruleDescriptions);

@@ -43,7 +43,7 @@ public sealed interface Exclusion {
       implements Exclusion {
     @Override
     public RuleDescription describe(Vocabulary words) {
-      return said(RuleDescription.of("works for an organisation of this kind: " + label));
+      return said(RuleDescription.of("works for this type of organisation: " + label));
     }
   }
 }

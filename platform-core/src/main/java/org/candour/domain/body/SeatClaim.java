@@ -48,10 +48,10 @@ record SeatClaim(Seat seat, AttendanceClass as, Appointment by) {
   /** Returns the reason the claim is invalid regardless of the case, if any. */
   Optional<String> refusal(String seatName) {
     if (as == AttendanceClass.DEPUTY && !seat.deputyAllowed()) {
-      return Optional.of(seatName + " may not be taken by a deputy");
+      return Optional.of(seatName + " cannot be filled by a deputy");
     }
     return seat.agency().map(agency -> !agency.equals(by.agency())).orElse(false)
-        ? Optional.of(seatName + " may be taken only by that agency's own people")
+        ? Optional.of(seatName + " can only be filled by that agency’s own staff")
         : Optional.empty();
   }
 

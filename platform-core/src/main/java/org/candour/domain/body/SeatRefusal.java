@@ -23,7 +23,7 @@ record SeatRefusal(Seat seat, Register register) {
       case NOT_KNOWN ->
           Optional.of(
               name()
-                  + " depends on something not known yet: "
+                  + " depends on information that has not been recorded: "
                   + subConditions(facts, Answer.NOT_KNOWN));
       case NO -> claims.isEmpty() ? Optional.empty() : Optional.of(notInThisCase(facts));
       case YES ->
@@ -36,8 +36,8 @@ record SeatRefusal(Seat seat, Register register) {
   /** Names the seat by its agency, falling back to the seat's own name. */
   String name() {
     return seat.agency()
-        .map(agency -> "the " + register.agencyName(agency) + " seat")
-        .orElse("the seat " + seat.name());
+        .map(agency -> "the " + register.agencyName(agency) + " place")
+        .orElse("the place for " + seat.name());
   }
 
   private Optional<String> refused(List<SeatClaim> claims) {
@@ -47,7 +47,7 @@ record SeatRefusal(Seat seat, Register register) {
   private String notInThisCase(Facts facts) {
     return name()
         + holderClause()
-        + " is not part of this case, since it is not so that "
+        + " does not apply to this case, because this condition is not met: "
         + subConditions(facts, Answer.NO);
   }
 
@@ -58,7 +58,7 @@ record SeatRefusal(Seat seat, Register register) {
 
   private String sinceClause(Facts facts) {
     String limbs = subConditions(facts, Answer.YES);
-    return limbs.isEmpty() ? "" : ", since " + limbs;
+    return limbs.isEmpty() ? "" : ", because " + limbs;
   }
 
   private String subConditions(Facts facts, Answer answer) {

@@ -93,9 +93,9 @@ public record SeatResolver(Register register, Body body, Appointments appointmen
     if (!offers.isEmpty()) {
       List<String> seats =
           offers.stream().map(o -> o.seat().name() + " as " + o.as().words()).toList();
-      return shownAs + " may take: " + Sentence.and(seats) + ".";
+      return shownAs + " can attend for: " + Sentence.and(seats) + ".";
     }
     String why = whyNot.isEmpty() ? "" : ": " + String.join("; ", whyNot);
-    return shownAs + " holds no seat on the " + body.name() + " for this case" + why + ".";
+    return shownAs + " is not a member of the " + body.name() + " for this case" + why + ".";
   }
 }

@@ -16,7 +16,7 @@ public record SeatTerms(
 
   /** Returns the terms for an attendee without a seat. */
   public static SeatTerms none() {
-    return new SeatTerms("no seat", Optional.empty(), 0, false, false);
+    return new SeatTerms("not a member", Optional.empty(), 0, false, false);
   }
 
   /**

@@ -176,9 +176,9 @@ public sealed interface Criterion {
     @Override
     public RuleDescription describe(Vocabulary words) {
       RuleDescription ruleDescription = of.describe(words);
-      String counts = meanwhile == Answer.YES ? "holds" : "does not hold";
+      String counts = meanwhile == Answer.YES ? "counts as met" : "counts as not met";
       return new RuleDescription(
-          ruleDescription.says() + " (while it is not known, this " + counts + ")",
+          ruleDescription.says() + " (until it is known, this " + counts + ")",
           ruleDescription.parts());
     }
   }
@@ -428,7 +428,7 @@ public sealed interface Criterion {
     public static final int OLDEST = 150;
 
     private static final String PARTLY =
-        " (the year, or the month and year, is not enough to tell: it needs the day)";
+        " (the full date is needed to check this)";
 
     /** Partial dates give a definite answer only if every possible date gives the same one. */
     @Override

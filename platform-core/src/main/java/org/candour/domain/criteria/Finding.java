@@ -36,8 +36,8 @@ public record Finding(String says, Answer answer, List<Finding> parts) {
     return answer == Answer.NOT_KNOWN
         ? "this is not known: " + joinDescriptions(deciding.stream())
         : Stream.of(
-                clause("this is so: ", deciding, Answer.YES),
-                clause("this is not so: ", deciding, Answer.NO))
+                clause("the following applies: ", deciding, Answer.YES),
+                clause("the following does not apply: ", deciding, Answer.NO))
             .flatMap(Optional::stream)
             .collect(Collectors.joining(", and "));
   }

@@ -51,6 +51,6 @@ public record DateOrderConstraint(Field earlier, Field later, boolean certain) {
    * Returns the error message. It omits the dates because it may be stored permanently as a flag.
    */
   public String message() {
-    return "“" + later.label() + "” lies before “" + earlier.label() + "”.";
+    return "“" + later.label() + "” cannot be before “" + earlier.label() + "”.";
   }
 }

@@ -139,10 +139,10 @@ public record Field(
                             id,
                             "“"
                                 + label
-                                + "” cannot lie in the future. You gave "
+                                + "” must not be in the future. You entered "
                                 + value.words()
                                 + ".")
-                        .withRemedy("Check the date. Leave it out while it is not known."));
+                        .withRemedy("Check the date, or leave it blank if you do not know it."));
   }
 
   /** Validates a value as an answer to this question. Empty if it is valid. */
@@ -154,7 +154,7 @@ public record Field(
     if (otherValue instanceof Value.Nil) {
       return none.isPresent()
           ? Optional.empty()
-          : Optional.of(Reason.input(id, "“" + label + "” is not answered with “none”."));
+          : Optional.of(Reason.input(id, "“" + label + "” cannot be answered with “none”."));
     }
     if (!accepts(otherValue)) {
       return Optional.of(Reason.input(id, "“" + label + "” " + kind.asks(options)));
@@ -171,14 +171,14 @@ public record Field(
   private Optional<Reason> rejectBareYesOrNo(Value value) {
     return open && value instanceof Value.Text text && OpenQuestion.isBareYesOrNo(text.text())
         ? Optional.of(
-            Reason.input(id, "“" + label + "” takes more than yes or no.")
-                .withRemedy("Say what you know, in words."))
+            Reason.input(id, "“" + label + "” needs more than a yes or no.")
+                .withRemedy("Enter the details."))
         : Optional.empty();
   }
 
   private Optional<Reason> validate(Value.Rows rows) {
     if (rows.rows().size() > most) {
-      return Optional.of(Reason.input(id, "“" + label + "” takes at most " + most + " entries."));
+      return Optional.of(Reason.input(id, "“" + label + "” can have no more than " + most + " entries."));
     }
     return IntStream.range(0, rows.rows().size())
         .boxed()
@@ -190,7 +190,7 @@ public record Field(
     Optional<String> unknown =
         row.keySet().stream().filter(this::isUnknownPart).sorted().findFirst();
     return unknown
-        .map(part -> entryError(number, "“" + part + "” is not asked."))
+        .map(part -> entryError(number, "“" + part + "” is not a question on this form."))
         .or(() -> parts.stream().flatMap(part -> validate(number, part, row).stream()).findFirst());
   }
 
@@ -204,7 +204,7 @@ public record Field(
       return part.needed()
           ? Optional.of(
               entryError(number, "“" + part.field().label() + "” has no answer.")
-                  .withRemedy("Answer it, or say that it is not known."))
+                  .withRemedy("Enter an answer, or say that it is not known."))
           : Optional.empty();
     }
     return part.field()

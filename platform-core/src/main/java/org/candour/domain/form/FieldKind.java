@@ -8,18 +8,17 @@ import org.candour.domain.criteria.Value;
 
 /** The data type of a field. Every kind also accepts "not known". */
 public enum FieldKind {
-  YES_NO(Value.YesNo.class, "takes yes, no or not known"),
-  CHOICE(Value.Choice.class, "takes one of"),
+  YES_NO(Value.YesNo.class, "must be yes, no or not known"),
+  CHOICE(Value.Choice.class, "must be one of"),
   DAY(
       Value.Moment.class,
-      "takes a date, such as 14 1 2026, or as much of it as is known: the month and year, or the"
-          + " year"),
-  MOMENT(Value.Moment.class, "takes a date, with a time if you know it"),
-  NUMBER(Value.Whole.class, "takes a whole number"),
-  TEXT(Value.Text.class, "takes text of one line, of at most 200 characters"),
-  NARRATIVE(Value.Text.class, "takes text of at most 20,000 characters"),
-  GROUP(Value.Rows.class, "takes one entry for each"),
-  CHRONOLOGY(Value.Rows.class, "takes one entry for each thing that happened");
+      "must be a date, like 14 1 2026. If you do not know the full date, enter the month" + " and year, or the year"),
+  MOMENT(Value.Moment.class, "must be a date, with a time if you know it"),
+  NUMBER(Value.Whole.class, "must be a whole number"),
+  TEXT(Value.Text.class, "must be one line of 200 characters or fewer"),
+  NARRATIVE(Value.Text.class, "must be 20,000 characters or fewer"),
+  GROUP(Value.Rows.class, "must be a list of entries"),
+  CHRONOLOGY(Value.Rows.class, "must have one entry for each event");
 
   /** The maximum length of single-line text, in characters. */
   public static final int LONGEST_TEXT = 200;

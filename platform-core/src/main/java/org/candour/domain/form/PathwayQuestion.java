@@ -62,7 +62,7 @@ public record PathwayQuestion(
                     field
                         .upTo(number)
                         .withHint(
-                            "One entry for each of these, in the same order. "
+                            "Add one entry for each of these, in the same order. "
                                 + each.map(fact -> fact.words(facts.of(fact.id()))).orElse("")),
                     rule,
                     onlyFor,
@@ -95,8 +95,8 @@ public record PathwayQuestion(
                   .withRemedy(
                       field
                           .none()
-                          .map(none -> "Answer it, or choose “" + none + "”.")
-                          .orElse("Answer it. If there is nothing to report, say so.")));
+                          .map(none -> "Enter an answer, or select “" + none + "”.")
+                          .orElse("Enter an answer. If there is nothing to report, say so.")));
     }
     return field.validate(value).or(() -> checkAllowedAnswer(value.open()));
   }
@@ -136,14 +136,14 @@ public record PathwayQuestion(
             field.id(),
             "“"
                 + field.label()
-                + "” takes one entry for each of “"
+                + "” needs one entry for each of “"
                 + each.map(Field::label).orElse("")
                 + "”: there are "
                 + number
-                + ", and you gave "
+                + ", and you entered "
                 + given
                 + ".")
-        .withRemedy("Give them in the same order. Where there is nothing to say, say so.");
+        .withRemedy("Enter them in the same order. If there is nothing to report for one, say so.");
   }
 
   private Optional<Reason> checkAllowedAnswer(Value value) {
@@ -155,7 +155,7 @@ public record PathwayQuestion(
                         r,
                         field.id(),
                         "“" + field.label() + "” " + describeAnswer(value) + r.says())
-                    .withRemedy("Answer it differently once that is so."));
+                    .withRemedy("Change your answer once this requirement is met."));
   }
 
   /**
@@ -164,8 +164,8 @@ public record PathwayQuestion(
    */
   private String describeAnswer(Value value) {
     return field.personal()
-        ? "is not answered as it has to be. "
-        : "is answered " + field.labelOf(code(value)) + ". ";
+        ? "does not meet the requirement. "
+        : "has the answer " + field.labelOf(code(value)) + ". ";
   }
 
   private static String code(Value value) {

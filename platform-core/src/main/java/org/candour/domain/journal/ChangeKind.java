@@ -24,10 +24,10 @@ import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 public enum ChangeKind {
   CASE_REFERRED("A case is referred"),
   REVIEW_OPENED("Another review is opened in a case"),
-  STEP_DONE("A step is done, or an agency answers"),
-  DECISION_MADE("A decision is made, answered or settled"),
-  ACTION_CHANGED("Actions are agreed, changed or reported on"),
-  ANSWERS_ERASED("Answers are erased for good"),
+  STEP_DONE("A task is completed or an agency sends a return"),
+  DECISION_MADE("A decision is recorded, responded to or settled"),
+  ACTION_CHANGED("An action is agreed, changed or updated"),
+  ANSWERS_ERASED("Personal information is permanently erased"),
   CASE_CHANGED("Anything else is recorded in a case");
 
   private final String says;

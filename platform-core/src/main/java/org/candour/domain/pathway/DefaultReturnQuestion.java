@@ -17,8 +17,8 @@ final class DefaultReturnQuestion {
   private static final Field FIELD =
       new Field(
           "what-is-known",
-          "What does your agency know?",
-          Optional.of("Write it here, attach files, or do both."),
+          "What information does your agency hold?",
+          Optional.of("Enter it here, attach files, or both."),
           FieldKind.NARRATIVE,
           List.of(),
           true);

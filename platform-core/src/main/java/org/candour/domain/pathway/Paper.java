@@ -93,9 +93,9 @@ public record Paper(
     /** Describes the audience and its period of access, for a list. */
     public String words(UnaryOperator<String> step) {
       return who.said()
-          + once.map(id -> ", once they have done " + step.apply(id)).orElse("")
-          + after.map(id -> ", from when " + step.apply(id) + " is done").orElse("")
-          + until.map(id -> ", until " + step.apply(id) + " is done").orElse("");
+          + once.map(id -> ", once they have completed " + step.apply(id)).orElse("")
+          + after.map(id -> ", after " + step.apply(id) + " is completed").orElse("")
+          + until.map(id -> ", until " + step.apply(id) + " is completed").orElse("");
     }
   }
 }

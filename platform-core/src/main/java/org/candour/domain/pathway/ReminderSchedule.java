@@ -60,7 +60,7 @@ public record ReminderSchedule(Optional<Rule> rule, List<Reminder> reminders) {
       String when =
           days
               + (days == 1 ? " working day " : " working days ")
-              + (overdue ? "after the last day" : "before the last day");
+              + (overdue ? "after the due date" : "before the due date");
       if (tells.isEmpty()) {
         return RuleDescription.of(when);
       }
@@ -69,8 +69,8 @@ public record ReminderSchedule(Optional<Rule> rule, List<Reminder> reminders) {
           when
               + "; then "
               + who
-              + (ofThatAgency ? ", as far as they are of the agency that owes it," : "")
-              + (tells.size() == 1 ? " is told too" : " are told too"));
+              + (ofThatAgency ? ", if they belong to the agency responsible," : "")
+              + (tells.size() == 1 ? " is also notified" : " are also notified"));
     }
   }
 

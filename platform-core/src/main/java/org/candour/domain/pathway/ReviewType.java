@@ -107,7 +107,7 @@ public record ReviewType(
     Rule rule = duties.get(0).rule();
     return new ReviewType(
         OF_CASE,
-        "The case itself",
+        "The case as a whole",
         "case",
         rule,
         Optional.empty(),

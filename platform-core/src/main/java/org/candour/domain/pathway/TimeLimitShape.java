@@ -64,7 +64,7 @@ public sealed interface TimeLimitShape {
     @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
       return RuleDescription.of(
-          "It may not be done before "
+          "It cannot be done before "
               + window.opens().since(anchor.name())
               + ", and is due no later than "
               + window.closes().since(anchor.name())
@@ -87,7 +87,7 @@ public sealed interface TimeLimitShape {
     @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
       return RuleDescription.of(
-          "It may not be planned or done before " + gap.gap().since(anchor.name()) + ".");
+          "It cannot be planned or done before " + gap.gap().since(anchor.name()) + ".");
     }
   }
 
@@ -110,7 +110,7 @@ public sealed interface TimeLimitShape {
     @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
       return new RuleDescription(
-          "It is due at the earliest of these:",
+          "It is due on the earliest of these dates:",
           of.stream().map(within -> RuleDescription.of(within.limitText())).toList());
     }
   }
@@ -129,7 +129,7 @@ public sealed interface TimeLimitShape {
 
     @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
-      return RuleDescription.of("The day is set case by case. " + says);
+      return RuleDescription.of("The date is set for each case. " + says);
     }
   }
 
@@ -155,7 +155,7 @@ public sealed interface TimeLimitShape {
               + gap.gap().words()
               + " before "
               + anchor.name()
-              + ". What is planned may come no sooner after it.");
+              + ". The planned event cannot take place any sooner after it.");
     }
   }
 
@@ -183,11 +183,11 @@ public sealed interface TimeLimitShape {
     @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
       return RuleDescription.of(
-          "It may not be planned or done within "
+          "It cannot be planned or done within "
               + gap.words()
-              + " before or after this: "
+              + " before or after: "
               + anchor.name()
-              + (eachYear ? ", or of that day in any later year." : "."));
+              + (eachYear ? ", or of its anniversary." : "."));
     }
   }
 
@@ -214,7 +214,7 @@ public sealed interface TimeLimitShape {
     @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
       return RuleDescription.of(
-          "It may not be planned or done " + BlackoutDays.OfTheWeek.describeDays(days) + ".");
+          "It cannot be planned or done " + BlackoutDays.OfTheWeek.describeDays(days) + ".");
     }
   }
 
@@ -232,7 +232,7 @@ public sealed interface TimeLimitShape {
 
     @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
-      return RuleDescription.of("It may not be planned or done " + days.words() + ".");
+      return RuleDescription.of("It cannot be planned or done " + days.words() + ".");
     }
   }
 
@@ -256,13 +256,13 @@ public sealed interface TimeLimitShape {
     @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
       return RuleDescription.of(
-          "It is to be done "
+          "It is due "
               + recurrence.words()
-              + ", counted from this: "
+              + ", counted from: "
               + anchor.name()
               + until
-                  .map(step -> ". It ends when “" + steps.apply(step) + "” is done.")
-                  .orElse(". It goes on as long as the review is asked for."));
+                  .map(step -> ". It ends when “" + steps.apply(step) + "” is completed.")
+                  .orElse(". It continues for as long as the review is needed."));
     }
   }
 }

@@ -19,9 +19,9 @@ public record DifferentAgencies(int count, RemoteAttendanceRule remote) implemen
         counted.heads().stream().flatMap(head -> head.agency().stream()).distinct().toList();
     int here = agencies.size();
     String says =
-        "People of "
+        "Representatives of "
             + here
-            + (here == 1 ? " agency are here; " : " different agencies are here; ")
+            + (here == 1 ? " agency are present; " : " different agencies are present; ")
             + count
             + " needed.";
     QuorumRequirement need =
@@ -31,7 +31,7 @@ public record DifferentAgencies(int count, RemoteAttendanceRule remote) implemen
             here,
             Headcount.names(counted.heads().stream()),
             says,
-            "somebody of "
+            "a representative from "
                 + (count - here)
                 + " more "
                 + (count - here == 1 ? "agency" : "agencies"),
@@ -41,7 +41,7 @@ public record DifferentAgencies(int count, RemoteAttendanceRule remote) implemen
 
   @Override
   public String words() {
-    return "People of at least " + count + " different agencies.";
+    return "Representatives of at least " + count + " different agencies.";
   }
 
   @Override

@@ -49,10 +49,10 @@ public record Headcount(List<CountedPerson> heads, List<UncountedAttendee> notCo
       return Optional.of("is " + attendee.as().words() + ", not a member");
     }
     if (attendee.seat().isEmpty()) {
-      return Optional.of("holds no seat for this case");
+      return Optional.of("is not a member for this case");
     }
     return attendee.proxyOfAnotherAgency()
-        ? Optional.of("acts for another agency than the one whose seat it is")
+        ? Optional.of("is representing an agency other than their own")
         : Optional.empty();
   }
 
@@ -68,14 +68,14 @@ public record Headcount(List<CountedPerson> heads, List<UncountedAttendee> notCo
     }
     return Optional.of(
         attendee.as() == AttendanceClass.DEPUTY
-            ? "deputises for a member who is here; the two count once"
-            : "sits in a seat that is already filled");
+            ? "is deputising for a member who is present, so the two count as one"
+            : "is attending for a place that is already filled");
   }
 
   private static Optional<String> alreadyCounted(
       Attendee attendee, Map<PersonId, List<Attendee>> seated) {
     return seated.containsKey(attendee.person())
-        ? Optional.of("sits in two seats and counts once")
+        ? Optional.of("fills two places but counts once")
         : Optional.empty();
   }
 

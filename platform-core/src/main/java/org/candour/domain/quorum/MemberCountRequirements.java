@@ -21,10 +21,10 @@ final class MemberCountRequirements {
                 + members(needed)
                 + " needed"
                 + qualifier
-                + (count == 1 ? " is here." : " are here.")
+                + (count == 1 ? " is present." : " are present.")
             : members(count)
                 + qualifier
-                + (count == 1 ? " is here; " : " are here; ")
+                + (count == 1 ? " is present; " : " are present; ")
                 + needed
                 + " needed.";
     List<String> names = Headcount.names(here.stream());

@@ -19,6 +19,6 @@ final class QuorumHeadcounts {
   private static Optional<String> seatExclusion(Attendee attendee) {
     return attendee.terms().counts()
         ? Optional.empty()
-        : Optional.of("sits in a seat that does not count towards quorum");
+        : Optional.of("does not count towards the quorum");
   }
 }

@@ -31,7 +31,7 @@ public record QuorumNotSet(Optional<Quorum> recommended, boolean adopted) implem
   private String recommendationResult(QuorumVerdict would) {
     return recommendation()
         + (would.allows() ? " That would be met." : " That would not be met.")
-        + " It binds only once the partnership adopts it.";
+        + " It will only apply if the partnership adopts it.";
   }
 
   private String recommendation() {

@@ -49,10 +49,10 @@ public record QuorumParty(Kind kind, String id, String label) {
   }
 
   String requirementText() {
-    return kind == Kind.POST ? label : "someone from " + label;
+    return kind == Kind.POST ? label : "a representative from " + label;
   }
 
   String absenceMessage() {
-    return kind == Kind.POST ? "Not here: " + label + "." : "There is no one from " + label + ".";
+    return kind == Kind.POST ? "Not present: " + label + "." : "There is no representative from " + label + ".";
   }
 }

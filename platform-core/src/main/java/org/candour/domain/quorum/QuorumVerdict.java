@@ -12,7 +12,7 @@ import org.candour.domain.rule.Sentence;
  */
 public record QuorumVerdict(
     State state, String says, List<QuorumRequirement> needs, List<UncountedAttendee> notCounted) {
-  static final String NOT_SET = "Quorum is not set by this framework.";
+  static final String NOT_SET = "Quorum is not set in the policy.";
 
   public QuorumVerdict {
     needs = List.copyOf(needs);
@@ -39,7 +39,7 @@ public record QuorumVerdict(
     return allows()
         ? new QuorumVerdict(
             State.NOT_QUORATE,
-            "Nobody with a seat is recorded as being there. " + says,
+            "No members are recorded as present. " + says,
             state == State.NOT_SET ? List.of() : needs, // a recommendation is not a requirement
             notCounted)
         : this;
@@ -75,6 +75,6 @@ public record QuorumVerdict(
     String noun = asked == 1 ? " representative " : " representatives ";
     return asked == 0
         ? ""
-        : ": " + here + " of " + asked + " required" + noun + (here == 1 ? "is here" : "are here");
+        : ": " + here + " of " + asked + " required" + noun + (here == 1 ? "is present" : "are present");
   }
 }

@@ -12,9 +12,9 @@ import org.candour.domain.body.MeetingMode;
  * source document is silent, that interpretation is marked for the partnership to confirm.
  */
 public enum RemoteAttendanceRule {
-  COUNTS("Whoever takes part online counts."),
+  COUNTS("Members who join online count."),
   NOT_SAID(""),
-  DOES_NOT_COUNT("Whoever takes part online does not count.");
+  DOES_NOT_COUNT("Members who join online do not count.");
 
   private final String words;
 
@@ -29,7 +29,7 @@ public enum RemoteAttendanceRule {
 
   Optional<String> refusal(Attendee attendee) {
     return this == DOES_NOT_COUNT && attendee.mode() == MeetingMode.REMOTE
-        ? Optional.of("takes part remotely, which does not count towards this quorum")
+        ? Optional.of("is attending online, which does not count towards this quorum")
         : Optional.empty();
   }
 }

@@ -30,10 +30,10 @@ public record SeatClass(Optional<String> tag, boolean others, String label) {
   }
 
   /**
-   * Describes the subset: "seats", "seats of the statutory partners", "seats of others than the
+   * Describes the subset: "places", "places for the statutory partners", "places for members other than the
    * statutory partners".
    */
   public String words() {
-    return tag.map(t -> "seats of " + (others ? "others than " : "") + label).orElse("seats");
+    return tag.map(t -> "places for " + (others ? "members other than " : "") + label).orElse("places");
   }
 }

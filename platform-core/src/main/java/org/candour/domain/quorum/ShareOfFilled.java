@@ -29,7 +29,7 @@ public record ShareOfFilled(Threshold bar, SeatClass of, RemoteAttendanceRule re
   private QuorumRequirement need(List<CountedPerson> here, int filled) {
     int needed = of.tag().isEmpty() ? Math.max(1, bar.needed(filled)) : bar.needed(filled);
     List<String> names = Headcount.names(here.stream());
-    String says = here.size() + " here of the " + needed + " needed: " + requirementText(filled);
+    String says = here.size() + " present of the " + needed + " needed: " + requirementText(filled);
     int more = Math.max(0, needed - here.size());
     return new QuorumRequirement(label(), needed, here.size(), names, says, more(more), false);
   }
@@ -50,7 +50,7 @@ public record ShareOfFilled(Threshold bar, SeatClass of, RemoteAttendanceRule re
         here.size(),
         Headcount.names(here.stream()),
         says,
-        "a record of who holds the seats",
+        "an up-to-date list of members",
         false);
   }
 

@@ -21,8 +21,8 @@ public record RuleDescription(String says, List<RuleDescription> parts) {
   /** Prefixes a lead-in, as in "It is met when all of these are so:". */
   public RuleDescription after(String beginning) {
     return parts.isEmpty()
-        ? of(beginning + " this is so: " + says)
-        : new RuleDescription(beginning + " " + says.replaceFirst(":$", " are so:"), parts);
+        ? of(beginning + " this applies: " + says)
+        : new RuleDescription(beginning + " " + says.replaceFirst(":$", " apply:"), parts);
   }
 
   /** Flattens the description to one line, with nested items in parentheses. */

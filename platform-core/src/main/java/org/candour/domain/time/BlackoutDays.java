@@ -106,7 +106,7 @@ public sealed interface BlackoutDays
           + gap.words()
           + " of "
           + LondonTime.format(event.day())
-          + " or of that day in any later year";
+          + " or of its anniversary";
     }
   }
 
@@ -148,7 +148,7 @@ public sealed interface BlackoutDays
      */
     public static String describeDays(Set<DayOfWeek> days) {
       return days.isEmpty()
-          ? "on a day on which nobody works"
+          ? "on a non-working day"
           : "on a "
               + days.stream()
                   .sorted()

@@ -97,9 +97,9 @@ public record DeadlineCalculation(
 
   private String provisionalNote() {
     return provisional
-        ? ". Provisional: bank holidays are published up to "
+        ? ". Provisional: bank holidays have only been published up to "
             + LondonTime.format(calendar.knownUntil())
-            + ", so this date may move"
+            + ", so this date may change"
         : "";
   }
 }

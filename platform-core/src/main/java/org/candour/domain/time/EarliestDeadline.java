@@ -42,6 +42,6 @@ public record EarliestDeadline(List<DeadlineCalculation> reckonings) {
         .map(DeadlineCalculation::words)
         .collect(
             Collectors.joining(
-                "; ", governing().words() + ". This is the earliest. Also counted: ", ""));
+                "; ", governing().words() + ". This is the earliest deadline. Also applies: ", ""));
   }
 }

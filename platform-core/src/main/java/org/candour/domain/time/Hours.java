@@ -45,7 +45,7 @@ public record Hours(int count) implements Limit {
   public String explain(DeadlineCalculation reckoning) {
     EventTime anchor = reckoning.anchor();
     return anchor.dayOnly()
-        ? words() + " from the start of " + anchor.words() + ", because the hour is not known"
+        ? words() + " from the start of " + anchor.words() + ", because the time is not known"
         : words() + " after " + anchor.words();
   }
 

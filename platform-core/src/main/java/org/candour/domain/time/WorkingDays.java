@@ -61,7 +61,7 @@ public record WorkingDays(int count, CountingConvention counting) implements Lim
   @Override
   public String since(String event) {
     return inclusive()
-        ? "working day " + count + ", with this as day 1: " + event
+        ? "working day " + count + ", where day 1 is: " + event
         : Limit.super.since(event);
   }
 

@@ -140,7 +140,7 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
             grant ->
                 new Party(
                     Parties.person(grant.getKey()),
-                    "On request, until " + LondonTime.format(grant.getValue()),
+                    "Access granted until " + LondonTime.format(grant.getValue()),
                     Optional.of(grant.getValue())))
         .toList();
   }

@@ -37,8 +37,8 @@ record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
             .map(
                 person ->
                     part.contact().equals(Optional.of(person))
-                        ? party(Parties.contact(agency, person), "Contact of " + name)
-                        : party(Parties.representative(agency, person), "Answers for " + name));
+                        ? party(Parties.contact(agency, person), "Contact for " + name)
+                        : party(Parties.representative(agency, person), "Representative of " + name));
     if (part.contact().isPresent()) {
       return named;
     }

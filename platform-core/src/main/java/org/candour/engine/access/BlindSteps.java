@@ -73,9 +73,9 @@ record BlindSteps(CaseReader reader, Assessment whole) {
     String says =
         "“"
             + other.name()
-            + "” is not shown to you until it and “"
+            + "” will be shown to you when both it and “"
             + step.name()
-            + "” have both been recorded.";
+            + "” have been recorded.";
     return new HiddenStep(review.review(), other, Reason.of(step.rule(), says));
   }
 

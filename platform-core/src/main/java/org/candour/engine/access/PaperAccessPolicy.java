@@ -95,7 +95,7 @@ public record PaperAccessPolicy(
     List<String> who =
         paper.seenBy().stream().map(access -> access.who().said()).distinct().toList();
     return Reason.authority(
-            "“" + paper.name() + "” is for " + Sentence.and(who) + ". " + paper.rule().says())
+            "“" + paper.name() + "” can only be read by " + Sentence.and(who) + ". " + paper.rule().says())
         .withRule(paper.rule())
         .withRemedy("Ask the business unit if you need to see it.");
   }
@@ -110,12 +110,12 @@ public record PaperAccessPolicy(
         .until()
         .filter(this::done)
         .ifPresent(s -> conditions.add("only until " + quotedStepName(s)));
-    access.once().ifPresent(s -> conditions.add("once they have done " + quotedStepName(s)));
+    access.once().ifPresent(s -> conditions.add("once they have completed " + quotedStepName(s)));
     return Reason.of(
         paper.rule(),
         "“"
             + paper.name()
-            + "” is seen by "
+            + "” can be read by "
             + access.who().said()
             + " "
             + Sentence.and(conditions)

@@ -46,12 +46,12 @@ public record ActionValidator(
     }
     if (!authority.isBusinessUnit(proposal.by().person())) {
       judgement.addViolation(
-          Reason.authority("The business unit keeps the recommendations and actions of a case.")
+          Reason.authority("Only the business unit can manage recommendations and actions.")
               .withRemedy("Ask the business unit to record it."));
     }
     if (event instanceof Recommended recommended) {
       validateOrigin(recommended.review(), recommended.step());
-      requireText(recommended, Recommended.TEXT, "Say what is recommended.");
+      requireText(recommended, Recommended.TEXT, "Enter the recommendation.");
     } else if (event instanceof ActionsReminded actionsReminded) {
       validateReminder(actionsReminded);
     } else if (event instanceof ActionAgreed actionAgreed) {
@@ -67,7 +67,7 @@ public record ActionValidator(
 
   private void validateReminder(ActionsReminded actionsReminded) {
     if (actionsReminded.actions().isEmpty()) {
-      judgement.addViolation(Reason.input("actions", "Choose at least one action."));
+      judgement.addViolation(Reason.input("actions", "Select at least one action."));
     }
     actionsReminded.actions().stream()
         .sorted()
@@ -76,20 +76,20 @@ public record ActionValidator(
         .forEach(
             action ->
                 judgement.addViolation(
-                    Reason.integrity("actions", "Nobody owes anything in one of these actions.")
-                        .withRemedy("Choose actions that are open.")));
+                    Reason.integrity("actions", "One of these actions is no longer outstanding.")
+                        .withRemedy("Select open actions only.")));
   }
 
   private void validateAgreed(ActionAgreed actionAgreed) {
     validateOrigin(actionAgreed.review(), actionAgreed.step());
-    requireText(actionAgreed, ActionAgreed.TEXT, "Say what is to be done.");
+    requireText(actionAgreed, ActionAgreed.TEXT, "Enter the action to be taken.");
     if (actionAgreed
         .recommendation()
         .filter(id -> now.plan().recommendation(id).isEmpty())
         .isPresent()) {
       judgement.addViolation(
-          Reason.integrity("recommendation", "There is no such recommendation in this case.")
-              .withRemedy("Choose one of the recommendations of this case, or write a new one."));
+          Reason.integrity("recommendation", "That recommendation is not part of this case.")
+              .withRemedy("Select one of this case’s recommendations, or add a new one."));
     }
     validateOwner(actionAgreed.agency(), actionAgreed.person(), actionAgreed.by());
   }
@@ -97,17 +97,17 @@ public record ActionValidator(
   private void validateChange(ActionChanged actionChanged, ActionStatus action) {
     if (!action.state().isOpen()) {
       judgement.addViolation(
-          Reason.integrity("action", "That action is not open any more.")
-              .withRemedy("Open it again first."));
+          Reason.integrity("action", "This action is no longer open.")
+              .withRemedy("Reopen it first."));
     }
     if (actionChanged.agency().equals(action.agency())
         && actionChanged.person().equals(action.person())
         && actionChanged.by().equals(action.by())) {
       judgement.addViolation(
-          Reason.input("by", "That is who has it, and its last day, already.")
-              .withRemedy("Choose another owner or another day."));
+          Reason.input("by", "The action already has this owner and due date.")
+              .withRemedy("Change the owner or the due date."));
     }
-    requireText(actionChanged, REASON, "Say why it is changed.");
+    requireText(actionChanged, REASON, "Enter a reason for the change.");
     validateOwner(actionChanged.agency(), actionChanged.person(), actionChanged.by());
   }
 
@@ -116,40 +116,40 @@ public record ActionValidator(
     if (!authority.isBusinessUnit(by) && !authority.represents(by, action.agency())) {
       judgement.addViolation(
           Reason.authority(
-                  "How far this action has come is said by "
+                  "Progress on this action can only be updated by "
                       + framework.register().agencyName(action.agency())
-                      + ", or by the business unit.")
+                      + " or the business unit.")
               .withRemedy("Ask one of them to record it."));
     }
     if (!action.state().isOpen()) {
       judgement.addViolation(
-          Reason.integrity("action", "That action is not open any more.")
-              .withRemedy("Ask the business unit to open it again."));
+          Reason.integrity("action", "This action is no longer open.")
+              .withRemedy("Ask the business unit to reopen it."));
     }
     requireText(
         actionReported,
         ActionReported.TEXT,
         switch (actionReported.progress()) {
-          case UNDER_WAY -> "Say what has been done so far.";
-          case DONE -> "Say what was done, and what has changed by it.";
-          case CANNOT -> "Say why it cannot be done.";
+          case UNDER_WAY -> "Enter what has been done so far.";
+          case DONE -> "Enter what was done and what difference it has made.";
+          case CANNOT -> "Enter why the action cannot be completed.";
         });
     if (actionReported.progress() == ActionReported.Progress.DONE
         && proposal.happened().day().isAfter(action.by())) {
-      judgement.flagLate("It was to be done by " + LondonTime.format(action.by()) + ".");
+      judgement.flagLate("It was due on " + LondonTime.format(action.by()) + ".");
     }
   }
 
   private void validateResponse(ActionAnswered actionAnswered, ActionStatus action) {
     if (actionAnswered.accepted() && !action.state().waits()) {
       judgement.addViolation(
-          Reason.integrity("action", "Nothing waits to be accepted of that action.")
-              .withRemedy("It is accepted once its owner has reported that it is done."));
+          Reason.integrity("action", "This action is not awaiting sign-off.")
+              .withRemedy("You can sign it off when its owner has marked it as complete."));
     } else if (!actionAnswered.accepted() && action.state().isOpen()) {
-      judgement.addViolation(Reason.integrity("action", "That action is open already."));
+      judgement.addViolation(Reason.integrity("action", "This action is already open."));
     }
     if (!actionAnswered.accepted()) {
-      requireText(actionAnswered, ActionReported.TEXT, "Say what is still to be done.");
+      requireText(actionAnswered, ActionReported.TEXT, "Enter what still needs to be done.");
     }
   }
 
@@ -157,8 +157,8 @@ public record ActionValidator(
     Optional<ActionStatus> action = now.plan().action(id);
     if (action.isEmpty()) {
       judgement.addViolation(
-          Reason.integrity("action", "There is no such action in this case.")
-              .withRemedy("Choose one of the actions of this case."));
+          Reason.integrity("action", "That action is not part of this case.")
+              .withRemedy("Select one of this case’s actions."));
     }
     return action;
   }
@@ -169,13 +169,13 @@ public record ActionValidator(
         review.equals(ReviewType.OF_CASE) ? Optional.empty() : now.review(review);
     if (reviewStatus.isEmpty()) {
       judgement.addViolation(
-          Reason.integrity("review", "This case has no such review.")
-              .withRemedy("Choose one of the reviews of this case."));
+          Reason.integrity("review", "That review is not part of this case.")
+              .withRemedy("Select one of this case’s reviews."));
     } else if (step.filter(id -> reviewStatus.get().step(id).isEmpty()).isPresent()) {
       judgement.addViolation(
-          Reason.integrity("step", "This review has no such step.")
+          Reason.integrity("step", "That step is not part of this review.")
               .withRemedy(
-                  "Choose one of the steps of “" + reviewStatus.get().type().name() + "”."));
+                  "Select a step from “" + reviewStatus.get().type().name() + "”."));
     }
   }
 
@@ -186,26 +186,25 @@ public record ActionValidator(
               .map(" "::concat)
               .orElse("");
       judgement.addViolation(
-          Reason.input("agency", "Choose the agency that is to do it." + nearest));
+          Reason.input("agency", "Select the agency responsible for the action." + nearest));
     } else if (person.filter(who -> !authority.represents(who, agency)).isPresent()) {
       judgement.addViolation(
           Reason.integrity(
                   "person",
-                  "That person holds nothing for " + framework.register().agencyName(agency) + ".")
-              .withRemedy("Choose somebody of that agency, or let the agency say who does it."));
+                  "That person has no role with " + framework.register().agencyName(agency) + ".")
+              .withRemedy("Select a person from that agency, or leave it for the agency to name one."));
     }
     if (person.filter(AccessRecord.of(caseFile.journal()).excluded()::containsKey).isPresent()) {
       judgement.addViolation(
           Reason.integrity("person", "That person has a conflict of interest in this case.")
-              .withRemedy("Choose somebody else."));
+              .withRemedy("Select a different person."));
     }
     if (by.isBefore(proposal.happened().day())) {
       judgement.addViolation(
           Reason.integrity(
-                  "by", LondonTime.format(by) + " is before the day on which this happened.")
+                  "by", LondonTime.format(by) + " is before the date this was agreed.")
               .withRemedy(
-                  "Give a later day. If it was agreed earlier, record it as a report with the day"
-                      + " on which that was."));
+                  "Enter a later date. If it was agreed earlier, record it as a past event" + " with that date."));
     }
   }
 

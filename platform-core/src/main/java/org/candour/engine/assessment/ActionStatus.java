@@ -40,12 +40,12 @@ public record ActionStatus(
   public enum State {
     /** No progress has been reported yet. */
     AGREED("Not started"),
-    UNDER_WAY("Under way"),
+    UNDER_WAY("In progress"),
     /** Awaiting review by the business unit. */
-    DONE("Reported as done"),
-    CANNOT("Reported as not possible"),
-    ACCEPTED("Done"),
-    GIVEN_UP("Closed without being done");
+    DONE("Awaiting sign-off"),
+    CANNOT("Cannot be completed"),
+    ACCEPTED("Completed"),
+    GIVEN_UP("Closed, not completed");
 
     private final String words;
 

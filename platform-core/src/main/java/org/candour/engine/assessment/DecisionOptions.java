@@ -49,7 +49,7 @@ public record DecisionOptions(Facts facts) {
     return Reason.of(option.rule().orElse(decision.rule()), "option", says)
         .withRemedy(
             no
-                ? "Choose another option."
-                : "Record what is known about it in the facts of the case.");
+                ? "Select a different option."
+                : "Add this information to the case details.");
   }
 }

@@ -87,9 +87,9 @@ public record DeemedAnswerResolver(ReviewType type, Instant about) {
             "step",
             "“"
                 + endorsement.name()
-                + "” was not answered in time, and silence means: "
+                + "” had no response by the deadline, so the policy treats the response as: "
                 + outcome.label()
-                + ". The time was "
+                + ". The deadline was "
                 + due.says()));
   }
 }

@@ -95,9 +95,9 @@ public final class DisagreementBlocks {
     String on = "“" + bar.on().step().name() + "”";
     String says =
         open
-            ? what + " has to wait: there is an open disagreement on " + on + "."
+            ? what + " cannot go ahead: there is an open disagreement on " + on + "."
             : what
-                + " has to wait: the disagreement on "
+                + " cannot go ahead: the disagreement on "
                 + on
                 + " was settled by "
                 + settlerName(bar)
@@ -108,18 +108,18 @@ public final class DisagreementBlocks {
         .withRemedy(
             (who.isEmpty()
                     ? "Settle the disagreement first."
-                    : "It opens again when it is settled by " + who + ".")
+                    : "It can go ahead once the disagreement is settled by " + who + ".")
                 + exemptionHint(bar.block()));
   }
 
   private String settlerName(ActiveBlock bar) {
-    return bar.at().settles(facts).map(Owner::name).orElse("somebody who does not open it again");
+    return bar.at().settles(facts).map(Owner::name).orElse("a person or group that cannot allow it to go ahead");
   }
 
   private String exemptionHint(EscalationPath.Block block) {
     return block
         .unless()
-        .map(c -> " It may be done all the same once this is recorded: " + missing(c) + ".")
+        .map(c -> " It can still go ahead if you record the following: " + missing(c) + ".")
         .orElse("");
   }
 

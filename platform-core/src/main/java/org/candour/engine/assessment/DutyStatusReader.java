@@ -49,7 +49,7 @@ record DutyStatusReader(ReviewJournalIndex review, Register register) {
 
   private Optional<StepStatus> byReferral(Step.Obligation step) {
     return step.byReferral()
-        ? Optional.of(StepStatus.met(step, review.opening(), "done", "Done by the referral"))
+        ? Optional.of(StepStatus.met(step, review.opening(), "done", "Completed at referral"))
         : Optional.empty();
   }
 
@@ -64,7 +64,7 @@ record DutyStatusReader(ReviewJournalIndex review, Register register) {
       return Optional.empty();
     }
     return Optional.of(
-        StepStatus.met(step, latest(step, asked), "done", "All have answered").answeredBy(answers));
+        StepStatus.met(step, latest(step, asked), "done", "All returns received").answeredBy(answers));
   }
 
   private Map<String, String> answers(Step.Obligation step) {

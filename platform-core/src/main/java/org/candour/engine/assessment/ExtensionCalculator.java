@@ -78,7 +78,7 @@ record ExtensionCalculator(ReviewType type, ReviewJournalIndex review, TimeLimit
                         + LondonTime.format(day)
                         + ", because “"
                         + first.name()
-                        + "” was given more time"));
+                        + "” was extended"));
   }
 
   private Optional<DeadlineCalculation> closes(TimeLimit limit) {

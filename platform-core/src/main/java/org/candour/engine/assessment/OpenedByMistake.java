@@ -31,12 +31,12 @@ public record OpenedByMistake(long place, EventTime when, Optional<String> inste
             "This case was closed on "
                 + when.words()
                 + ", because it was opened by mistake."
-                + instead.map(other -> " The case is " + other + ".").orElse(""))
+                + instead.map(other -> " The correct case is " + other + ".").orElse(""))
         .withRemedy(
             instead
                 .map(other -> "Record it in case " + other + ".")
                 .orElse(
-                    "If the case was meant after all, ask the business unit to withdraw entry "
+                    "If the case should not have been closed, ask the business unit to" + " withdraw entry "
                         + place
                         + "."));
   }

@@ -100,15 +100,15 @@ public final class OwnerVacancyCheck {
 
   private static String messageFor(Owner owner) {
     if (owner instanceof Owner.HolderOf) {
-      return "Nobody holds this post";
+      return "This role is vacant";
     }
     if (owner instanceof Owner.OfBody) {
-      return "Nobody has a seat in this body";
+      return "This group has no members";
     }
     return owner instanceof Owner.ChairOf
-        ? "Nobody chairs this body"
+        ? "This group has no chair"
         : owner instanceof Owner.AgencyTagged
-            ? "Nobody acts for any of these agencies"
-            : "Nobody acts for this agency";
+            ? "None of these agencies has a contact"
+            : "This agency has no contact";
   }
 }

@@ -44,7 +44,7 @@ record RecurringDeadlines(
     if (standing.state() != State.MET) {
       DeadlineCalculation soonest = rounds.soonest();
       String says =
-          (rounds.due().isPresent() ? "" : "Done for this time. Next: ") + soonest.words();
+          (rounds.due().isPresent() ? "" : "Up to date. Next due: ") + soonest.words();
       all.add(at(due, soonest, state(due, soonest), says + ". "));
     }
     return all;

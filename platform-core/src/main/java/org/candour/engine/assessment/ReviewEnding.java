@@ -53,13 +53,13 @@ public record ReviewEnding(Step by, String outcome, Rule rule, EventTime when) {
             "step",
             "“"
                 + what
-                + "” is no longer done: the review ended on "
+                + "” is no longer needed: the review ended on "
                 + when.words()
-                + " with “"
+                + "” with the outcome “"
                 + outcome
                 + "” ("
                 + by.name()
                 + ").")
-        .withRemedy("If the review was not to end, correct what ended it.");
+        .withRemedy("If the review should not have ended, correct the entry that ended it.");
   }
 }

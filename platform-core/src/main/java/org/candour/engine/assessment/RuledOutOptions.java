@@ -32,11 +32,11 @@ record RuledOutOptions(ReviewStatus review) {
             "option",
             "“"
                 + decision.name()
-                + "” may not come to this again: “"
+                + "” cannot have this outcome again after the response “"
                 + answer.outcomeLabel().orElse("")
                 + "” ("
                 + answer.step().name()
                 + ").")
-        .withRemedy("Choose another option.");
+        .withRemedy("Select a different option.");
   }
 }

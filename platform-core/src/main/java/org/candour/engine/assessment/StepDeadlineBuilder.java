@@ -75,9 +75,9 @@ record StepDeadlineBuilder(
   /** A conditional limit does not start until it is known whether it applies. */
   private static CalculatedLimit undetermined(Finding only) {
     String says =
-        "This time limit is for some cases only, and "
+        "This deadline only applies to some cases, and "
             + only.why()
-            + ". It runs once that is known.";
+            + ". It will be set when that is recorded.";
     return new CalculatedLimit(Optional.empty(), Optional.empty(), says, 0);
   }
 
@@ -146,7 +146,7 @@ record StepDeadlineBuilder(
             .map(
                 day ->
                     new ExtensionCalculator.ExtendedDate(
-                        day, "A day of its own: " + LondonTime.format(day)))
+                        day, "Different deadline for this agency: " + LondonTime.format(day)))
         : Optional.empty();
   }
 
@@ -173,7 +173,7 @@ record StepDeadlineBuilder(
         extended
             .filter(day -> calculated.closes().isPresent())
             .flatMap(day -> given)
-            .map(extendedDate -> extendedDate.how() + ". Before that it was: " + calculated.says())
+            .map(extendedDate -> extendedDate.how() + ". Original deadline: " + calculated.says())
             .orElse(calculated.says());
     return new StepDeadline(
             review.id(),

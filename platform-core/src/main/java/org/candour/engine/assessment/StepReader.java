@@ -323,7 +323,7 @@ public final class StepReader {
       waits.add(
           Reason.of(
                   step.rule(),
-                  "There is nothing to answer yet on “"
+                  "You cannot respond yet to “"
                       + decision.step().name()
                       + "”: "
                       + describe(decision.state())
@@ -336,12 +336,12 @@ public final class StepReader {
     String facts = String.join("; ", finding.because(Answer.NOT_KNOWN));
     return Reason.of(
             step.rule(),
-            "We cannot tell yet whether “"
+            "More information is needed to tell whether “"
                 + step.name()
-                + "” is asked for. First say whether this is so: "
+                + "” applies to this case. Confirm the following: "
                 + facts
                 + ".")
-        .withRemedy("Record what is known about it in the facts of the case.");
+        .withRemedy("Add this information to the case details.");
   }
 
   /**
@@ -369,7 +369,7 @@ public final class StepReader {
 
   private static String describe(State state) {
     return state == State.RETURNED
-        ? "it was sent back to be answered"
-        : state == State.WITH_LADDER ? "those who decide it disagree" : "it has not been recorded";
+        ? "it was sent back for reconsideration"
+        : state == State.WITH_LADDER ? "the decision makers disagree" : "it has not been recorded";
   }
 }

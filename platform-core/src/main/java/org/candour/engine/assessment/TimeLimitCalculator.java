@@ -200,7 +200,7 @@ record TimeLimitCalculator(
                 Comparator.comparing(
                     r -> r.closes().map(DeadlineCalculation::tooLateFrom).orElseThrow()))
             .map(CalculatedLimit::says)
-            .collect(Collectors.joining(" Also counted: ", "The earliest clock governs. ", ""));
+            .collect(Collectors.joining(" Also applies: ", "The earliest deadline applies. ", ""));
     String also = waiting.isEmpty() ? "" : " " + String.join(" ", waiting);
     return new CalculatedLimit(Optional.empty(), Optional.of(governs), says + also, place);
   }
@@ -217,8 +217,7 @@ record TimeLimitCalculator(
     String says =
         what
             + (partly
-                ? ". Of that only the month or the year is known. The clock starts when the day is"
-                    + " recorded."
+                ? ". Only the month or year is known. The clock starts when the full" + " date is recorded."
                 : ". The clock starts when that is recorded.");
     return new CalculatedLimit(Optional.empty(), Optional.empty(), says, 0);
   }

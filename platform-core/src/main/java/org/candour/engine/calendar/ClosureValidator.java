@@ -45,14 +45,14 @@ public record ClosureValidator(
   public void validate(JournalEvent event, ValidationResult judgement) {
     if (!runs) {
       judgement.addViolation(
-          Reason.authority("Days are closed and opened again by the business unit.")
+          Reason.authority("Only the business unit can add or remove non-working days.")
               .withRemedy("Ask the business unit to do it."));
       return;
     }
     if (reported) {
       judgement.addViolation(
-          Reason.integrity("basis", "Days are closed here and now, and cannot be reported.")
-              .withRemedy("Enter it as an act. A day that has passed can be closed too."));
+          Reason.integrity("basis", "Non-working days cannot be recorded as a past event.")
+              .withRemedy("Add them now. You can include dates in the past."));
     }
     if (event instanceof DaysClosed daysClosed) {
       validateClosure(daysClosed, judgement);
@@ -75,22 +75,22 @@ public record ClosureValidator(
   private static Optional<Reason> checkName(String name) {
     if (name.isBlank()) {
       return Optional.of(
-          Reason.input("name", "Say why, in a few words.")
-              .withRemedy("For example “Staff training”. Everybody reads it."));
+          Reason.input("name", "Enter a short reason.")
+              .withRemedy("For example, “Staff training”. All users can see it."));
     }
     boolean oneLine = name.codePoints().noneMatch(Character::isISOControl);
     return oneLine && name.codePointCount(0, name.length()) <= LONGEST_NAME
         ? Optional.empty()
         : Optional.of(
-            Reason.input("name", "Why it is closed has at most 60 characters, in one line.")
-                .withRemedy("Shorten it. It stands beside each date that moves."));
+            Reason.input("name", "The reason must be one line of 60 characters or fewer.")
+                .withRemedy("Shorten it. It is shown beside every deadline that changes."));
   }
 
   private Optional<Reason> checkPeriod(LocalDate from, LocalDate until) {
     if (until.isBefore(from)) {
       return Optional.of(
-          Reason.input("until", "The last day cannot be before the first.")
-              .withRemedy("Check both days."));
+          Reason.input("until", "The end date must be the same as or after the start date.")
+              .withRemedy("Check both dates."));
     }
     if (from.plusDays(MOST_DAYS).compareTo(until) <= 0) {
       return Optional.of(
@@ -104,13 +104,12 @@ public record ClosureValidator(
                       + MOST_DAYS
                       + " days.")
               .withRemedy(
-                  "Check the year. If it really is closed for so long, enter one month after the"
-                      + " other."));
+                  "Check the year. For a longer closure, add one month at a time."));
     }
     if (from.isBefore(today.minusYears(1)) || until.isAfter(today.plusYears(YEARS_AHEAD))) {
       return Optional.of(
           Reason.integrity(
-                  "from", "A day can be closed from a year ago to " + YEARS_AHEAD + " years ahead.")
+                  "from", "The dates must be between 1 year ago and " + YEARS_AHEAD + " years from now.")
               .withRemedy("Check the year."));
     }
     return Optional.empty();
@@ -129,31 +128,31 @@ public record ClosureValidator(
             Reason.integrity(
                     "from",
                     LondonTime.format(both.get())
-                        + (other.counts() ? " is closed already: " : " is to be closed already: ")
+                        + (other.counts() ? " is already a non-working day: " : " is already awaiting approval as a non-working day: ")
                         + other.name()
                         + ".")
-                .withRemedy("Choose other days, or take that closure back first."));
+                .withRemedy("Enter different dates, or remove that closure first."));
       }
     }
     return days.stream().anyMatch(calendar::isWorkingDay)
         ? Optional.empty()
         : Optional.of(
             Reason.integrity("from", notWorked(daysClosed.from(), daysClosed.until()))
-                .withRemedy("Choose a day on which the office would be open."));
+                .withRemedy("Enter a date when the office would normally be open."));
   }
 
   private String notWorked(LocalDate from, LocalDate until) {
     return from.equals(until)
-        ? "Nobody works on "
+        ? ""
             + LondonTime.format(from)
-            + " anyway: "
+            + " is already a non-working day: "
             + calendar.closed(from).orElse("")
             + "."
-        : "Nobody works on any day from "
+        : "Every day from "
             + LondonTime.format(from)
             + " to "
             + LondonTime.format(until)
-            + " anyway.";
+            + " is already a non-working day.";
   }
 
   private void validateReopening(DaysOpened daysOpened, ValidationResult judgement) {
@@ -161,9 +160,9 @@ public record ClosureValidator(
     judgement.addViolation(
         closure
             .map(ClosureValidator::mayOpen)
-            .orElseGet(() -> Optional.of(Reason.integrity("place", "There is no such closure."))));
+            .orElseGet(() -> Optional.of(Reason.integrity("place", "That closure could not be found."))));
     if (lacksReason(daysOpened)) {
-      judgement.addViolation(Reason.input(REASON, "Say why these days are worked after all."));
+      judgement.addViolation(Reason.input(REASON, "Enter why these should be working days again."));
     }
     closure.ifPresent(
         otherClosure ->
@@ -173,16 +172,16 @@ public record ClosureValidator(
   private static Optional<Reason> mayOpen(Closure closure) {
     return switch (closure.state()) {
       case CLOSED -> Optional.empty();
-      case OPEN -> Optional.of(Reason.integrity("place", "These days are open again already."));
+      case OPEN -> Optional.of(Reason.integrity("place", "These are already working days again."));
       case TO_CLOSE ->
           Optional.of(
-              Reason.integrity("place", "These days are not closed yet: a second person is asked.")
-                  .withRemedy("Answer that instead."));
+              Reason.integrity("place", "These non-working days are still awaiting approval.")
+                  .withRemedy("Approve or reject the request instead."));
       case TO_OPEN ->
           Optional.of(
               Reason.integrity(
-                      "place", "These days are to be open again already: a second person is asked.")
-                  .withRemedy("Answer that instead."));
+                      "place", "A request to remove these non-working days is already awaiting approval.")
+                  .withRemedy("Approve or reject the request instead."));
     };
   }
 
@@ -190,10 +189,10 @@ public record ClosureValidator(
   private void requireApprovalIfRetroactive(
       LocalDate from, boolean clears, ValidationResult judgement) {
     if (from.isBefore(today)) {
-      judgement.waits("It is about days that have passed, so a second person is asked to agree.");
+      judgement.waits("The dates are in the past, so a colleague must approve the change.");
     } else if (clears) {
       judgement.waits(
-          "Something would no longer be overdue, so a second person is asked to agree.");
+          "An overdue task would no longer be overdue, so a colleague must approve the change.");
     }
   }
 
@@ -201,19 +200,19 @@ public record ClosureValidator(
     Optional<Closure> closure = closures.awaitingApprovalAt(daysAnswered.place());
     if (closure.isEmpty()) {
       judgement.addViolation(
-          Reason.integrity("place", "Nothing waits for a second person there.")
-              .withRemedy("Somebody may have answered already: look at the closed days again."));
+          Reason.integrity("place", "This change is not awaiting approval.")
+              .withRemedy("A colleague may have dealt with it. Check the list of non-working days."));
       return;
     }
     boolean ownEntry = closure.get().asked().orElseThrow().stamp().by().person().equals(by);
     if (daysAnswered.agreed() && ownEntry) {
       judgement.addViolation(
-          Reason.authority("You entered it yourself, so you cannot be the second person.")
+          Reason.authority("You cannot approve your own change.")
               .withRemedy(
-                  "Ask somebody else of the business unit. If there is nobody, appoint them."));
+                  "Ask a colleague in the business unit. If there is no one else, add a" + " colleague first."));
     }
     if (!daysAnswered.agreed() && !ownEntry && lacksReason(daysAnswered)) {
-      judgement.addViolation(Reason.input(REASON, "Say why you do not agree."));
+      judgement.addViolation(Reason.input(REASON, "Enter a reason for rejecting the change."));
     }
   }
 

@@ -132,9 +132,9 @@ public record DeadlineOrderConflict(StepDeadline first, StepDeadline next) {
         + formatDueDate(first)
         + ". “"
         + next.stepName()
-        + "” has to wait for it, and is due by "
+        + "” cannot start until then, but is due by "
         + formatDueDate(next)
-        + " already.";
+        + "";
   }
 
   private static String formatDueDate(StepDeadline due) {

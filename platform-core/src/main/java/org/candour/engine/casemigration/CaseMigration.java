@@ -54,12 +54,12 @@ public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
     }
     if (isOver()) {
       return List.of(
-          Reason.integrity("version", "Nothing is left to be done in this case.")
-              .withRemedy("It stays on the version that it ended by."));
+          Reason.integrity("version", "This case has no outstanding tasks.")
+              .withRemedy("It stays on the policy version that it ended under."));
     }
     if (isOnTargetVersion()) {
       return List.of(
-          Reason.integrity("version", "This case goes by version " + to.version() + " already."));
+          Reason.integrity("version", "This case already follows version " + to.version() + "."));
     }
     List<Reason> against = new ArrayList<>();
     open()
@@ -115,12 +115,12 @@ public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
             "version",
             "“"
                 + review.type().name()
-                + "” goes by version "
+                + "” follows version "
                 + review.version()
                 + ", which is newer than version "
                 + to.version()
                 + ".")
-        .withRemedy("A case never goes back to an earlier version. Choose a later one.");
+        .withRemedy("A case cannot move to an earlier version. Select a later one.");
   }
 
   /** Returns whether a step is complete, so that its outcome is carried over. */

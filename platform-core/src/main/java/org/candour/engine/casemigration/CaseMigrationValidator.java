@@ -29,13 +29,13 @@ public final class CaseMigrationValidator {
       ValidationResult judgement) {
     if (!isBusinessUnit) {
       judgement.addViolation(
-          Reason.authority("The business unit says by which version of the policy a case goes.")
+          Reason.authority("Only the business unit can move a case to another policy version.")
               .withRemedy("Ask the business unit."));
     }
     if (basis == EntryBasis.REPORT) {
       judgement.addViolation(
           Reason.integrity(
-              "basis", "A case goes by another version from now on, not from an earlier day."));
+              "basis", "A move to another policy version cannot be backdated."));
     }
     if (version.version() != today.version()) {
       judgement.addViolation(notInForce(version.version(), caseFile, today));
@@ -47,8 +47,8 @@ public final class CaseMigrationValidator {
     if (!version.reviews().equals(open)) {
       judgement.addViolation(
           Reason.integrity(
-                  "reviews", "Every review that is open goes by that version, and no other.")
-              .withRemedy("Look at the case again: a review has begun or ended meanwhile."));
+                  "reviews", "All open reviews in the case must move to the new version together.")
+              .withRemedy("A review has started or ended since you opened this page. Reload it and" + " try again."));
     }
   }
 
@@ -61,12 +61,12 @@ public final class CaseMigrationValidator {
                 Reason.integrity("version", "Version " + version + " is not in force today.")
                     .withRemedy(
                         framework.inForceFrom().isAfter(today.inForceFrom())
-                            ? "Wait until it is in force."
-                            : "Choose version " + today.version() + ", which is in force."))
+                            ? "Try again when it is in force."
+                            : "Select version " + today.version() + ", which is in force."))
         .orElseGet(
             () ->
                 Reason.integrity(
-                        "version", "This partnership has published no version " + version + ".")
-                    .withRemedy("Choose version " + today.version() + ", which is in force."));
+                        "version", "This partnership has not published version " + version + ".")
+                    .withRemedy("Select version " + today.version() + ", which is in force."));
   }
 }

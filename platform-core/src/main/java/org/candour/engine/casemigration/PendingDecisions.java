@@ -32,21 +32,21 @@ record PendingDecisions(CaseFile caseFile, Assessment now) {
     Step step = standing.step();
     if (standing.state() == State.WITH_LADDER) {
       return Optional.of(
-          reason("Those who decide on “" + step.name() + "” disagree.")
-              .withRemedy("Settle that first."));
+          reason("There is an unresolved disagreement on “" + step.name() + "”.")
+              .withRemedy("Settle the disagreement first."));
     }
     if (standing.state() == State.RETURNED && step instanceof Step.Decision) {
       return Optional.of(
-          reason("“" + step.name() + "” was sent back, and has not been decided anew.")
-              .withRemedy("Decide it first."));
+          reason("“" + step.name() + "” was sent back and is awaiting a new decision.")
+              .withRemedy("Record the decision first."));
     }
     if (step instanceof Step.Endorsement endorsement
         && standing.state() == State.OPEN
         && isBinding(step)) {
       String decision = review.type().step(endorsement.of()).map(Step::name).orElse("The decision");
       return Optional.of(
-          reason("“" + decision + "” waits for an answer: “" + step.name() + "”.")
-              .withRemedy("Record the answer first."));
+          reason("“" + decision + "” is awaiting a response: “" + step.name() + "”.")
+              .withRemedy("Record the response first."));
     }
     return meetingStarted(standing);
   }
@@ -67,10 +67,10 @@ record PendingDecisions(CaseFile caseFile, Assessment now) {
                 reason(
                         "“"
                             + standing.step().name()
-                            + "” was to be decided on "
+                            + "” was due to be decided on "
                             + on.words()
-                            + ", and nothing is recorded of it.")
-                    .withRemedy("Record what was decided, or set another day."));
+                            + ", but no decision has been recorded.")
+                    .withRemedy("Record the decision, or set a new date."));
   }
 
   /** Finds decisions recorded by a member that the chair or business unit has yet to confirm. */
@@ -89,7 +89,7 @@ record PendingDecisions(CaseFile caseFile, Assessment now) {
         .distinct()
         .map(
             step ->
-                reason("What is recorded of “" + step.name() + "” waits to be confirmed.")
+                reason("The record of “" + step.name() + "” is awaiting confirmation.")
                     .withRemedy("Confirm it first, or record what was decided."));
   }
 

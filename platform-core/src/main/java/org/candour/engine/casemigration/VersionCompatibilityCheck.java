@@ -27,8 +27,8 @@ record VersionCompatibilityCheck(Framework to, ReviewStatus review) {
         ? List.of(
             Reason.integrity(
                     "version",
-                    "Version " + to.version() + " has no “" + review.type().name() + "” any more.")
-                .withRemedy("Let the case end by the version that it goes by."))
+                    "Version " + to.version() + " no longer includes “" + review.type().name() + "”.")
+                .withRemedy("Keep the case on its current version until it ends."))
         : review.steps().stream().flatMap(step -> outcome(type.get(), step).stream()).toList();
   }
 
@@ -51,12 +51,12 @@ record VersionCompatibilityCheck(Framework to, ReviewStatus review) {
             "version",
             "“"
                 + standing.step().name()
-                + "” came to “"
+                + "” had the outcome “"
                 + standing.outcomeLabel().orElse("")
                 + "”, which version "
                 + to.version()
-                + " does not have any more.")
-        .withRemedy("Let the case end by the version that it goes by, or keep that in the policy.");
+                + " no longer includes.")
+        .withRemedy("Keep the case on its current version until it ends, or put that outcome back" + " in the policy.");
   }
 
   /** Returns a step's possible outcomes; none for a step that is simply done or not. */

@@ -29,20 +29,20 @@ final class AgencyEventValidator {
       AgenciesNamed agenciesNamed, CaseContext context, ValidationResult judgement) {
     if (agenciesNamed.review().equals(ReviewType.OF_CASE)) {
       judgement.addViolation(
-          Reason.input("review", "Agencies are asked in a review. Say which one it is."));
+          Reason.input("review", "Select the review that the agencies are being added to."));
     } else {
       context
           .review(agenciesNamed.review(), judgement)
           .flatMap(ReviewStatus::closed)
-          .ifPresent(closed -> judgement.addViolation(closed.reason("Naming agencies")));
+          .ifPresent(closed -> judgement.addViolation(closed.reason("Adding agencies")));
     }
     if (!context.isBusinessUnit()) {
       judgement.addViolation(
-          Reason.authority("The business unit names the agencies that are asked.")
+          Reason.authority("Only the business unit can add agencies to a review.")
               .withRemedy("Ask the business unit to add the agency."));
     }
     if (agenciesNamed.agencies().isEmpty()) {
-      judgement.addViolation(Reason.input("agencies", "Name at least one agency."));
+      judgement.addViolation(Reason.input("agencies", "Select at least one agency."));
     }
     Set<String> known = context.framework().agencies().keySet();
     agenciesNamed.agencies().stream()

@@ -38,8 +38,8 @@ record AgreementValidator(
   private void validate() {
     if (context.reported()) {
       judgement.addViolation(
-          Reason.integrity("basis", "Every member agrees for their own part, here and now.")
-              .withRemedy("What the body has agreed to already is reported by the business unit."));
+          Reason.integrity("basis", "Each member must give their own agreement. It cannot be recorded as a past" + " event.")
+              .withRemedy("If the group has already agreed, the business unit can record that."));
     }
     Optional<Owner.OfBody> body = bodies().filter(context::holds).findFirst();
     if (body.isEmpty()) {
@@ -48,8 +48,8 @@ record AgreementValidator(
     }
     if (hasAgreed()) {
       judgement.addViolation(
-          Reason.integrity("step", "You have agreed to this already.")
-              .withRemedy("It counts once as many members have agreed as its rule asks."));
+          Reason.integrity("step", "You have already agreed to this.")
+              .withRemedy("It takes effect when enough members have agreed."));
     }
     checkPreconditions();
   }
@@ -58,10 +58,10 @@ record AgreementValidator(
     String who = bodies().map(Owner::said).findFirst().orElse("");
     return who.isEmpty()
         ? Reason.integrity(
-                "act", "“" + standing.step().name() + "” is not for several to agree to like this.")
-            .withRemedy("Whoever it is for records it.")
-        : Reason.authority("Only members of " + who + " agree to this.")
-            .withRemedy("Ask " + who + " to say it.");
+                "act", "“" + standing.step().name() + "” is not decided by members agreeing individually.")
+            .withRemedy("Ask the person responsible to record it.")
+        : Reason.authority("Only members of " + who + " can agree to this.")
+            .withRemedy("Ask " + who + " to agree it.");
   }
 
   /** Returns the bodies that may perform the act. */
@@ -89,7 +89,7 @@ record AgreementValidator(
   private void checkPreconditions() {
     Optional<JournalEvent> event = it.said();
     if (event.isEmpty()) {
-      judgement.addViolation(Reason.input("until", "Give the day up to which there is more time."));
+      judgement.addViolation(Reason.input("until", "Enter the new due date."));
     } else if (event.get() instanceof EndorsementGiven endorsement) {
       EndorsementValidator.checkPreconditions(endorsement, standing, context, judgement);
     } else if (event.get() instanceof Extended extended) {

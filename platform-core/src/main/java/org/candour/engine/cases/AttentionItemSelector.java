@@ -17,8 +17,7 @@ import org.candour.engine.validation.KnownEntry;
  */
 record AttentionItemSelector(CaseJournalIndex record) {
   private static final String REFER_ANEW =
-      "Open the review in this case with what was missing. If the case was opened by mistake, close"
-          + " it as that.";
+      "Open the review in this case again with the missing information, or close the case" + " if it was opened by mistake.";
 
   /** Returns the findings, except those about referrals that have since been made again. */
   List<Attention> unresolved(List<Attention> findings) {

@@ -67,8 +67,8 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
     }
     if (context.authority().held().heldBy(context.proposal().by().person(), today()).isEmpty()) {
       judgement.addViolation(
-          Reason.authority("You hold no post or seat in this partnership.")
-              .withRemedy("Ask the business unit to record your appointment."));
+          Reason.authority("You do not have a role in this partnership.")
+              .withRemedy("Ask the business unit to give you a role."));
     }
   }
 
@@ -101,13 +101,12 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
   private void validateConflictDeclared(PersonId person) {
     if (record().excluded().containsKey(person)) {
       judgement.addViolation(
-          Reason.integrity("person", "That conflict of interest has been declared already."));
+          Reason.integrity("person", "This conflict of interest has already been declared."));
     }
     if (!isCaller(person) && !accessManager().mayDeclareConflicts()) {
       judgement.addViolation(
           Reason.authority(
-                  "A conflict of interest is declared by the person themself, or by the business"
-                      + " unit or a chair about them.")
+                  "Only the business unit or a chair can declare a conflict of interest" + " for another person.")
               .withRemedy("Ask the business unit to record it."));
     }
     Set<PersonId> runners = context.authority().businessUnitMembers();
@@ -118,9 +117,8 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
       judgement.addViolation(
           Reason.integrity(
                   "person",
-                  "Nobody else of the business unit could open this case then, so it would be lost"
-                      + " to the partnership.")
-              .withRemedy("Appoint somebody else to the business unit first."));
+                  "This would leave no one in the business unit able to open the case.")
+              .withRemedy("Add another person to the business unit first."));
     }
   }
 
@@ -132,8 +130,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
     if (isCaller(person) || !accessManager().mayDeclareConflicts()) {
       judgement.addViolation(
           Reason.authority(
-                  "That a conflict of interest has ended is recorded by the business unit or a"
-                      + " chair, and not by the person who has it.")
+                  "Only the business unit or a chair can end a conflict of interest, and" + " they cannot end their own.")
               .withRemedy("Ask the business unit to record it."));
     }
   }
@@ -143,7 +140,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
   private void declarations(DeclarationsMade declarationsMade) {
     Set<String> known = context.framework().access().declarations().keySet();
     if (declarationsMade.declarations().isEmpty()) {
-      judgement.addViolation(Reason.input("declarations", "Say what is declared."));
+      judgement.addViolation(Reason.input("declarations", "Select at least one declaration."));
     }
     declarationsMade.declarations().stream()
         .filter(id -> !known.contains(id))
@@ -153,7 +150,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
                     CaseEventValidator.unknown(id, "declarations", known, "declaration")));
     if (!isCaller(declarationsMade.person()) && !context.isBusinessUnit()) {
       judgement.addViolation(
-          Reason.authority("Everybody declares that for themself.")
+          Reason.authority("You cannot make a declaration for another person.")
               .withRemedy("If they signed it on paper, the business unit can record it."));
     }
   }
@@ -162,14 +159,14 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
 
   private void validateRequest(AccessAsked accessAsked) {
     if (!isCaller(accessAsked.person())) {
-      judgement.addViolation(Reason.authority("Everybody asks for themself."));
+      judgement.addViolation(Reason.authority("You cannot request access for another person."));
     }
     if (record().waiting().containsKey(accessAsked.person())) {
       judgement.addViolation(
-          Reason.integrity("person", "That request waits for an answer already."));
+          Reason.integrity("person", "This request is already awaiting a decision."));
     }
     if (blank(accessAsked.answers())) {
-      judgement.addViolation(Reason.input(AccessRecord.REASON, "Give the reason why you ask."));
+      judgement.addViolation(Reason.input(AccessRecord.REASON, "Enter why you need access."));
     }
   }
 
@@ -197,7 +194,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
       requirePendingRequest(answerAgreed.person());
       if (answerAgreed.said().isEmpty()) {
         judgement.addViolation(
-            Reason.input("until", "Give the last day on which they may open it."));
+            Reason.input("until", "Enter the date their access ends."));
       }
     }
   }
@@ -207,16 +204,16 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
     if (record().excluded().containsKey(accessGiven.person())) {
       judgement.addViolation(
           Reason.integrity("person", "That person has a conflict of interest in this case.")
-              .withRemedy("Refuse the request, or record first that the conflict has ended."));
+              .withRemedy("Refuse the request, or first record that the conflict has ended."));
     }
     if (accessGiven.until().isBefore(today())) {
-      judgement.addViolation(Reason.input("until", "The last day has passed."));
+      judgement.addViolation(Reason.input("until", "The end date must be today or in the future."));
     }
     LocalDate last = latestAllowedDay();
     if (accessGiven.until().isAfter(last)) {
       Reason tooLong =
           Reason.input(
-              "until", "The last day cannot be later than " + LondonTime.format(last) + ".");
+              "until", "The end date must be on or before " + LondonTime.format(last) + ".");
       judgement.addViolation(
           context.framework().access().rule().map(tooLong::withRule).orElse(tooLong));
     }
@@ -235,8 +232,8 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
   private void requirePendingRequest(PersonId person) {
     if (!record().waiting().containsKey(person)) {
       judgement.addViolation(
-          Reason.integrity("person", "That person has no request that waits for an answer.")
-              .withRemedy("They have to ask first, and say why."));
+          Reason.integrity("person", "That person has no access request awaiting a decision.")
+              .withRemedy("Ask them to request access and give a reason."));
     }
   }
 
@@ -254,13 +251,13 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
       Reason reason =
           Reason.authority(
                   isCaller(person)
-                      ? "Nobody answers their own request."
-                      : "Requests are answered by the business unit"
+                      ? "You cannot decide your own access request."
+                      : "Access requests are decided by the business unit"
                           + context.framework().access().answeredBy().stream()
                               .map(owner -> " or " + owner.said())
                               .reduce("", String::concat)
                           + ".")
-              .withRemedy("Ask them to answer it.");
+              .withRemedy("Ask them to decide it.");
       judgement.addViolation(
           context.framework().access().rule().map(reason::withRule).orElse(reason));
     }
@@ -269,7 +266,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
   private void requireActiveGrant(PersonId person) {
     if (!record().hasGrantOn(person, today())) {
       judgement.addViolation(
-          Reason.integrity("person", "That person may not open the case on request."));
+          Reason.integrity("person", "That person has not been granted access to this case."));
     }
   }
 }

@@ -79,10 +79,10 @@ record CaseContext(
     return Optional.of(
         isScrutineer()
             ? Reason.authority(
-                    "You scrutinise this partnership, so you record no facts of its cases.")
+                    "Scrutineers cannot change case details.")
                 .withRemedy("Record an observation, a challenge or a finding.")
-            : Reason.authority("You hold no post or seat in this partnership.")
-                .withRemedy("Ask the business unit to record your appointment."));
+            : Reason.authority("You do not have a role in this partnership.")
+                .withRemedy("Ask the business unit to give you a role."));
   }
 
   /**
@@ -95,7 +95,7 @@ record CaseContext(
     }
     String remedy =
         isBusinessUnit()
-            ? "If they have done it, say that it has already happened, and give the date."
+            ? "If they have already done it, record it as a past event and enter the date."
             : "Ask "
                 + owner.said()
                 + ", or ask the business unit to record it if it has already happened.";
@@ -117,9 +117,9 @@ record CaseContext(
     if (isBusinessUnit() && reported()) {
       judgement.note(
           Optional.empty(),
-          "Reported by the business unit, without the meeting at which "
+          "Reported by the business unit, with no record of the meeting at which "
               + body.said()
-              + " said so, or who of its members agreed.");
+              + " agreed this or of which members agreed.");
       return;
     }
     Optional<Reason> refusal = checkAuthority(body, step.rule(), step.name());
@@ -133,12 +133,12 @@ record CaseContext(
     Optional<ReviewStatus> review = assessment.review(id);
     if (review.isEmpty() && id.equals(ReviewType.OF_CASE)) {
       judgement.addViolation(
-          Reason.integrity("review", "This framework sets no duties of a case itself.")
-              .withRemedy("Say which review of the case it belongs to."));
+          Reason.integrity("review", "The policy has no tasks that belong to the case as a whole.")
+              .withRemedy("Select the review that it belongs to."));
     } else if (review.isEmpty()) {
       judgement.addViolation(
-          Reason.integrity("review", "This case has no such review.")
-              .withRemedy("Choose one of the reviews of this case."));
+          Reason.integrity("review", "That review is not part of this case.")
+              .withRemedy("Select one of this case’s reviews."));
     }
     return review;
   }
@@ -151,13 +151,13 @@ record CaseContext(
           CaseEventValidator.unknown(id, "step", review.type().byId().keySet(), "step")
               .withRemedy(
                   review.type().isOfCase()
-                      ? "Choose one of the duties of the case, or say which review it belongs to."
-                      : "Choose one of the steps of “" + review.type().name() + "”."));
+                      ? "Select one of the case’s own tasks, or select the review that it belongs to."
+                      : "Select a step from “" + review.type().name() + "”."));
     } else if (!kind.isInstance(step.get().step())) {
       String name = step.get().step().name();
       judgement.addViolation(
           Reason.integrity("step", "“" + name + "” is not " + describeKind(kind) + ".")
-              .withRemedy("Choose another step, or record this one as what it is."));
+              .withRemedy("Select a different step, or record this one from its own task."));
     }
     return step.filter(s -> kind.isInstance(s.step()));
   }
@@ -165,7 +165,7 @@ record CaseContext(
   private static String describeKind(Class<?> kind) {
     return kind == Step.Decision.class
         ? "a decision"
-        : kind == Step.Endorsement.class ? "an answer to a decision" : "a duty to be done";
+        : kind == Step.Endorsement.class ? "a response to a decision" : "a task";
   }
 
   /**
@@ -183,13 +183,13 @@ record CaseContext(
             "step",
             "“"
                 + step.step().name()
-                + "” is not asked for in this case"
+                + "” does not apply to this case"
                 + came.map(": "::concat).orElse("")
                 + ".")
         .withRemedy(
             came.isPresent()
-                ? "If that was recorded wrongly, correct that entry first."
-                : "If a fact it turns on is wrong, correct that fact first.");
+                ? "If that is wrong, correct that entry first."
+                : "If the case details are wrong, correct them first.");
   }
 
   /** Describes an earlier step's outcome, if this step depends on a different one. */
@@ -210,7 +210,7 @@ record CaseContext(
                                 .filter(s -> !after.outcomes().contains(s.outcome().get()))
                                 .stream()))
         .findFirst()
-        .map(s -> "“" + s.step().name() + "” came to “" + s.outcomeLabel().orElse("another") + "”");
+        .map(s -> "“" + s.step().name() + "” had the outcome “" + s.outcomeLabel().orElse("another") + "”");
   }
 
   /** Returns whether the current decision would be invalid on current knowledge. */

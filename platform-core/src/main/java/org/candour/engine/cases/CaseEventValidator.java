@@ -123,7 +123,7 @@ public final class CaseEventValidator {
           judgement);
     } else {
       judgement.addViolation(
-          Reason.integrity("what", "That is written in the journal of a body, not of a case."));
+          Reason.integrity("what", "This must be recorded against a group or meeting, not a case."));
     }
   }
 
@@ -144,8 +144,8 @@ public final class CaseEventValidator {
       Optional<StepStatus> earlier = apart.step().flatMap(id -> review.get().step(id));
       String earlierActor =
           earlier
-              .map(step -> "whoever did “" + step.step().name() + "”")
-              .orElse("whoever referred");
+              .map(step -> "the person who completed “" + step.step().name() + "”")
+              .orElse("the person who made the referral");
       Optional<Long> place =
           apart.step().isPresent()
               ? earlier.flatMap(StepStatus::place)
@@ -178,6 +178,6 @@ public final class CaseEventValidator {
    */
   public static Reason unknown(String id, String field, Set<String> known, String what) {
     String nearest = SpellingSuggester.didYouMean(id, known).map(" "::concat).orElse("");
-    return Reason.input(field, "This framework has no " + what + " called “" + id + "”." + nearest);
+    return Reason.input(field, "The policy has no " + what + " called “" + id + "”." + nearest);
   }
 }

@@ -99,10 +99,9 @@ public record CaseProposalValidator(
 
   private static Reason noFramework() {
     return Reason.integrity(
-            "happened", "No version of this partnership's framework was in force on that day.")
+            "happened", "No version of the partnership’s policy was in force on that date.")
         .withRemedy(
-            "Check the date. If it is right, the partnership has to publish the framework that was"
-                + " in force then.");
+            "Check the date. If it is correct, the partnership must publish the policy" + " that was in force then.");
   }
 
   /**

@@ -46,15 +46,15 @@ final class CorrectionValidator {
             .findFirst();
     if (known.isEmpty()) {
       judgement.addViolation(
-          Reason.integrity("place", "There is no such entry in this case.")
-              .withRemedy("Choose one of the entries of this case."));
+          Reason.integrity("place", "That entry is not in this case’s history.")
+              .withRemedy("Select an entry from the history."));
       return;
     }
     mayCorrect(known.get().entry(), context, caseFile, judgement);
     if (known.get().withdrawn()) {
       judgement.addViolation(
-          Reason.integrity("place", "That entry has been withdrawn already.")
-              .withRemedy("Record anew what did happen."));
+          Reason.integrity("place", "That entry has already been withdrawn.")
+              .withRemedy("Add a new entry for what happened."));
     }
     validateValue(corrected, known.get().what(), context, judgement);
   }
@@ -66,17 +66,16 @@ final class CorrectionValidator {
       if (!(own && context.isScrutineer())) {
         judgement.addViolation(
             Reason.authority(
-                    "A scrutineer's note is corrected only by the scrutineer who made it: those who"
-                        + " are scrutinised answer it.")
-                .withRemedy("Answer the note, or ask the scrutineer."));
+                    "Only the scrutineer who wrote this note can correct it.")
+                .withRemedy("Respond to the note, or ask the scrutineer to correct it."));
       }
       return;
     }
     if (Authority.isPersonalStatement(entry, caseFile.frameworks(), caseFile.appointments())) {
       if (!(own && (context.mayRecordContent() || context.isScrutineer()))) {
         judgement.addViolation(
-            Reason.authority("What somebody said for themself is corrected only by that person.")
-                .withRemedy("Ask them to correct it, or answer it by a new decision."));
+            Reason.authority("Only the person who made this statement can correct it.")
+                .withRemedy("Ask them to correct it, or record a new decision."));
       }
       return;
     }
@@ -85,7 +84,7 @@ final class CorrectionValidator {
         && !isFromCallersAgency(entry, context)) {
       judgement.addViolation(
           Reason.authority(
-                  "An entry is corrected by the person who recorded it or by the business unit.")
+                  "Only the person who recorded this entry, or the business unit, can" + " correct it.")
               .withRemedy("Ask the business unit to correct it."));
     }
   }
@@ -101,8 +100,8 @@ final class CorrectionValidator {
     if (event instanceof RetentionEvent) {
       judgement.addViolation(
           Reason.integrity(
-                  "place", "A hold, its lifting and an erasure stay as they were recorded.")
-              .withRemedy("Lift the hold, or put the case on hold again."));
+                  "place", "Entries about legal holds and erasure cannot be corrected.")
+              .withRemedy("Lift the legal hold, or place a new one."));
       return;
     }
     if (event instanceof FamilyEvent) {
@@ -113,15 +112,15 @@ final class CorrectionValidator {
     }
     if (event instanceof GoesByVersion) {
       judgement.addViolation(
-          Reason.integrity("place", "By which version a case goes cannot be taken back.")
+          Reason.integrity("place", "A move to another policy version cannot be withdrawn.")
               .withRemedy(
-                  "Publish a version that says what is right, and let the case go by that."));
+                  "Publish a corrected version and move the case to it."));
       return;
     }
     if (event.attachedFile().isPresent() && event.answers().containsKey(corrected.field())) {
       judgement.addViolation(
-          Reason.integrity("field", "A file that was attached stays as it is, with its name.")
-              .withRemedy("Attach the right one as a new version, or take this one back."));
+          Reason.integrity("field", "An attached file cannot be changed or renamed.")
+              .withRemedy("Attach the correct file as a new version, or withdraw this one."));
       return;
     }
     corrected.answers().keySet().stream()
@@ -129,11 +128,11 @@ final class CorrectionValidator {
         .forEach(
             id ->
                 judgement.addViolation(
-                    Reason.input(id, "A correction replaces one value at a time.")
+                    Reason.input(id, "You can only correct one answer at a time.")
                         .withRemedy(
                             "Correct “"
                                 + labelOf(id, event, context)
-                                + "” with a correction of its own.")));
+                                + "” separately.")));
     if (corrected.field().equals(Corrected.WITHDRAWN)) {
       validateWithdrawal(event, judgement);
     } else if (corrected.field().equals(Corrected.HAPPENED)) {
@@ -142,12 +141,12 @@ final class CorrectionValidator {
       judgement.addViolation(
           Reason.integrity(
                   "field",
-                  "That entry does not answer “"
+                  "That entry has no answer for “"
                       + labelOf(corrected.field(), event, context)
                       + "”.")
-              .withRemedy("Choose a fact or answer that the entry holds."));
+              .withRemedy("Select one of the answers in the entry."));
     } else if (!corrected.answers().containsKey(corrected.field())) {
-      judgement.addViolation(Reason.input("value", "Give the value that replaces the wrong one."));
+      judgement.addViolation(Reason.input("value", "Enter the correct answer."));
     } else {
       validateReplacement(corrected, event, context, judgement);
     }
@@ -221,12 +220,12 @@ final class CorrectionValidator {
       judgement.addViolation(
           Reason.integrity(
                   "field",
-                  "The opening of a case or review, and a correction, cannot be withdrawn.")
-              .withRemedy("Correct what is wrong in it with another correction."));
+                  "You cannot withdraw a correction, or the entry that opened a case or review.")
+              .withRemedy("Make a further correction instead."));
     }
     if (event instanceof ValuesErased) {
       judgement.addViolation(
-          Reason.integrity("field", "An erasure cannot be withdrawn: what was erased is gone."));
+          Reason.integrity("field", "An erasure is permanent and cannot be withdrawn."));
     }
   }
 
@@ -235,13 +234,13 @@ final class CorrectionValidator {
     Value value = answers.get(Corrected.HAPPENED);
     Optional<EventTime> when = value == null ? Optional.empty() : value.moment();
     if (when.isEmpty()) {
-      judgement.addViolation(Reason.input("value", "Give the date when it happened."));
+      judgement.addViolation(Reason.input("value", "Enter the date it happened."));
     } else if (when.get().start().isAfter(context.proposal().now())) {
       judgement.addViolation(
           Reason.integrity(
                   "value",
-                  "What happened cannot lie in the future. You gave " + when.get().words() + ".")
-              .withRemedy("Give a time that is not later than now."));
+                  "The date must not be in the future. You entered " + when.get().words() + ".")
+              .withRemedy("Enter the date and time it happened."));
     }
   }
 }

@@ -57,7 +57,7 @@ final class DecisionEventValidator {
                         attendanceCorrected.item()));
     if (!rests) {
       judgement.addViolation(
-          Reason.integrity("item", "Nothing in this case rests on that item of that meeting."));
+          Reason.integrity("item", "Nothing was recorded in this case at that agenda item."));
     }
     judgement.addViolation(context.outsiderRefusal());
   }

@@ -114,12 +114,11 @@ final class DecisionValidator {
           Reason.authority(
                   "A decision of "
                       + body.name()
-                      + " is recorded by the business unit or by a member who was there.")
+                      + " can only be recorded by the business unit or a member who attended.")
               .withRemedy("Ask the business unit to record it."));
     } else if (!context.isBusinessUnit() && !chairs(sitting, body, context)) {
       judgement.waits(
-          "Recorded by a member. It counts once whoever chaired the meeting, or the business unit,"
-              + " has confirmed it.");
+          "Recorded by a member. It takes effect when the meeting’s chair or the business" + " unit confirms it.");
     }
   }
 
@@ -156,7 +155,7 @@ final class DecisionValidator {
               step,
               context,
               "The disagreement on “" + step.name() + "” was settled by " + who + ".",
-              "Ask " + who + " to look at it again."));
+              "Ask " + who + " to reconsider it."));
     }
     if (standing.state() == State.WITH_LADDER) {
       String who = escalationOwnerName(standing, context);
@@ -164,7 +163,7 @@ final class DecisionValidator {
           escalatedReason(
               step,
               context,
-              "Those who decide “" + step.name() + "” disagreed, so it now lies with " + who + ".",
+              "There was no agreement on “" + step.name() + "”, so it has been escalated to " + who + ".",
               "Record how " + who + " settled it."));
     }
   }
@@ -177,14 +176,14 @@ final class DecisionValidator {
                 + "” has already been decided: "
                 + standing.outcomeLabel().orElse("")
                 + ".")
-        .withRemedy("If what was recorded is wrong, correct that entry.");
+        .withRemedy("If the record is wrong, correct that entry.");
   }
 
   private static String escalationOwnerName(StepStatus standing, CaseContext context) {
     return standing
         .takenBy(context.assessment().facts())
         .map(Owner::name)
-        .orElse("those the framework names");
+        .orElse("the decision makers named in the policy");
   }
 
   private static Reason escalatedReason(
@@ -204,7 +203,7 @@ final class DecisionValidator {
                   "option",
                   "“"
                       + step.name()
-                      + "” has no such option. Choose one of: "
+                      + "” does not have that option. Select one of: "
                       + String.join(", ", labels)
                       + ".")
               .withRule(step.rule()));
@@ -234,8 +233,8 @@ final class DecisionValidator {
       judgement.addViolation(
           Reason.integrity(
                   "adopts",
-                  "There is no report without effect of this same decision at that place.")
-              .withRemedy("Choose the report that is to be adopted, or record a new decision."));
+                  "That entry is not an earlier, invalid report of the same decision.")
+              .withRemedy("Select the report to adopt, or record a new decision."));
     }
   }
 }

@@ -38,10 +38,10 @@ final class DisagreementValidator {
           Reason.of(
                   step.rule(),
                   "step",
-                  "Where a disagreement on “"
+                  "The escalation route for “"
                       + step.name()
-                      + "” goes is not set by this framework.")
-              .withRemedy("Record how the partners dealt with it in the decision's reasons."));
+                      + "” is not set in the policy.")
+              .withRemedy("Explain how the partners resolved it in the reasons for the decision."));
     }
     if (standing.state() == State.WITH_LADDER) {
       judgement.addViolation(
@@ -53,16 +53,16 @@ final class DisagreementValidator {
     } else if (!mayDisagree(standing, context)) {
       judgement.addViolation(
           Reason.integrity(
-                  "step", "“" + step.name() + "” is not open, so there is nothing to disagree on.")
-              .withRemedy("Look at what the review waits for."));
+                  "step", "“" + step.name() + "” is not awaiting a decision, so you cannot record a disagreement.")
+              .withRemedy("Check the review’s outstanding tasks."));
     }
     // One dissenter is enough, so any member may record it without a meeting.
     if (!context.isBusinessUnit() && !context.holds(step.owner())) {
       judgement.addViolation(
           Reason.authority(
-                  "A disagreement is recorded by "
+                  "A disagreement can only be recorded by "
                       + step.owner().name()
-                      + " or by the business unit.")
+                      + " or the business unit.")
               .withRemedy("Ask the business unit to record it."));
     }
   }
@@ -99,9 +99,9 @@ final class DisagreementValidator {
                 + what
                 + ".")
         .withRemedy(
-            "The question goes to "
+            "The decision goes to "
                 + step.owner().name()
-                + " first. Record their disagreement before it goes up.");
+                + " first. Record their disagreement before you escalate it.");
   }
 
   /**
@@ -114,12 +114,12 @@ final class DisagreementValidator {
       EscalationPath ladder, int number, Facts facts, String what, Step step) {
     String question = what + " “" + step.name() + "” in this case ";
     if (ladder.from(number, facts).isEmpty()) {
-      return Reason.of(ladder.rule(), question + "is not set by this framework.")
-          .withRemedy("Check the facts that say what kind of case this is.");
+      return Reason.of(ladder.rule(), question + "is not set in the policy.")
+          .withRemedy("Check that the case details are correct.");
     }
-    return Reason.of(ladder.rule(), question + "cannot be told from what is known.")
+    return Reason.of(ladder.rule(), question + "depends on information that has not been recorded.")
         .withRemedy(
-            "Record in the facts of the case whether this is so: "
+            "Confirm the following in the case details: "
                 + String.join("; ", ladder.missingFacts(number, facts))
                 + ".");
   }
@@ -129,8 +129,8 @@ final class DisagreementValidator {
     return Reason.of(
             ladder.rule().at(Enforcement.REFUSE),
             "meeting",
-            "“" + step.name() + "” is with " + owner.name() + ", not with this meeting.")
-        .withRemedy("Leave it to " + owner.name() + ".");
+            "“" + step.name() + "” has been escalated to " + owner.name() + ", so this meeting cannot settle it.")
+        .withRemedy("Refer it to " + owner.name() + ".");
   }
 
   /** A level cannot act on a disagreement before it arrives there. The same day is allowed. */
@@ -142,9 +142,9 @@ final class DisagreementValidator {
                   "happened",
                   "The disagreement on “"
                       + step.name()
-                      + "” came up on "
+                      + "” was escalated on "
                       + at.since().words()
-                      + ". You gave "
+                      + ". You entered "
                       + context.happened().words()
                       + ".")
               .withRemedy("Check the date. If the other date is wrong, correct that first."));
@@ -173,6 +173,6 @@ final class DisagreementValidator {
 
   private static Reason nothingToEscalate(StepStatus standing, CaseContext context) {
     Step.Decision step = (Step.Decision) standing.step();
-    return notReached(step, step.ladder().map(context.framework().ladders()::get), "take up");
+    return notReached(step, step.ladder().map(context.framework().ladders()::get), "escalate");
   }
 }

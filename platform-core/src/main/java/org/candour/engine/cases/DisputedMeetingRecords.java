@@ -34,8 +34,7 @@ record DisputedMeetingRecords(List<KnownEntry> all) {
   private static Reason awaitingConfirmation() {
     return Reason.integrity(
             "entry",
-            "A member recorded this of a meeting. It counts once whoever chaired the meeting, or"
-                + " the business unit, has confirmed it.")
+            "A member recorded this meeting’s decision. It takes effect when the meeting’s" + " chair or the business unit confirms it.")
         .withRemedy("Confirm it, or record what was decided.");
   }
 
@@ -59,16 +58,16 @@ record DisputedMeetingRecords(List<KnownEntry> all) {
     if (people == 0) {
       return Stream.empty();
     }
-    String who = people == 1 ? "One person who is" : people + " people who are";
+    String who = people == 1 ? "One person" : people + " people";
     String says =
         who
-            + " recorded as having been at this meeting "
+            + " recorded as attending this meeting "
             + (people == 1 ? "says" : "say")
             + (answer == Answer.NOT_THERE
-                ? " that they were not there."
-                : " that they voted otherwise.");
+                ? " that they did not attend."
+                : " that they voted differently.");
     return Stream.of(
         Reason.integrity("entry", says)
-            .withRemedy("Ask them, and correct who was there or what was decided."));
+            .withRemedy("Check with them, then correct the attendance or the decision."));
   }
 }

@@ -57,8 +57,7 @@ final class EndorsementValidator {
                 silent
                     .why()
                     .withRemedy(
-                        "If it was answered in time, record that as a report with the day it was"
-                            + " answered."))
+                        "If the response was given in time, record it as a past event with that date."))
         .orElseGet(() -> explicitlyAnsweredReason(standing));
   }
 
@@ -67,13 +66,13 @@ final class EndorsementValidator {
             "step",
             "“"
                 + standing.step().name()
-                + "” has already been answered: "
+                + "” already has a response: "
                 + standing.outcomeLabel().orElse("")
                 + ".")
         .withRemedy(
             standing.state() == State.RETURNED
-                ? "It can be answered again once there is a new decision."
-                : "If what was recorded is wrong, correct that entry.");
+                ? "You can respond again when there is a new decision."
+                : "If the record is wrong, correct that entry.");
   }
 
   /** Builds the refusal for sending a decision back more often than allowed. */
@@ -85,8 +84,8 @@ final class EndorsementValidator {
                 + outcome.label()
                 + "” would send the decision back again, and “"
                 + step.name()
-                + "” has done so as often as it may.")
-        .withRemedy("Choose another answer.");
+                + "” has already done so as many times as the policy allows.")
+        .withRemedy("Select a different response.");
   }
 
   /** Checks that this answer can be given now, regardless of who gives it. */
@@ -106,7 +105,7 @@ final class EndorsementValidator {
       String options =
           step.outcomes().stream().map(EndorsementOutcome::label).collect(Collectors.joining(", "));
       judgement.addViolation(
-          Reason.input("outcome", "Choose one of: " + options + ".").withRule(step.rule()));
+          Reason.input("outcome", "Select one of: " + options + ".").withRule(step.rule()));
     }
     step.outcome(endorsementGiven.outcome())
         .filter(outcome -> outcome.effect() == EndorsementOutcome.Effect.RETURNS)

@@ -54,7 +54,7 @@ record EscalationValidator(
                 + name()
                 + "” is with "
                 + owner.name()
-                + ", the last to settle it. It goes no further.")
+                + ", the final stage of the escalation route.")
         .withRemedy("Record how " + owner.name() + " settled it.");
   }
 
@@ -69,16 +69,16 @@ record EscalationValidator(
               standing.step()));
     } else if (level < next.number()) {
       judgement.addViolation(
-          Reason.integrity("rung", "“" + name() + "” has already come to that rung or past it.")
-              .withRemedy("Look at who has it now."));
+          Reason.integrity("rung", "“" + name() + "” has already reached that stage.")
+              .withRemedy("Check the case to see who it is with now."));
     } else if (level > next.number()) {
       String to = next.owner().get().name();
       judgement.addViolation(
           Reason.of(
                   at.ladder().rule(),
                   "rung",
-                  "“" + name() + "” goes to " + to + " next, and no rung is skipped.")
-              .withRemedy("Let it go up to " + to + " first."));
+                  "“" + name() + "” must go to " + to + " next. You cannot skip a stage.")
+              .withRemedy("Escalate it to " + to + " first."));
     }
   }
 
@@ -120,21 +120,21 @@ record EscalationValidator(
 
   private Reason meetingRequired(Owner owner) {
     return Reason.authority(
-            "“" + name() + "” is with " + owner.said() + ", which lets it go up at a meeting.")
+            "“" + name() + "” is with " + owner.said() + ", which can only escalate it at a meeting.")
         .withRule(at.ladder().rule())
         .withRemedy(
-            "Record on the item of a meeting of " + owner.said() + " that there is no agreement.");
+            "Record on the agenda item at a meeting of " + owner.said() + " that there was no agreement.");
   }
 
   private Reason notAuthorised(Owner owner) {
     return Reason.authority(
             "“"
                 + name()
-                + "” is taken up by "
+                + "” can only be escalated by "
                 + owner.said()
-                + " or by those who disagree. Nothing that you hold here lets you do it.")
+                + " or by those who disagree.")
         .withRule(at.ladder().rule())
-        .withRemedy("Ask " + owner.said() + " to let it go up.");
+        .withRemedy("Ask " + owner.said() + " to escalate it.");
   }
 
   private boolean stillHasTime(StepDeadline due) {
@@ -146,6 +146,6 @@ record EscalationValidator(
             at.ladder().rule(),
             "rung",
             owner.name() + " still has time to settle “" + name() + "”. " + due.says())
-        .withRemedy("Wait until then, or ask " + owner.name() + " to let it go up.");
+        .withRemedy("Wait until then, or ask " + owner.name() + " to escalate it.");
   }
 }

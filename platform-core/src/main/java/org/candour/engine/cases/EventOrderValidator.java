@@ -141,7 +141,7 @@ record EventOrderValidator(ReviewStatus review) {
                             + event.name()
                             + ", which was on "
                             + event.when().words()
-                            + ". You gave "
+                            + ". You entered "
                             + when.words()
                             + ".")
                     .withRemedy("Check the date. If the other date is wrong, correct that first."))
@@ -227,9 +227,9 @@ record EventOrderValidator(ReviewStatus review) {
                         what
                             + " cannot be after "
                             + quoted(s)
-                            + ", which rests on it and was on "
+                            + ", which follows it and was on "
                             + s.met().map(EventTime::words).orElse("")
-                            + ". You gave "
+                            + ". You entered "
                             + when.words()
                             + ".")
                     .withRemedy("Check the date. If the other date is wrong, correct that first."))

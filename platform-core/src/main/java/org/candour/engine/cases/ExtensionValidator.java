@@ -52,8 +52,8 @@ final class ExtensionValidator {
     if (limit.isEmpty()) {
       judgement.addViolation(
           Reason.integrity(
-                  "rule", "“" + standing.step().name() + "” has no time limit of that rule.")
-              .withRemedy("Choose one of its time limits."));
+                  "rule", "“" + standing.step().name() + "” has no deadline under that rule.")
+              .withRemedy("Select one of its deadlines."));
       return false;
     }
     requireRunning(standing, judgement);
@@ -64,7 +64,7 @@ final class ExtensionValidator {
     judgement.addViolation(past);
     if (blank(extended.answers().get("reason"))) {
       judgement.addViolation(
-          Reason.input("reason", "Give the reason for the new date.").withRule(limit.get().rule()));
+          Reason.input("reason", "Enter a reason for the new date.").withRule(limit.get().rule()));
     }
     Optional<TimeLimit.Extension> extension = limit.get().extension();
     if (extension.isEmpty()) {
@@ -109,14 +109,13 @@ final class ExtensionValidator {
                 Reason.of(
                         extension.rule().at(Enforcement.REFUSE),
                         "until",
-                        "The time for “"
+                        "The deadline for “"
                             + standing.step().name()
-                            + "” was over on "
+                            + "” passed on "
                             + LondonTime.format(day)
-                            + ". More can only be given before that.")
+                            + ". It can only be extended before it passes.")
                     .withRemedy(
-                        "Carry on: it is recorded and marked late. If more time was given before"
-                            + " then, the business unit records that as a report with that day."));
+                        "You can still complete the task, and it will be marked as late." + " If an extension was agreed in time, the business unit can record" + " it as a past event."));
   }
 
   /** The new date must not already have passed when the extension was granted. */
@@ -126,10 +125,10 @@ final class ExtensionValidator {
             Reason.integrity(
                     "until",
                     LondonTime.format(extended.until())
-                        + " had passed by "
+                        + " was already in the past on "
                         + context.happened().words()
                         + ".")
-                .withRemedy("Give a day that was still to come."))
+                .withRemedy("Enter a later date."))
         : Optional.empty();
   }
 
@@ -144,15 +143,15 @@ final class ExtensionValidator {
                   "step",
                   "“"
                       + standing.step().name()
-                      + "” has already been recorded, so its date no longer changes.")
-              .withRemedy("If what was recorded is wrong, correct that entry."));
+                      + "” has already been completed, so its deadline cannot be changed.")
+              .withRemedy("If the record is wrong, correct that entry."));
     } else if (standing.state() == State.NOT_ASKED && !standing.waitsFor().isEmpty()) {
       judgement.addViolation(standing.waitsFor());
     } else if (standing.state() == State.NOT_ASKED) {
       judgement.addViolation(
           Reason.integrity(
                   "step", "“" + standing.step().name() + "” is not asked for in this case.")
-              .withRemedy("If a fact it turns on is wrong, correct that fact first."));
+              .withRemedy("If the case details are wrong, correct them first."));
     }
   }
 
@@ -168,8 +167,8 @@ final class ExtensionValidator {
     return Reason.of(
             limit.rule().at(Enforcement.REFUSE),
             "rule",
-            "The time limit of “" + standing.step().name() + "” cannot be extended.")
-        .withRemedy("If it will be missed, carry on: it is recorded and marked late.");
+            "The deadline for “" + standing.step().name() + "” cannot be extended.")
+        .withRemedy("If you miss it, you can still complete the task. It will be marked as late.");
   }
 
   private static Optional<DeadlineCalculation> originalCalculation(
@@ -197,10 +196,10 @@ final class ExtensionValidator {
                     "until",
                     "“"
                         + standing.step().name()
-                        + "” has been given more time "
+                        + "” has been extended "
                         + (given == 1 ? "once" : given == 2 ? "twice" : given + " times")
-                        + ", which is as often as it may be.")
-                .withRemedy("If it will be missed, carry on: it is recorded and marked late."));
+                        + ", which is the most that the policy allows.")
+                .withRemedy("If you miss it, you can still complete the task. It will be marked as late."));
   }
 
   private static List<TimeLimit.Extension> sufficientExtensions(
@@ -276,17 +275,16 @@ final class ExtensionValidator {
                 f ->
                     "“"
                         + standing.step().name()
-                        + "” cannot be extended so far. Nobody may give more than "
+                        + "” cannot be extended that far. The longest extension allowed is "
                         + upTo(most, f)
                         + ".")
             .orElse(
-                "“" + standing.step().name() + "” has no date yet, so there is nothing to extend.");
+                "“" + standing.step().name() + "” has no due date yet, so it cannot be extended.");
     return Reason.of(most.rule().at(Enforcement.REFUSE), "until", says)
         .withRemedy(
             first.isPresent()
-                ? "Choose an earlier day. If it will be missed, carry on: it is recorded and marked"
-                    + " late."
-                : "Record first what its date is counted from.");
+                ? "Enter an earlier date. If you miss it, you can still complete the" + " task. It will be marked as late."
+                : "First record the event that the deadline is counted from.");
   }
 
   private static Optional<Reason> authority(
@@ -298,12 +296,12 @@ final class ExtensionValidator {
     boolean mayGrantLess = all.stream().flatMap(e -> e.by().stream()).anyMatch(context::holds);
     String says =
         mayGrantLess
-            ? "This is more time than you may give. Only " + who + " may extend it so far."
-            : "Only " + who + " may extend this.";
+            ? "This is a longer extension than you can give. Only " + who + " can extend it that far."
+            : "Only " + who + " can extend this deadline.";
     String most =
         all.stream()
             .filter(e -> mayGrantLess && e.by().stream().anyMatch(context::holds))
-            .flatMap(e -> first.map(f -> " You may give " + upTo(e, f) + ".").stream())
+            .flatMap(e -> first.map(f -> " You can give " + upTo(e, f) + ".").stream())
             .collect(Collectors.joining());
     return Optional.of(
         Reason.authority(says + most)
@@ -311,8 +309,7 @@ final class ExtensionValidator {
             .withRemedy(
                 "Ask "
                     + who
-                    + ". If they have already agreed to it, the business unit can record that as a"
-                    + " report."));
+                    + ". If they have already agreed, the business unit can record it as" + " a past event."));
   }
 
   private static String upTo(TimeLimit.Extension extension, DeadlineCalculation first) {
@@ -321,11 +318,11 @@ final class ExtensionValidator {
         .map(
             most ->
                 most.words()
-                    + " in all, until "
+                    + " in total, until "
                     + first.extendedBy(most).date()
-                    + ": it was first due on "
+                    + ": it was originally due on "
                     + first.date())
-        .orElse("any time");
+        .orElse("any extension");
   }
 
   /** Returns whether this is a target date that accompanies a limit under the same rule. */
@@ -348,6 +345,6 @@ final class ExtensionValidator {
                 judgement.addViolation(
                     Reason.input(
                         "until",
-                        "The new day has to be later than " + LondonTime.format(day) + ".")));
+                        "The new due date must be after " + LondonTime.format(day) + ".")));
   }
 }

@@ -30,18 +30,18 @@ record JointAccessDecisionValidator(
   void validateAgreement(AccessManagementRights keeper) {
     PersonId by = context.proposal().by().person();
     if (by.equals(answer.person())) {
-      judgement.addViolation(Reason.authority("Nobody answers their own request."));
+      judgement.addViolation(Reason.authority("You cannot decide your own access request."));
     } else if (keeper.jointBody().isEmpty()) {
       judgement.addViolation(
-          Reason.authority("Only members of a body that answers requests agree to an answer.")
-              .withRemedy("If you answer requests yourself, answer this one."));
+          Reason.authority("Only members of a group that decides access requests can agree to this.")
+              .withRemedy("If you can decide access requests on your own, grant or refuse this one."));
     } else if (context.reported()) {
       judgement.addViolation(
-          Reason.integrity("basis", "Every member agrees for their own part, here and now."));
+          Reason.integrity("basis", "Each member must give their own agreement. It cannot be recorded as a past" + " event."));
     } else if (Optional.ofNullable(latestAgreements().get(by)).filter(answer::isSame).isPresent()) {
       judgement.addViolation(
-          Reason.integrity("person", "You have agreed to this already.")
-              .withRemedy("It counts once as many members have agreed as the rule asks."));
+          Reason.integrity("person", "You have already agreed to this.")
+              .withRemedy("It takes effect when enough members have agreed."));
     }
   }
 

@@ -29,12 +29,12 @@ record MeetingRecordResponseValidator(
         known.stream().filter(k -> k.place() == it.place() && !k.withdrawn()).findFirst();
     Optional<Sitting> sitting = entry.flatMap(k -> k.what().basedOnSitting());
     if (context.reported()) {
-      judgement.addViolation(Reason.integrity("basis", "Everybody says this for themself."));
+      judgement.addViolation(Reason.integrity("basis", "You cannot record this for another person."));
     }
     if (sitting.isEmpty()) {
       judgement.addViolation(
-          Reason.integrity("place", "There is no such entry of a meeting in this case.")
-              .withRemedy("Choose one that rests on a meeting."));
+          Reason.integrity("place", "That entry is not a meeting record in this case.")
+              .withRemedy("Select an entry that was recorded at a meeting."));
     } else if (it.answer() == Answer.CONFIRMED) {
       validateConfirmation(entry.get(), sitting.get(), known);
     } else {
@@ -49,11 +49,11 @@ record MeetingRecordResponseValidator(
   private void validateAttendeeResponse(Sitting sitting, List<KnownEntry> known) {
     if (sitting.present().stream().noneMatch(attendee -> attendee.person().equals(person()))) {
       judgement.addViolation(
-          Reason.authority("You are not recorded as having been at that meeting.")
-              .withRemedy("If you were there, ask the business unit to correct who was."));
+          Reason.authority("You are not recorded as attending that meeting.")
+              .withRemedy("If you attended, ask the business unit to correct the attendance."));
     }
     if (previousResponse(known).filter(before -> before == it.answer()).isPresent()) {
-      judgement.addViolation(Reason.integrity("answer", "You have said so already."));
+      judgement.addViolation(Reason.integrity("answer", "You have already given this response."));
     }
   }
 
@@ -74,24 +74,23 @@ record MeetingRecordResponseValidator(
       judgement.addViolation(
           Reason.authority(
                   own
-                      ? "You recorded this yourself, so somebody else has to confirm it."
-                      : "This is confirmed by whoever chaired the meeting, or by the business"
-                          + " unit.")
-              .withRemedy("Ask whoever chaired the meeting, or the business unit."));
+                      ? "You recorded this, so another person must confirm it."
+                      : "Only the meeting’s chair or the business unit can confirm this.")
+              .withRemedy("Ask the meeting’s chair or the business unit to confirm it."));
     }
     if (!entry.awaitsConfirmation()) {
       judgement.addViolation(
           Reason.integrity(
                   "place",
                   entry.hasEffect()
-                      ? "This counts already."
-                      : "A rule was not kept, so this cannot be confirmed.")
-              .withRemedy("Look at the case as it is now."));
+                      ? "This has already taken effect."
+                      : "This cannot be confirmed because the procedure was not followed.")
+              .withRemedy("Check the case for its current status."));
     } else {
       if (ScrutinyValidator.countUnanswered(known) > 0) {
         judgement.note(
             Optional.empty(),
-            "A challenge of the scrutineer had not been answered when this was confirmed.");
+            "A scrutineer’s challenge was still unanswered when this was confirmed.");
       }
       stillOpen(entry);
       stillValid(entry, CorrectedSitting.of(entry, sitting, known));

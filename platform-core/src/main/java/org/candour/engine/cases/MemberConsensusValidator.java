@@ -62,8 +62,7 @@ record MemberConsensusValidator(
           of(
               Optional.empty(),
               notEnough()
-                  + " How many members are enough is not set by this framework, so all have to"
-                  + " agree."));
+                  + " The number of members needed is not set in the policy, so all must agree."));
     } else {
       checkVotes(constitution, sitting, judgement);
     }
@@ -87,20 +86,19 @@ record MemberConsensusValidator(
       List<String> seats = sitting.present().stream().map(Attendee::shownAs).distinct().toList();
       judgement.note(
           Optional.of(rule),
-          "Agreed without a meeting, each for their part: " + Sentence.and(seats));
+          "Agreed individually, without a meeting, by: " + Sentence.and(seats));
     }
   }
 
   private String notEnough() {
-    return "This is for " + body.said() + " to say, and not enough of its members have agreed.";
+    return "This needs the agreement of " + body.said() + ", and not enough members have agreed.";
   }
 
   /** Always refuses, whatever the rule's enforcement level: one member cannot act for a body. */
   private Reason of(Optional<Rule> foundRule, String says) {
     return Reason.of(foundRule.orElse(rule).at(Enforcement.REFUSE), "attendance", says)
         .withRemedy(
-            "Each member agrees for their own part, or the body meets. If it has agreed already,"
-                + " the business unit records that as a report.");
+            "Ask each member to agree, or hold a meeting. If the group has already agreed," + " the business unit can record it as a past event.");
   }
 
   /** Returns whether every filled seat has agreed. */

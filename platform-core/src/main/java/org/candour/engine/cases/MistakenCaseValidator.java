@@ -62,22 +62,22 @@ final class MistakenCaseValidator {
       CaseSetAside caseSetAside, CaseContext context, ValidationResult judgement) {
     if (!context.isBusinessUnit()) {
       judgement.addViolation(
-          Reason.authority("The business unit closes a case that was opened by mistake.")
-              .withRemedy("Tell the business unit, and say which case it should have been."));
+          Reason.authority("Only the business unit can close a case that was opened by mistake.")
+              .withRemedy("Tell the business unit, and give the correct case reference if there is one."));
     }
     if (context.reported()) {
       judgement.addViolation(
           Reason.integrity(
-              "basis", "A case is closed as a mistake here and now, not reported as closed."));
+              "basis", "Closing a case that was opened by mistake cannot be backdated."));
     }
     if (!hasReason(caseSetAside.answers())) {
       judgement.addViolation(
-          Reason.input(REASON, "Say how the case came to be opened by mistake."));
+          Reason.input(REASON, "Enter how the case was opened by mistake."));
     }
     if (caseSetAside.instead().equals(context.assessment().reference())) {
       judgement.addViolation(
-          Reason.integrity(INSTEAD, "That is this very case.")
-              .withRemedy("Give the reference of the other one, or leave it out."));
+          Reason.integrity(INSTEAD, "That is the reference of this case.")
+              .withRemedy("Enter the reference of the other case, or leave it blank."));
     }
     context.assessment().reviews().stream()
         .flatMap(review -> review.steps().stream())
@@ -102,9 +102,9 @@ final class MistakenCaseValidator {
             "“"
                 + step.step().name()
                 + "” was decided in this case on "
-                + step.met().map(EventTime::words).orElse("an earlier day")
+                + step.met().map(EventTime::words).orElse("an earlier date")
                 + came.orElse("")
-                + ". Others may rest on that.")
+                + ". Other people may be relying on that decision.")
         .withRemedy("If the decision belongs to another case, record it there first.");
   }
 }

@@ -53,8 +53,8 @@ final class NoticeValidator {
       NoticeSent noticeSent, Step.Obligation step, ValidationResult judgement) {
     if (noticeSent.to().isEmpty()) {
       judgement.addViolation(
-          Reason.integrity("step", "“" + step.name() + "” goes to nobody who can be told by mail.")
-              .withRemedy("Tell them yourself, then record it."));
+          Reason.integrity("step", "“" + step.name() + "” has no recipients who can be emailed.")
+              .withRemedy("Notify them yourself, then record that you have done so."));
     }
   }
 }

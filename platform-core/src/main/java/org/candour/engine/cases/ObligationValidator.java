@@ -85,22 +85,21 @@ final class ObligationValidator {
   }
 
   private static Reason notAsked(String agency, Step.Obligation step) {
-    Reason not = Reason.integrity("agency", agency + " has not been asked in this review.");
+    Reason not = Reason.integrity("agency", agency + " has not been asked for a return in this review.");
     if (!step.guard().answered().isEmpty()) {
       return not.withRule(step.rule())
           .withRemedy(
-              "It is asked by what it answered before. If that was recorded wrongly, correct that"
-                  + " entry first.");
+              "This depends on the agency’s earlier return. If that return is wrong," + " correct it first.");
     }
     return step.owner() instanceof Owner.EachInvolvedAgency
-        ? not.withRemedy("Name it as an involved agency first.")
+        ? not.withRemedy("Add the agency to the review first.")
         : not.withRule(step.rule())
-            .withRemedy("Only " + step.owner().said() + " owes this answer.");
+            .withRemedy("Only " + step.owner().said() + " can send this return.");
   }
 
   private static Reason notByAgency(Step step) {
-    return Reason.input("agency", "“" + step.name() + "” is not answered agency by agency.")
-        .withRemedy("Leave the agency out.");
+    return Reason.input("agency", "“" + step.name() + "” is not completed separately by each agency.")
+        .withRemedy("Do not select an agency.");
   }
 
   /**
@@ -116,7 +115,7 @@ final class ObligationValidator {
     if (again) {
       judgement.addViolation(
           Reason.integrity("step", "“" + standing.step().name() + "” has already been recorded.")
-              .withRemedy("If what was recorded is wrong, correct that entry."));
+              .withRemedy("If the record is wrong, correct that entry."));
     }
   }
 
@@ -138,8 +137,8 @@ final class ObligationValidator {
     if (!known) {
       String says =
           step.answers().isEmpty()
-              ? "“" + step.name() + "” takes no answer."
-              : "Choose one of: " + options + ".";
+              ? "“" + step.name() + "” has no options to select."
+              : "Select one of: " + options + ".";
       judgement.addViolation(Reason.input("answer", says));
     }
   }
@@ -163,10 +162,9 @@ final class ObligationValidator {
                     "manager",
                     "“"
                         + step.name()
-                        + "” goes only once a manager of the agency, who did not write it, has"
-                        + " agreed.")
+                        + "” must be approved by a manager in the agency who did not write it.")
                 .withRemedy(
-                    "Write it on the page of your agency’s answer, and choose who agrees."));
+                    "Complete it on your agency’s return page and select a manager to approve it."));
   }
 
   private static void validateAgency(
@@ -177,7 +175,7 @@ final class ObligationValidator {
       ValidationResult judgement) {
     Optional<String> agency = stepDone.agency();
     if (agency.isEmpty()) {
-      judgement.addViolation(Reason.input("agency", "Say which agency this is from."));
+      judgement.addViolation(Reason.input("agency", "Select the agency that this is from."));
     } else if (!context.framework().agencies().containsKey(agency.get())) {
       judgement.addViolation(
           CaseEventValidator.unknown(

@@ -55,11 +55,11 @@ record OfferBuilder(
             offer(
                 Act.ENDORSE,
                 standing,
-                endorsement.name() + ": answer again",
+                endorsement.name() + ": respond again",
                 outcomes(endorsement, standing)));
       }
       if (step instanceof Step.Decision decision && needsReconsidering(standing)) {
-        String label = decision.name() + ": look at it again";
+        String label = decision.name() + ": reconsider";
         if (standing.escalationPosition().isPresent()) {
           settle(standing, decision, label, offers);
         } else {
@@ -98,7 +98,7 @@ record OfferBuilder(
    */
   private void addDayPlanning(StepStatus standing, List<Offer> offers) {
     if (plansDay(standing.step())) {
-      String begins = standing.planned().isPresent() ? "Change the day of: " : "Plan the day of: ";
+      String begins = standing.planned().isPresent() ? "Change the date: " : "Set a date: ";
       offers.add(
           new Offer(
               Act.PLAN_DAY,
@@ -142,7 +142,7 @@ record OfferBuilder(
             .filter(
                 s -> s.step() instanceof Step.Endorsement e && e.of().equals(standing.step().id()))
             .map(s -> "“" + s.outcomeLabel().orElse("") + "” (" + s.step().name() + ")")
-            .collect(Collectors.joining(" and ", name + ": decide again, to answer ", ""));
+            .collect(Collectors.joining(" and ", name + ": reconsider in response to ", ""));
   }
 
   private void decision(
@@ -156,14 +156,14 @@ record OfferBuilder(
           offer(
                   Act.RAISE_DISAGREEMENT,
                   standing,
-                  "Record that there is no agreement on: " + decision.name(),
+                  "Record a disagreement: " + decision.name(),
                   List.of())
               .withoutAsks());
     }
   }
 
   private Offer meeting(StepStatus standing, String name) {
-    return offer(Act.PLAN_MEETING, standing, "Set the meeting for: " + name, List.of())
+    return offer(Act.PLAN_MEETING, standing, "Book a meeting: " + name, List.of())
         .withoutAsks();
   }
 
@@ -230,7 +230,7 @@ record OfferBuilder(
           new Offer(
               Act.PLAN_MEETING,
               decision.id(),
-              "Set the meeting of " + body.name() + " for: " + decision.name(),
+              "Book a meeting of " + body.name() + ": " + decision.name(),
               List.of(),
               List.of(),
               List.of()));
@@ -241,7 +241,7 @@ record OfferBuilder(
             decision.id(),
             begins
                 + who.map(owner -> ": with " + owner.name())
-                    .orElse(": we cannot tell yet with whom"),
+                    .orElse(": decision maker not yet known"),
             who.isPresent() ? List.of() : List.of(levelOwnerUnknown(standing, decision)),
             new DecisionOptions(facts).of(decision),
             applicableQuestions(decision)));
@@ -258,9 +258,9 @@ record OfferBuilder(
             () ->
                 Reason.of(
                     decision.rule(),
-                    "Where a disagreement on “"
+                    "The escalation route for “"
                         + decision.name()
-                        + "” goes is not set by this framework."));
+                        + "” is not set in the policy."));
   }
 
   /**
@@ -271,7 +271,7 @@ record OfferBuilder(
         .filter(next -> at.settles(facts).isPresent() && next.owner().isPresent())
         .map(
             next -> {
-              String to = "Let it go up to " + next.owner().map(Owner::name).orElse("");
+              String to = "Escalate to " + next.owner().map(Owner::name).orElse("");
               return new Offer(
                   Act.ESCALATE_DISAGREEMENT,
                   step.id(),
@@ -294,7 +294,7 @@ record OfferBuilder(
                       new Offer(
                           Act.EXTEND,
                           standing.step().id(),
-                          "Change the date of: " + standing.step().name(),
+                          "Extend the deadline: " + standing.step().name(),
                           List.of(),
                           List.of(
                               new Offer.Choice(

@@ -53,10 +53,9 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex record, List<ReviewStatu
         .filter(m -> m.kind() == EntryFlag.Kind.BREACH)
         .map(
             m ->
-                Reason.integrity("entry", "Recorded, but without effect: " + m.says())
+                Reason.integrity("entry", "Recorded, but not valid: " + m.says())
                     .withRemedy(
-                        "Decide or do it again in a way that keeps the rule, and adopt what was"
-                            + " recorded."))
+                        "Repeat the decision or task in line with the procedure. You can" + " adopt what was already recorded."))
         .toList();
   }
 
@@ -143,10 +142,9 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex record, List<ReviewStatu
   private static Reason notValidNow(Reason reason) {
     return new Reason(
         reason.kind(),
-        "This decision stands as it was made, but on what is known now it would not have been"
-            + " valid. "
+        "This decision remains in effect, but it would not have been valid on the" + " information now recorded. "
             + reason.says(),
-        Optional.of("Look at the decision again, and record a new one if it should change."),
+        Optional.of("Review the decision, and record a new one if it needs to change."),
         reason.rule(),
         reason.field());
   }

@@ -29,21 +29,20 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
         .containsKey(takesPart.agency())) {
       judgement.addViolation(
           Reason.integrity(
-                  "agency", name(takesPart.agency()) + " has nothing to do with this case.")
-              .withRemedy("Name it as an involved agency first."));
+                  "agency", name(takesPart.agency()) + " is not involved in this case.")
+              .withRemedy("Add the agency to the review first."));
     }
     if (!context.authority().represents(takesPart.person(), takesPart.agency())) {
       judgement.addViolation(
           Reason.integrity(
-                  "person", "That person holds nothing for " + name(takesPart.agency()) + ".")
+                  "person", "That person has no role with " + name(takesPart.agency()) + ".")
               .withRemedy(
-                  "Choose somebody of that agency, or ask the business unit to record what they"
-                      + " hold."));
+                  "Select a person from that agency, or ask the business unit to give them" + " a role."));
     }
     if (record.excluded().containsKey(takesPart.person())) {
       judgement.addViolation(
           Reason.integrity("person", "That person has a conflict of interest in this case.")
-              .withRemedy("Choose somebody else."));
+              .withRemedy("Select a different person."));
     }
     Representatives part = record.representativesOf(takesPart.agency());
     if (part.people().contains(takesPart.person())
@@ -51,7 +50,7 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
             || part.contact().filter(takesPart.person()::equals).isPresent())) {
       judgement.addViolation(
           Reason.integrity(
-              "person", "That person answers for " + name(takesPart.agency()) + " here already."));
+              "person", "That person already represents " + name(takesPart.agency()) + " in this case."));
     }
   }
 
@@ -66,13 +65,13 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
       judgement.addViolation(
           Reason.integrity(
               "person",
-              "That person was not named to answer for " + name(takesPartNoLonger.agency()) + "."));
+              "That person is not a representative of " + name(takesPartNoLonger.agency()) + "."));
     } else if (named
         && !context.isBusinessUnit()
         && part.contact().filter(takesPartNoLonger.person()::equals).isPresent()) {
       judgement.addViolation(
-          Reason.authority("The contact of an agency is set by the business unit.")
-              .withRemedy("Ask the business unit to set another contact."));
+          Reason.authority("Only the business unit can set an agency’s contact.")
+              .withRemedy("Ask the business unit to change the contact."));
     }
   }
 
@@ -99,7 +98,7 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
     }
     if (contact) {
       judgement.addViolation(
-          Reason.authority("The contact of an agency is set by the business unit.")
+          Reason.authority("Only the business unit can set an agency’s contact.")
               .withRemedy("Ask the business unit to set it."));
       return false;
     }
@@ -107,9 +106,9 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
     if (!names) {
       judgement.addViolation(
           Reason.authority(
-                  "Who answers for "
+                  "Representatives of "
                       + name(agency)
-                      + " in this case is said by its contact there, or by the business unit.")
+                      + " can only be changed by its contact for this case or by the business unit.")
               .withRemedy("Ask one of them to record it."));
     }
     return names;

@@ -72,11 +72,11 @@ public final class ReferralValidator {
     } else if (!context.isBusinessUnit() && !context.worksFor(agency)) {
       judgement.addViolation(
           Reason.authority(
-                  "You can refer only for an agency that you act for, and you hold nothing for "
+                  "You can only make a referral for your own agency. You have no role with "
                       + context.framework().register().agencyName(agency)
                       + ".")
               .withRemedy(
-                  "Choose your own agency, or ask the business unit to record the referral."));
+                  "Select your own agency, or ask the business unit to record the referral."));
     }
   }
 
@@ -93,11 +93,11 @@ public final class ReferralValidator {
           Reason.authority(
                   "A referral for “"
                       + type.name()
-                      + "” comes from "
-                      + (who.isEmpty() ? "an agency of this partnership" : who)
+                      + "” must come from "
+                      + (who.isEmpty() ? "an agency in this partnership" : who)
                       + ".")
               .withRule(referral.rule())
-              .withRemedy("Ask one of them to refer, or ask the business unit."));
+              .withRemedy("Ask one of them to make the referral, or contact the business unit."));
     }
   }
 
@@ -115,10 +115,10 @@ public final class ReferralValidator {
             "type",
             "“"
                 + type.name()
-                + "” takes no referral after "
+                + "” closed to new referrals after "
                 + LondonTime.format(last)
-                + ". The reviews that began by then go on.")
-        .withRemedy("Choose another type of review, or check when the referral was received.");
+                + ". Reviews that had already started will continue.")
+        .withRemedy("Select a different type of review, or check the date the referral was received.");
   }
 
   private static Reason notApplicable(ReviewType type, Finding finding) {
@@ -130,7 +130,7 @@ public final class ReferralValidator {
         .withRemedy(
             type.otherwise()
                 .filter(where -> finding.answer() == Answer.NO)
-                .orElse("Check the facts, or choose another type of review."));
+                .orElse("Check the case details, or select a different type of review."));
   }
 
   /** Validates the answers to one set of questions. */
@@ -155,7 +155,7 @@ public final class ReferralValidator {
 
   private static Reason notAsked(String id, Set<String> known) {
     String nearest = SpellingSuggester.didYouMean(id, known).map(" "::concat).orElse("");
-    return Reason.input(id, "No question called “" + id + "” is asked here." + nearest);
+    return Reason.input(id, "This form has no question called “" + id + "”." + nearest);
   }
 
   /** The answer key that holds the reason for overriding a rule. */

@@ -46,8 +46,8 @@ record RequiredReasons(Step step, Facts facts) {
                     .map(
                         mode ->
                             mode == MeetingMode.REMOTE
-                                ? "nobody with a seat is in the room"
-                                : "the body meets in person")
+                                ? "no member is attending in person"
+                                : "the group is meeting in person")
                     .stream(),
                 found.map(Finding::why).stream())
             .toList();
@@ -56,7 +56,7 @@ record RequiredReasons(Step step, Facts facts) {
         "why",
         "“"
             + step.name()
-            + "” takes a reason"
+            + "Enter a reason for “"
             + (because.isEmpty() ? "" : ", because " + String.join(", and ", because))
             + ".");
   }

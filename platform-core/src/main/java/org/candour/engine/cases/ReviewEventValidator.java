@@ -31,7 +31,7 @@ final class ReviewEventValidator {
 
   private static void validateOpening(CaseContext context, ValidationResult judgement) {
     if (context.assessment().reference().isPresent()) {
-      judgement.addViolation(Reason.integrity("what", "This case has been opened already."));
+      judgement.addViolation(Reason.integrity("what", "This case has already been opened."));
     }
     judgement.addViolation(context.outsiderRefusal());
   }

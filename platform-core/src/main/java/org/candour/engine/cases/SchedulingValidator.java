@@ -49,8 +49,8 @@ final class SchedulingValidator {
     if (!(step instanceof Step.Endorsement) || !isPlannedBody(step.owner(), sittingPlanned)) {
       judgement.addViolation(
           Reason.integrity(
-                  "step", "“" + step.name() + "” is not for this meeting to decide or to answer.")
-              .withRemedy("Choose another step."));
+                  "step", "“" + step.name() + "” is not for this meeting to decide or respond to.")
+              .withRemedy("Select a different step."));
     }
     if (standing.state() == State.NOT_ASKED) {
       judgement.addViolation(context.notRequiredReason(standing));
@@ -61,7 +61,7 @@ final class SchedulingValidator {
   }
 
   private static Reason notAuthorised() {
-    return Reason.authority("The agenda is set by the business unit or by a member of the body.")
+    return Reason.authority("Only the business unit or a member of the group can change the agenda.")
         .withRemedy("Ask the business unit to put it on the agenda.");
   }
 
@@ -83,17 +83,17 @@ final class SchedulingValidator {
       judgement.addViolation(
           Reason.integrity(
                   "step",
-                  "“" + step.name() + "” has already been recorded, so its day no longer changes.")
-              .withRemedy("If what was recorded is wrong, correct that entry."));
+                  "“" + step.name() + "” has already been recorded, so its date cannot be changed.")
+              .withRemedy("If the record is wrong, correct that entry."));
     }
     if (!context.isBusinessUnit() && !context.holds(step.owner())) {
       judgement.addViolation(
           Reason.authority(
-                  "The day of “"
+                  "The date of “"
                       + step.name()
-                      + "” is set by "
+                      + "” can only be set by "
                       + step.owner().name()
-                      + " or by the business unit.")
+                      + " or the business unit.")
               .withRemedy("Ask the business unit to set it."));
     }
     if (!context.reported()) {
@@ -149,7 +149,7 @@ final class SchedulingValidator {
                             + "” is decided by "
                             + takes.name()
                             + ", not by this meeting.")
-                    .withRemedy("Leave it to " + takes.name() + "."));
+                    .withRemedy("Refer it to " + takes.name() + "."));
   }
 
   /**
@@ -194,7 +194,7 @@ final class SchedulingValidator {
             due ->
                 judgement.note(
                     Optional.of(due.rule()),
-                    "This leaves no day for “" + due.stepName() + "”, which has to follow."));
+                    "This leaves no time for “" + due.stepName() + "”, which must follow it."));
   }
 
   private static boolean isPlannedBody(Owner owner, SittingPlanned planned) {

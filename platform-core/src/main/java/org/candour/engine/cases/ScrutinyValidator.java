@@ -39,10 +39,10 @@ public final class ScrutinyValidator {
       ScrutinyNoted scrutinyNoted, CaseContext context, ValidationResult judgement) {
     if (!context.isScrutineer()) {
       judgement.addViolation(
-          Reason.authority("Observations, challenges and findings are for the scrutineer.")
-              .withRemedy("Record what you know as a fact or an answer of the case."));
+          Reason.authority("Only the scrutineer can record observations, challenges and findings.")
+              .withRemedy("Add what you know to the case details or to your return."));
     }
-    requireText(scrutinyNoted.answers(), "Say what you observed, challenge or found.", judgement);
+    requireText(scrutinyNoted.answers(), "Enter your observation, challenge or finding.", judgement);
   }
 
   private static void validateAnswer(
@@ -53,23 +53,22 @@ public final class ScrutinyValidator {
     if (!context.isBusinessUnit() && !isDecisionMaker(context)) {
       judgement.addViolation(
           Reason.authority(
-                  "A scrutineer's challenge is answered by the business unit, or by whoever"
-                      + " decides.")
-              .withRemedy("Ask the business unit to record the answer."));
+                  "Only the business unit or the decision makers can respond to a" + " scrutineer’s challenge.")
+              .withRemedy("Ask the business unit to record the response."));
     }
     List<KnownEntry> known = KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal());
     Optional<KnownEntry> challenge =
         known.stream().filter(k -> k.place() == challengeAnswered.place()).findFirst();
     if (challenge.filter(ScrutinyValidator::isChallenge).isEmpty()) {
       judgement.addViolation(
-          Reason.integrity("place", "There is no such challenge in this case.")
-              .withRemedy("Choose one of the challenges of this case."));
+          Reason.integrity("place", "That challenge is not part of this case.")
+              .withRemedy("Select one of this case’s challenges."));
     } else if (isAnswered(challengeAnswered.place(), known)) {
       judgement.addViolation(
-          Reason.integrity("place", "That challenge has been answered already.")
-              .withRemedy("If the answer was wrong, correct the entry that holds it."));
+          Reason.integrity("place", "That challenge already has a response.")
+              .withRemedy("If the response is wrong, correct that entry."));
     }
-    requireText(challengeAnswered.answers(), "Say what the partnership answers.", judgement);
+    requireText(challengeAnswered.answers(), "Enter the partnership’s response.", judgement);
   }
 
   /** Returns whether the caller owns an outstanding decision in the case. */
@@ -87,15 +86,15 @@ public final class ScrutinyValidator {
     if (open > 0 && context.reported()) {
       judgement.note(
           Optional.empty(),
-          "A challenge of the scrutineer had not been answered when this was said.");
+          "A scrutineer’s challenge was still unanswered when this was recorded.");
     } else if (open > 0) {
       judgement.addViolation(
           Reason.integrity(
                   "challenge",
                   open == 1
-                      ? "A challenge of the scrutineer has not been answered."
-                      : open + " challenges of the scrutineer have not been answered.")
-              .withRemedy("Answer it first, on the page “Scrutiny” of this case."));
+                      ? "A challenge from the scrutineer needs a response."
+                      : open + " challenges from the scrutineer need a response.")
+              .withRemedy("Respond on the case’s Scrutiny page first."));
     }
   }
 
@@ -112,8 +111,8 @@ public final class ScrutinyValidator {
             .anyMatch(k -> isChallenge(k) && !isAnswered(k.place(), known));
     if (open) {
       judgement.addViolation(
-          Reason.integrity("values", "This challenge of the scrutineer has not been answered.")
-              .withRemedy("Answer it first, on the page “Scrutiny” of this case."));
+          Reason.integrity("values", "This challenge from the scrutineer needs a response.")
+              .withRemedy("Respond on the case’s Scrutiny page first."));
     }
   }
 

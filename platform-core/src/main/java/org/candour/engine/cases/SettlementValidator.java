@@ -84,16 +84,16 @@ record SettlementValidator(
                       + step.name()
                       + "” is with "
                       + settles.get().name()
-                      + ", and no rung is skipped.")
+                      + ". You cannot skip a stage of the escalation route.")
               .withRemedy(
-                  "Ask " + settles.get().name() + " to settle it, or to let it go up to you."));
+                  "Ask " + settles.get().name() + " to settle it or escalate it to you."));
     } else if (settles.get() instanceof Owner.OfBody body) {
       validateBodySettlement(ladder, from, step, body, caseFile);
     } else if (it.sitting().isPresent()) {
       judgement.addViolation(DisagreementValidator.notAtMeeting(ladder, step, settles.get()));
     } else {
       judgement.addViolation(
-          context.checkAuthority(settles.get(), ladder.rule(), "Settle: " + step.name()));
+          context.checkAuthority(settles.get(), ladder.rule(), "Settle the disagreement: " + step.name()));
     }
   }
 
@@ -134,7 +134,7 @@ record SettlementValidator(
    */
   private void checkMayRecord(EscalationPath ladder, Step.Decision step, Owner.OfBody body) {
     if (!context.isBusinessUnit()) {
-      judgement.addViolation(context.checkAuthority(body, ladder.rule(), "Settle: " + step.name()));
+      judgement.addViolation(context.checkAuthority(body, ladder.rule(), "Settle the disagreement: " + step.name()));
     }
   }
 

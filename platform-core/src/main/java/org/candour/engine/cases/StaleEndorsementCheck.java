@@ -47,10 +47,10 @@ record StaleEndorsementCheck(CaseFile caseFile, CaseJournalIndex record, ReviewS
             standing.step().rule(),
             "“"
                 + standing.step().name()
-                + "” was answered before something was changed on which “"
+                + "” was recorded before a change to the information behind “"
                 + decision.map(s -> s.step().name()).orElse("the decision")
-                + "” rests.")
-        .withRemedy("Ask whoever answered to look at it again.");
+                + "”.")
+        .withRemedy("Ask the person who responded to review their response.");
   }
 
   private static boolean reasonsChanged(List<KnownEntry> since, long decided) {

@@ -22,7 +22,7 @@ import org.candour.engine.validation.ValidationResult;
  */
 record StepTimingValidator(Framework framework, StepStatus standing, ValidationResult judgement) {
   private static final String LEFT_OUT =
-      " The date is not repeated here, because it was counted from a personal fact.";
+      " The date is not shown because it is calculated from personal information.";
 
   /** Checks a step completed at this time. */
   void checkCompleted(EventTime when) {
@@ -60,7 +60,7 @@ record StepTimingValidator(Framework framework, StepStatus standing, ValidationR
               reason ->
                   judgement.note(
                       Optional.of(due.rule()),
-                      "Corrected to a day on which the rule does not allow it."
+                      "Corrected to a date that the procedure does not allow."
                           + (usesPersonalFact(due) ? LEFT_OUT : " " + reason.says())));
     }
   }
@@ -71,23 +71,23 @@ record StepTimingValidator(Framework framework, StepStatus standing, ValidationR
   }
 
   private void flagLate(StepDeadline due, EventTime when) {
-    String how = usesPersonalFact(due) ? LEFT_OUT : " How the date was counted: " + due.says();
+    String how = usesPersonalFact(due) ? LEFT_OUT : " How this date is worked out: " + due.says();
     if (due.target()) {
-      judgement.note(Optional.of(due.rule()), "Done after its target date." + how);
+      judgement.note(Optional.of(due.rule()), "Completed after its target date." + how);
     } else {
       // The amount of lateness would reveal the omitted date.
       String by =
           usesPersonalFact(due)
               ? ""
               : due.lateAt(when).map(": "::concat).map(l -> l + " late").orElse("");
-      judgement.flagLate(due.rule(), "Done after it was due" + by + "." + how);
+      judgement.flagLate(due.rule(), "Completed after the due date" + by + "." + how);
     }
   }
 
   private void checkEarly(StepDeadline due, EventTime when, String input) {
     tooEarly(due, when).ifPresent(reason -> against(due, reason.about(input), "Too early for “"));
     onBlackoutDay(due, when)
-        .ifPresent(reason -> against(due, reason.about(input), "Not on this day: “"));
+        .ifPresent(reason -> against(due, reason.about(input), "Date not allowed for “"));
   }
 
   /** Returns the refusal if the day is a blackout day. */
@@ -101,13 +101,13 @@ record StepTimingValidator(Framework framework, StepStatus standing, ValidationR
                         "happened",
                         "“"
                             + due.stepName()
-                            + "” may not be on "
+                            + "” cannot be on "
                             + LondonTime.format(when.day())
                             + ": not "
                             + days.words()
                             + ".")
                     .withRemedy(
-                        "Choose "
+                        "Enter "
                             + LondonTime.format(days.firstAllowedFrom(when.day()))
                             + " or later."));
   }
@@ -123,14 +123,14 @@ record StepTimingValidator(Framework framework, StepStatus standing, ValidationR
                         when.words()
                             + " is too early for “"
                             + due.stepName()
-                            + "”. The first day is "
+                            + "”. The earliest date is "
                             + opens.date()
                             + ".")
-                    .withRemedy("Choose " + opens.date() + " or later."));
+                    .withRemedy("Enter " + opens.date() + " or later."));
   }
 
   private void tooLate(StepDeadline due, EventTime when, String input) {
-    String says = when.words() + " is after the date for “" + due.stepName() + "”. " + due.says();
+    String says = when.words() + " is after the due date for “" + due.stepName() + "”. " + due.says();
     if (due.target()) {
       judgement.note(
           Optional.of(due.rule()), usesPersonalFact(due) ? "Planned after its target date." : says);
@@ -138,8 +138,8 @@ record StepTimingValidator(Framework framework, StepStatus standing, ValidationR
     }
     Reason reason =
         Reason.of(overridable(due.rule()), input, says)
-            .withRemedy("Choose an earlier day if you can.");
-    against(due, reason, "Planned after the date for “");
+            .withRemedy("Enter an earlier date if you can.");
+    against(due, reason, "Planned after the due date for “");
   }
 
   private void against(StepDeadline due, Reason reason, String prefix) {

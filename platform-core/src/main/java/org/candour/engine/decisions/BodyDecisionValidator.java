@@ -49,10 +49,10 @@ public record BodyDecisionValidator(
                       : disagreement() + " is settled at a meeting of " + body.name() + ".")
               .withRemedy(
                   at.isEmpty()
-                      ? "Record the decision on the item of a meeting of " + body.name() + "."
+                      ? "Record the decision on the agenda item at a meeting of " + body.name() + "."
                       : "Put it on the agenda of a meeting of "
                           + body.name()
-                          + ", and record there how it was settled."));
+                          + " and record the outcome there."));
     } else {
       validateSitting(sitting.get(), true);
     }
@@ -98,23 +98,23 @@ public record BodyDecisionValidator(
                 Reason.of(
                         strictRule(),
                         "meeting",
-                        "It cannot be told yet by which quorum and votes “"
+                        "The quorum and voting rules for “"
                             + step.name()
-                            + "” is decided, because "
+                            + "” cannot be worked out yet, because "
                             + why
                             + ".")
-                    .withRemedy("Record what is known about it in the facts of the case."));
+                    .withRemedy("Add this information to the case details."));
   }
 
   private Reason otherMeeting() {
     return Reason.of(
             strictRule(),
             "meeting",
-            "This meeting is not one of "
+            "This is not a meeting of "
                 + body.name()
                 + (at.isEmpty()
                     ? ", which decides “" + step.name() + "”."
-                    : ", which has " + Sentence.uncapitalise(disagreement()) + "."))
+                    : ", which must settle " + Sentence.uncapitalise(disagreement()) + "."))
         .withRemedy("Put it on the agenda of a meeting of " + body.name() + ".");
   }
 
@@ -180,29 +180,27 @@ public record BodyDecisionValidator(
         at.map(this::escalationRemedy)
             .orElse(
                 ladder.isPresent()
-                    ? "Record the disagreement: it goes up instead of being voted down."
-                    : "Where a disagreement goes is not set by this framework. Record the decision"
-                        + " once all agree."));
+                    ? "Record the disagreement so that it can be escalated."
+                    : "An escalation route is not set in the policy. Record the decision" + " when all members agree."));
   }
 
   private String escalationRemedy(EscalationPosition escalationPosition) {
     return escalationPosition.next(facts).isPresent()
-        ? "Record that there is no agreement: it goes up to the next instead of being voted down."
-        : body.name() + " is the last to settle it. Record it once all agree.";
+        ? "Record that there is no agreement, so that it can be escalated to the next stage."
+        : body.name() + " is the final stage of the escalation route. Record the decision when all" + " members agree.";
   }
 
   private static String remedy(VoteVerdict verdict) {
     List<String> open = verdict.notVoted();
     if (open.isEmpty() && verdict.cast().isEmpty()) {
-      return "Nobody with a vote is recorded as present. Record who is there first.";
+      return "No voting member is recorded as present. Record attendance first.";
     }
     if (verdict.cast().stream().anyMatch(c -> c.ballot() == Ballot.ABSTAIN) && open.isEmpty()) {
-      return "Record the option that was carried, or the disagreement if those who abstain do not"
-          + " agree.";
+      return "Record the option that was carried. If those who abstained do not agree, record" + " a disagreement.";
     }
     return open.isEmpty()
         ? "This option was not carried. Record the option that was, or put it to the vote again."
-        : "Record a vote for everybody who may vote.";
+        : "Record a vote for every voting member.";
   }
 
   private static Reason unsettled(Optional<Rule> rule, String says, String remedy) {

@@ -49,7 +49,7 @@ public record ChairRules(Constitution constitution, Chair chair) {
   /** Describes who chairs, adding that the members must choose if no eligible chair is present. */
   public String says(Sitting sitting) {
     return chair.leavesChoice(sitting.present()) && !sitting.present().isEmpty()
-        ? chair.says() + " Nobody who may is taking part, so those with a seat choose one of them."
+        ? chair.says() + " No eligible chair is present, so the members choose one of their number."
         : chair.says();
   }
 
@@ -65,7 +65,7 @@ public record ChairRules(Constitution constitution, Chair chair) {
   }
 
   private String chosen(Attendee attendee, boolean aside) {
-    return (aside ? "The chair had an interest in this item. The " : "The chair was away. The ")
+    return (aside ? "The chair had an interest in this item. The " : "The chair was absent. The ")
         + constitution.body().name()
         + " chose "
         + describeAttendee(attendee)
@@ -97,26 +97,26 @@ public record ChairRules(Constitution constitution, Chair chair) {
         ? Optional.empty()
         : chair
             .refusal(chairing.get(0))
-            .map(says -> reason(says, "Record who is in the chair now."));
+            .map(says -> reason(says, "Record who is chairing now."));
   }
 
   private Reason noChair(boolean aside) {
     return aside
         ? reason(
-            "Whoever is in the chair has an interest in this item, so they do not chair it. "
+            "The chair has declared an interest in this item and cannot chair it. "
                 + chair.says(),
-            "Record who chairs this item in their place.")
+            "Record who is chairing this item instead.")
         : reason(
-            "Nobody is recorded as chairing this meeting. " + chair.says(),
-            "Record who is in the chair.");
+            "No chair is recorded for this meeting. " + chair.says(),
+            "Record who is chairing.");
   }
 
   /** If a term only normally ends, its holder may stay on when a reason is given. */
   private Reason termExpired() {
     Reason reason =
         reason(
-            "The turn of whoever is in the chair is over. " + chair.says(),
-            "Record who is in the chair now.");
+            "The chair’s term has ended. " + chair.says(),
+            "Record who is chairing now.");
     return constitution
         .chairRule()
         .filter(rule -> rule.level() == Enforcement.REFUSE)

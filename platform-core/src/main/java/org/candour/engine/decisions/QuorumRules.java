@@ -30,8 +30,8 @@ public record QuorumRules(Constitution constitution) {
             constitution.body().name() + ": " + verdict.says(),
             Optional.of(
                 nobody
-                    ? "Record who was there, or name a time at which somebody was."
-                    : "Decide once the meeting is quorate."),
+                    ? "Record attendance, or enter a time when members were present."
+                    : "Add the missing members or rebook the meeting."),
             constitution.quorumRule().map(rule -> nobody ? rule.at(Enforcement.REFUSE) : rule),
             Optional.of("attendance"));
     return new QuorumResult(verdict, reason);

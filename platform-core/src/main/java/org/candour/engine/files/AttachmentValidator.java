@@ -66,8 +66,8 @@ public record AttachmentValidator(
     String id = fileAttached.step().orElse("");
     if (review.isEmpty()) {
       judgement.addViolation(
-          Reason.integrity("review", "This case has no such review.")
-              .withRemedy("Choose one of the reviews of this case."));
+          Reason.integrity("review", "That review is not part of this case.")
+              .withRemedy("Select one of this case’s reviews."));
     } else if (id.equals(Paper.REFERRAL)) {
       judgement.addViolation(outsiderRefusal.get());
     } else if (now.plan().action(id, review.get().review()).isPresent()) {
@@ -76,8 +76,8 @@ public record AttachmentValidator(
       Optional<Step> step = review.get().type().step(id);
       if (step.isEmpty()) {
         judgement.addViolation(
-            Reason.integrity("step", "This review has no such step.")
-                .withRemedy("Choose one of the steps of “" + review.get().type().name() + "”."));
+            Reason.integrity("step", "That step is not part of this review.")
+                .withRemedy("Select a step from “" + review.get().type().name() + "”."));
       } else {
         mayAttach(fileAttached, step.get(), now, framework);
       }
@@ -90,9 +90,9 @@ public record AttachmentValidator(
     if (!authority.isBusinessUnit(person) && !authority.represents(person, action.agency())) {
       judgement.addViolation(
           Reason.authority(
-                  "Files on this action are attached by "
+                  "Files can only be attached to this action by "
                       + framework.register().agencyName(action.agency())
-                      + " or by the business unit.")
+                      + " or the business unit.")
               .withRemedy("Ask one of them to attach it, or attach it to the case as a whole."));
     }
   }
@@ -103,7 +103,7 @@ public record AttachmentValidator(
     if (owner instanceof Owner.ByAgency) {
       String agency = fileAttached.agency().orElse("");
       if (!framework.agencies().containsKey(agency)) {
-        judgement.addViolation(Reason.input("agency", "Say which agency the file is from."));
+        judgement.addViolation(Reason.input("agency", "Select the agency that the file is from."));
         return;
       }
       owner = new Owner.OfAgency(agency, framework.register().agencyName(agency));
@@ -116,18 +116,18 @@ public record AttachmentValidator(
     if (!may) {
       judgement.addViolation(
           Reason.authority(
-                  "Files on “"
+                  "Files for “"
                       + step.name()
-                      + "” are attached by "
+                      + "” can only be attached by "
                       + owner.said()
-                      + " or by the business unit.")
+                      + " or the business unit.")
               .withRemedy("Ask one of them to attach it, or attach it to the case as a whole."));
     }
   }
 
   private static Reason notByAgency() {
-    return Reason.input("agency", "This is not answered agency by agency.")
-        .withRemedy("Leave the agency out.");
+    return Reason.input("agency", "This task is not completed separately by each agency.")
+        .withRemedy("Do not select an agency.");
   }
 
   /** A new version must replace a current file attached to the same target. */
@@ -143,8 +143,8 @@ public record AttachmentValidator(
             .findFirst();
     if (before.isEmpty()) {
       judgement.addViolation(
-          Reason.integrity("replaces", "There is no such file here to be replaced.")
-              .withRemedy("Choose one of the files here, or attach this one beside them."));
+          Reason.integrity("replaces", "The file to be replaced could not be found.")
+              .withRemedy("Select one of the attached files, or attach this as a new file."));
     }
   }
 

@@ -32,7 +32,7 @@ record ArrivalValidator(
     if (meeting.present().stream().anyMatch(a -> a.person().equals(arrived.person()))) {
       judgement.addViolation(
           Reason.integrity("person", "That person is already recorded as present.")
-              .withRemedy("If they come in again, record first when they left."));
+              .withRemedy("If they have rejoined, first record when they left."));
     }
     Set<String> agencies = framework.agencies().keySet();
     arrived
@@ -69,7 +69,7 @@ record ArrivalValidator(
         answers.stream().filter(SeatingResult::seated).findFirst().orElse(answers.get(0));
     String says =
         nearest.seated()
-            ? "This person has a seat here, but not as "
+            ? "This person can attend, but not as "
                 + describeCapacity()
                 + ". "
                 + nearest.says()
@@ -80,14 +80,13 @@ record ArrivalValidator(
         says,
         Optional.of(
             first
-                + "Record them as invited, presenting or in attendance, or record the appointment"
-                + " first."),
+                + "Record them as invited, presenting or in attendance, or add them to" + " the group first."),
         Optional.empty(),
         Optional.of("person"));
   }
 
   private String describeCapacity() {
-    return arrived.as().words() + arrived.seat().map(s -> " in that seat").orElse("");
+    return arrived.as().words() + arrived.seat().map(s -> " in that place").orElse("");
   }
 
   private boolean fits(SeatingResult answer) {

@@ -122,7 +122,7 @@ record BodyEventValidator(
       validateCorrection(corrected);
     } else {
       judgement.addViolation(
-          Reason.integrity("what", "That is written in the journal of a case, not of a body."));
+          Reason.integrity("what", "This must be recorded against a case, not a group."));
     }
   }
 
@@ -145,7 +145,7 @@ record BodyEventValidator(
 
   private void requireUnusedId(MeetingCalled called) {
     if (new MeetingReader(bodyFile, proposal.now()).read(called.meeting()).isPresent()) {
-      judgement.addViolation(Reason.integrity("meeting", "That meeting has already been called."));
+      judgement.addViolation(Reason.integrity("meeting", "That meeting has already been booked."));
     }
   }
 
@@ -166,12 +166,12 @@ record BodyEventValidator(
     Optional<MeetingStatus> standing = new MeetingReader(bodyFile, at).read(meeting);
     if (standing.isEmpty()) {
       judgement.addViolation(
-          Reason.integrity("meeting", "This body has no such meeting.")
-              .withRemedy("Call the meeting first."));
+          Reason.integrity("meeting", "That meeting could not be found.")
+              .withRemedy("Book the meeting first."));
     } else if (standing.get().calledOff()) {
       judgement.addViolation(
-          Reason.integrity("meeting", "This meeting was called off.")
-              .withRemedy("Set another meeting, and record it there."));
+          Reason.integrity("meeting", "This meeting was cancelled.")
+              .withRemedy("Book another meeting and record it there."));
     }
     return standing.filter(m -> !m.calledOff());
   }
@@ -179,7 +179,7 @@ record BodyEventValidator(
   private void requireItem(String item, MeetingStatus meeting) {
     if (meeting.item(item).isEmpty()) {
       judgement.addViolation(
-          Reason.integrity("item", "That is not on the agenda of this meeting.")
+          Reason.integrity("item", "That item is not on this meeting’s agenda.")
               .withRemedy("Put it on the agenda first."));
     }
   }
@@ -192,14 +192,14 @@ record BodyEventValidator(
         .ifPresent(
             item ->
                 judgement.addViolation(
-                    Reason.integrity("person", "That person is invited to this item already.")));
+                    Reason.integrity("person", "That person has already been invited to this item.")));
     meeting
         .item(invited.item())
         .filter(item -> item.concluded().isPresent())
         .ifPresent(
             item ->
                 judgement.addViolation(
-                    Reason.integrity("item", "This item has been concluded already.")));
+                    Reason.integrity("item", "This item has already been concluded.")));
   }
 
   private void validateInvitationEnd(InvitationEnded ended, MeetingStatus meeting) {
@@ -223,7 +223,7 @@ record BodyEventValidator(
                             && i.concluded().isEmpty());
     if (twice) {
       judgement.addViolation(
-          Reason.integrity("item", "This is already on the agenda of the meeting."));
+          Reason.integrity("item", "This is already on the meeting’s agenda."));
     }
   }
 
@@ -246,11 +246,10 @@ record BodyEventValidator(
       judgement.addViolation(
           Reason.integrity(
                   "place",
-                  "In a body's journal only an arrival, or who took the chair, can be corrected, by"
-                      + " withdrawing it.")
-              .withRemedy("Choose the entry that was wrong."));
+                  "You can only withdraw a record of who arrived or who chaired.")
+              .withRemedy("Select the entry that is wrong."));
     } else if (known.map(KnownEntry::withdrawn).orElse(false)) {
-      judgement.addViolation(Reason.integrity("place", "That entry has been withdrawn already."));
+      judgement.addViolation(Reason.integrity("place", "That entry has already been withdrawn."));
     }
   }
 
@@ -265,7 +264,7 @@ record BodyEventValidator(
           Reason.authority(
                   "Meetings of the "
                       + framework.body(bodyFile.body()).orElseThrow().name()
-                      + " are kept by the business unit or by its members.")
+                      + " can only be managed by its members or the business unit.")
               .withRemedy("Ask the business unit to record it."));
     }
   }

@@ -25,7 +25,7 @@ public record BodyProposalValidator(BodyFile bodyFile, Proposal proposal) {
     Optional<Framework> framework = bodyFile.frameworks().on(proposal.happened().day());
     if (framework.filter(this::hasBody).isEmpty()) {
       return new Ruling.Refused(
-          List.of(Reason.integrity("body", "This partnership's framework has no such body.")));
+          List.of(Reason.integrity("body", "That group is not in the partnership’s policy.")));
     }
     List<Reason> refused = new ArrayList<>(EventTimeRule.check(proposal));
     List<JournalEntry> entries = new ArrayList<>();

@@ -39,7 +39,7 @@ record DutyValidator(
 
   private static final Field NOTE =
       new Field(
-          DutyDone.NOTE, "What came of it", Optional.empty(), FieldKind.NARRATIVE, List.of(), true);
+          DutyDone.NOTE, "Outcome", Optional.empty(), FieldKind.NARRATIVE, List.of(), true);
 
   /** Returns whether the event is allowed in a journal that belongs to no body. */
   static boolean isAboutDuties(JournalEvent event) {
@@ -84,13 +84,13 @@ record DutyValidator(
           Reason.authority(
                   "“"
                       + duty.name()
-                      + "” is for "
+                      + "” can only be recorded by "
                       + owner.said()
-                      + ". You hold no post or seat that carries it.")
+                      + ". Your role does not include this task.")
               .withRule(duty.rule())
               .withRemedy(
                   isBusinessUnit()
-                      ? "If it has already been done, record it as a report with the date."
+                      ? "If it has already been done, record it as a past event with the date."
                       : "Ask "
                           + owner.said()
                           + ", or ask the business unit to record it if it has been done."));
@@ -113,7 +113,7 @@ record DutyValidator(
                       + "” has already been recorded for "
                       + LondonTime.format(day)
                       + ".")
-              .withRemedy("If what was recorded is wrong, take that entry back first."));
+              .withRemedy("If the record is wrong, withdraw that entry first."));
     }
   }
 
@@ -153,14 +153,14 @@ record DutyValidator(
     Optional<KnownEntry> known = known(corrected);
     if (known.isEmpty()) {
       judgement.addViolation(
-          Reason.integrity("place", "There is no such entry.")
-              .withRemedy("Choose one of the entries."));
+          Reason.integrity("place", "That entry could not be found.")
+              .withRemedy("Select an entry from the history."));
       return;
     }
     if (!(known.get().what() instanceof DutyDone)) {
       judgement.addViolation(
-          Reason.integrity("place", "That entry does not say that a duty was done.")
-              .withRemedy("Choose one that does. What was erased stays erased."));
+          Reason.integrity("place", "That entry is not a completed recurring task.")
+              .withRemedy("Select a completed task. An erasure cannot be withdrawn."));
       return;
     }
     validateCorrection(corrected, known.get());
@@ -169,19 +169,19 @@ record DutyValidator(
   private void validateCorrection(Corrected corrected, KnownEntry known) {
     if (!corrected.field().equals(Corrected.WITHDRAWN)) {
       judgement.addViolation(
-          Reason.integrity("field", "That a duty was done can only be taken back whole.")
-              .withRemedy("Take it back, and record it anew as it was."));
+          Reason.integrity("field", "You cannot correct part of a completed recurring task.")
+              .withRemedy("Withdraw the entry and record it again."));
     }
     if (known.withdrawn()) {
-      judgement.addViolation(Reason.integrity("place", "That entry has been withdrawn already."));
+      judgement.addViolation(Reason.integrity("place", "That entry has already been withdrawn."));
     }
     boolean own = known.entry().stamp().by().person().equals(person());
     boolean belongs = !authority.held().heldBy(person(), authority.day()).isEmpty();
     if (!isBusinessUnit() && !(own && belongs)) {
       judgement.addViolation(
           Reason.authority(
-                  "An entry is taken back by the person who recorded it or by the business unit.")
-              .withRemedy("Ask the business unit to take it back."));
+                  "Only the person who recorded this entry, or the business unit, can" + " withdraw it.")
+              .withRemedy("Ask the business unit to withdraw it."));
     }
   }
 }

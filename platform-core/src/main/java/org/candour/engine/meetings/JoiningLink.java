@@ -6,8 +6,7 @@ import java.net.URI;
 public final class JoiningLink {
   /** The validation message. */
   public static final String ASKS =
-      "Enter the whole address, as the invitation of the video service has it. It begins with"
-          + " https://";
+      "Enter the full joining link from the online meeting invitation, starting with https://";
 
   private static final int MAX_LENGTH = 1000;
 

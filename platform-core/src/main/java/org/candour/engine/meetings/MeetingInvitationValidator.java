@@ -35,33 +35,32 @@ record MeetingInvitationValidator(
     boolean unit = authority.isBusinessUnit(proposal.by().person());
     if (!unit && !meetingAnswered.person().equals(proposal.by().person())) {
       judgement.addViolation(
-          Reason.authority("People say themselves whether they come.")
-              .withRemedy("Ask them, or the business unit, to record it."));
+          Reason.authority("You cannot reply to an invitation for another person.")
+              .withRemedy("Ask them or the business unit to record their reply."));
     }
     if (!unit && !proposal.now().isBefore(LondonTime.endOf(meeting.startsAt().day()))) {
       judgement.addViolation(
-          Reason.integrity("comes", "This meeting is over.")
-              .withRemedy("Ask the business unit to record apologies that it had before."));
+          Reason.integrity("comes", "This meeting has already taken place.")
+              .withRemedy("Ask the business unit to record any apologies sent beforehand."));
     }
     Optional<Invitee> invitee = new Invitees(bodyFile, meeting).of(meetingAnswered.person());
     if (invitee.isEmpty()) {
       judgement.addViolation(
           Reason.integrity("person", "That person is not invited to this meeting.")
-              .withRemedy("Choose one of those who are."));
+              .withRemedy("Select a person who is invited."));
     }
     if (meetingAnswered.comes() && meetingAnswered.deputy().isPresent()) {
       judgement.addViolation(
-          Reason.integrity("deputy", "A deputy comes in the place of somebody who does not."));
+          Reason.integrity("deputy", "You can only name a deputy when sending apologies."));
     } else if (invitee.isPresent()
         && meetingAnswered
             .deputy()
             .filter(who -> !invitee.get().deputies().contains(who))
             .isPresent()) {
       judgement.addViolation(
-          Reason.integrity("deputy", "That person may not take their seat as a deputy.")
+          Reason.integrity("deputy", "That person is not a deputy for this member.")
               .withRemedy(
-                  "Choose one of the deputies of that seat. Where the policy allows one, the"
-                      + " business unit can appoint them."));
+                  "Select one of the member’s deputies. The business unit can add a deputy" + " if the policy allows one."));
     }
   }
 }

@@ -67,6 +67,6 @@ record MeetingSeats(Register register, Body body, Appointments appointments, Loc
                     .map(a -> postName + " (" + a + ")")
                     .orElse(postName))
         .or(() -> agency.map(a -> "A representative of " + a))
-        .orElse("Somebody without a post");
+        .orElse("An attendee with no role");
   }
 }

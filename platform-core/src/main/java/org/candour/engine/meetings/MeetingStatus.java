@@ -36,7 +36,7 @@ public record MeetingStatus(
   }
 
   /** The placeholder for an item's outcome that the viewer may not see yet. */
-  public static final String NOT_SHOWN = "not shown to you yet";
+  public static final String NOT_SHOWN = "outcome not yet available to you";
 
   /** Returns a copy that hides how, and whether, these items were concluded. */
   public MeetingStatus withholding(Set<String> itemIds) {

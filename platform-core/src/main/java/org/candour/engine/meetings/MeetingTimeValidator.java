@@ -22,7 +22,7 @@ import org.candour.engine.validation.ValidationResult;
 record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResult judgement) {
   private static final Field REASON =
       new Field(
-          "reason", "Why it is not held", Optional.empty(), FieldKind.NARRATIVE, List.of(), true);
+          "reason", "Reason for cancelling", Optional.empty(), FieldKind.NARRATIVE, List.of(), true);
 
   /** Requires a framework that defines the body to be in force on the meeting's date. */
   void requireFrameworkInForce(EventTime startsAt) {
@@ -33,8 +33,8 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
                   "startsAt",
                   "On "
                       + LondonTime.format(day)
-                      + " no framework of this partnership with such a body was in force.")
-              .withRemedy("Give a day on which one was."));
+                      + " this group was not part of the policy in force.")
+              .withRemedy("Enter a date when the group exists."));
     }
   }
 
@@ -52,9 +52,9 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
                   "happened",
                   "This meeting is on "
                       + LondonTime.format(meeting.startsAt().day())
-                      + ", so nobody can have come to it yet.")
+                      + ", so you cannot record attendance yet.")
               .withRemedy(
-                  "Record who is there on that day. If it is held earlier, move it first."));
+                  "Record attendance on the day. If the meeting is being held earlier," + " change its date first."));
     }
   }
 
@@ -69,24 +69,22 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
       judgement.addViolation(
           Reason.integrity(
                   "happened",
-                  "This meeting is set for "
+                  "This meeting is booked for "
                       + meeting.startsAt().words()
-                      + ", so it cannot have settled anything before.")
+                      + ", so you cannot record a decision before then.")
               .withRemedy(
-                  "Record it once the meeting has begun. If it began earlier, move the meeting to"
-                      + " that time first."));
+                  "Record it once the meeting has started. If it started earlier, change" + " the start time first."));
     } else if (day.isAfter(set.plusDays(1))) {
       judgement.addViolation(
           Reason.integrity(
                   "happened",
                   "This meeting was on "
                       + LondonTime.format(set)
-                      + ", so it cannot settle anything on "
+                      + ", so its decisions cannot be dated "
                       + LondonTime.format(day)
                       + ".")
               .withRemedy(
-                  "If it was settled then, record it as a report with that time. Otherwise call"
-                      + " another meeting."));
+                  "If this was decided at the meeting, record it as a past event with that" + " date and time. Otherwise, book another meeting."));
     }
   }
 
@@ -94,27 +92,27 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
     requireFrameworkInForce(meetingMoved.startsAt());
     if (meetingMoved.startsAt().equals(meeting.startsAt())) {
       judgement.addViolation(
-          Reason.integrity("startsAt", "The meeting is set for that time already.")
-              .withRemedy("Give another time, or leave it as it is."));
+          Reason.integrity("startsAt", "The meeting is already booked for that time.")
+              .withRemedy("Enter a different date or time."));
     }
     requireNotYetHeld(meeting, "moved");
     boolean otherDay = !meetingMoved.startsAt().day().equals(meeting.startsAt().day());
     if (otherDay && meeting.attended() && !begun(meeting)) {
       judgement.addViolation(
           Reason.integrity(
-                  "startsAt", "People are recorded as having come, so it is not on another day.")
-              .withRemedy("If they were recorded by mistake, withdraw their arrivals first."));
+                  "startsAt", "You cannot change the date because attendance has been recorded.")
+              .withRemedy("If attendance was recorded by mistake, withdraw it first."));
     }
   }
 
   void validateCancellation(MeetingCalledOff meetingCalledOff, MeetingStatus meeting) {
     Value reason = meetingCalledOff.answers().get(REASON.id());
     if (!(reason instanceof Value.Text text) || text.text().isBlank()) {
-      judgement.addViolation(Reason.input(REASON.id(), "Say why the meeting is not held."));
+      judgement.addViolation(Reason.input(REASON.id(), "Enter a reason for cancelling the meeting."));
     } else {
       REASON.validate(text).ifPresent(judgement::addViolation);
     }
-    requireNotYetHeld(meeting, "called off");
+    requireNotYetHeld(meeting, "cancelled");
   }
 
   /** A meeting that has taken place cannot be moved or cancelled. */
@@ -123,19 +121,17 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
       judgement.addViolation(
           Reason.integrity(
                   "meeting",
-                  "Something was decided at this meeting, so it can no longer be " + what + ".")
-              .withRemedy("Set another meeting for what is still open."));
+                  "A decision was recorded at this meeting, so it cannot be " + what + ".")
+              .withRemedy("Book another meeting for any outstanding items."));
     } else if (meeting.attended() && begun(meeting)) {
       judgement.addViolation(
           Reason.integrity(
                   "meeting",
-                  "This meeting has begun and people are recorded as having come, so it can no"
-                      + " longer be "
+                  "This meeting has started and attendance has been recorded, so it cannot be "
                       + what
                       + ".")
               .withRemedy(
-                  "If they were recorded by mistake, withdraw their arrivals first. Otherwise set"
-                      + " another meeting for what is still open."));
+                  "If attendance was recorded by mistake, withdraw it first. Otherwise," + " book another meeting for any outstanding items."));
     }
   }
 

@@ -25,25 +25,25 @@ record MinutesValidator(
   void validateSent(MinutesSent minutesSent) {
     if (!authority.isBusinessUnit(proposal.by().person())) {
       judgement.addViolation(
-          Reason.authority("Minutes are written and sent by the business unit.")
-              .withRemedy("Tell the business unit what is missing in them."));
+          Reason.authority("Only the business unit can write and send minutes.")
+              .withRemedy("Tell the business unit what needs to be added."));
     }
     if (!meeting.attended()) {
       judgement.addViolation(
-          Reason.integrity("meeting", "Nobody is recorded as having been at this meeting.")
-              .withRemedy("Record first who was there."));
+          Reason.integrity("meeting", "No attendance has been recorded for this meeting.")
+              .withRemedy("Record attendance first."));
     } else if (!new MinutesConfirmers(bodyFile, meeting)
         .at(proposal.now())
         .contains(minutesSent.chair())) {
       judgement.addViolation(
-          Reason.integrity("chair", "That person does not confirm the minutes of this meeting.")
-              .withRemedy("They go to whoever chaired it."));
+          Reason.integrity("chair", "That person cannot confirm the minutes of this meeting.")
+              .withRemedy("Send them to the person who chaired it."));
     }
     minutesSent
         .answers()
         .forEach(
             (part, text) ->
-                narrative(part, "What is written here")
+                narrative(part, "Text of the minutes")
                     .validate(text)
                     .ifPresent(judgement::addViolation));
   }
@@ -54,24 +54,24 @@ record MinutesValidator(
         MinutesStatus.in(meeting.meeting(), bodyFile.journal()).waiting();
     if (waiting.isEmpty()) {
       judgement.addViolation(
-          Reason.integrity("place", "No minutes of this meeting wait to be confirmed."));
+          Reason.integrity("place", "This meeting has no minutes awaiting confirmation."));
     } else if (!waiting.get().chair().equals(by)) {
       judgement.addViolation(
-          Reason.authority("These minutes are for somebody else to confirm.")
-              .withRemedy("They were sent to whoever chaired the meeting."));
+          Reason.authority("You cannot confirm these minutes.")
+              .withRemedy("They were sent to the person who chaired the meeting."));
     } else if (waiting.get().place() != minutesAnswered.place()) {
       judgement.addViolation(
-          Reason.integrity("place", "These minutes were sent again after you opened them.")
-              .withRemedy("Read them as they are now, then answer."));
+          Reason.integrity("place", "These minutes have been updated since you opened them.")
+              .withRemedy("Read the latest version before you respond."));
     }
     Value reason =
         minutesAnswered.answers().getOrDefault(MinutesAnswered.REASON, new Value.NotKnown());
     if (!minutesAnswered.confirmed()
         && !(reason instanceof Value.Text text && !text.text().isBlank())) {
       judgement.addViolation(
-          Reason.input(MinutesAnswered.REASON, "Say what is to be changed in the minutes."));
+          Reason.input(MinutesAnswered.REASON, "Enter what needs to change in the minutes."));
     } else {
-      narrative(MinutesAnswered.REASON, "What is to be changed")
+      narrative(MinutesAnswered.REASON, "Changes needed")
           .validate(reason)
           .ifPresent(judgement::addViolation);
     }

@@ -32,7 +32,7 @@ public record AgencyRequestValidator(
   public void validate(AgenciesAsked agenciesAsked, StepStatus standing) {
     if (!authority.isBusinessUnit(proposal.by().person())) {
       judgement.addViolation(
-          Reason.authority("The business unit asks agencies for what they owe.")
+          Reason.authority("Only the business unit can request returns from agencies.")
               .withRemedy("Ask the business unit to do it."));
     }
     Set<String> left = new TreeSet<>(agenciesAsked.agencies());
@@ -48,12 +48,12 @@ public record AgencyRequestValidator(
         .filter(StepDeadline::isOpen)
         .forEach(due -> left.remove(due.owes().replaceFirst("^agency:", "")));
     if (agenciesAsked.agencies().isEmpty()) {
-      judgement.addViolation(Reason.input("agencies", "Name at least one agency."));
+      judgement.addViolation(Reason.input("agencies", "Select at least one agency."));
     } else if (!left.isEmpty()) {
       judgement.addViolation(
           Reason.integrity(
-                  "agencies", names(left) + " owes nothing in “" + standing.step().name() + "”.")
-              .withRemedy("Choose agencies that are asked and have not answered."));
+                  "agencies", names(left) + " has no outstanding return for “" + standing.step().name() + "”.")
+              .withRemedy("Select agencies whose returns are outstanding."));
     }
     if (agenciesAsked.by().isPresent()) {
       validateDeadline(agenciesAsked, standing);
@@ -72,12 +72,12 @@ public record AgencyRequestValidator(
   private void validateDeadline(AgenciesAsked agenciesAsked, StepStatus standing) {
     if (proposal.why().isEmpty()) {
       judgement.addViolation(
-          Reason.input("why", "Give the reason why this agency has a day of its own."));
+          Reason.input("why", "Enter why this agency needs a different deadline."));
     }
     if (agenciesAsked.by().get().isBefore(proposal.happened().day())) {
       judgement.addViolation(
-          Reason.integrity("until", LondonTime.format(agenciesAsked.by().get()) + " has passed.")
-              .withRemedy("Give a day that is still to come."));
+          Reason.integrity("until", LondonTime.format(agenciesAsked.by().get()) + " is in the past.")
+              .withRemedy("Enter today’s date or a later one."));
     }
     for (StepDeadline due : standing.due()) {
       boolean later =
@@ -91,20 +91,20 @@ public record AgencyRequestValidator(
       if (!others.isEmpty() && others.stream().noneMatch(this::holds)) {
         judgement.addViolation(
             Reason.authority(
-                    "More time for “"
+                    "The deadline for “"
                         + standing.step().name()
-                        + "” is given by "
+                        + "” can only be extended by "
                         + others.stream().map(Owner::said).collect(Collectors.joining(" or "))
                         + ".")
                 .withRule(due.rule())
-                .withRemedy("Ask them, or give a day up to the policy’s."));
+                .withRemedy("Ask them to extend it, or enter a date within the policy’s deadline."));
       }
       judgement.addViolation(
           Reason.of(
               due.rule(),
               "until",
               LondonTime.format(agenciesAsked.by().get())
-                  + " is later than the policy’s day, "
+                  + " is after the policy’s deadline of "
                   + LondonTime.format(due.reckoning().get().day())
                   + "."));
     }

@@ -44,8 +44,8 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
   private void validateDates() {
     if (proposed().until().map(last -> last.isBefore(proposed().from())).orElse(false)) {
       judgement.addViolation(
-          Reason.input("until", "The last day is before the first.")
-              .withRemedy("Give a last day on or after the first, or leave it open."));
+          Reason.input("until", "The end date must be the same as or after the start date.")
+              .withRemedy("Enter a later end date, or leave it blank."));
     }
   }
 
@@ -56,8 +56,8 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
   }
 
   private static Reason unknown(String what) {
-    return Reason.input(what, "This framework has no such " + what + ".")
-        .withRemedy("Choose one that it has.");
+    return Reason.input(what, "The policy does not include that " + what + ".")
+        .withRemedy("Select one from the list.");
   }
 
   private void rejectDuplicate() {
@@ -69,7 +69,7 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
                         && a.holding().equals(proposed().holding()));
     if (held) {
       judgement.addViolation(
-          Reason.integrity("person", "This person already holds it in that time.")
+          Reason.integrity("person", "This person already has this role for those dates.")
               .withRemedy("Check the dates, or end the other appointment first."));
     }
   }
@@ -93,9 +93,9 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
     otherPost
         .agency()
         .filter(agency -> !agency.equals(proposed().agency()))
-        .ifPresent(agency -> of(agency, "The post of " + otherPost.name(), otherPost.rule()));
+        .ifPresent(agency -> of(agency, "The role of " + otherPost.name(), otherPost.rule()));
     eligible()
-        .validate(otherPost.eligibility(), otherPost.rule(), "the post of " + otherPost.name());
+        .validate(otherPost.eligibility(), otherPost.rule(), "the role of " + otherPost.name());
     validateLinkedSeats(otherPost);
   }
 
@@ -141,8 +141,8 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
         refusal(
             rule,
             "agency",
-            what + " is for people of " + framework().register().agencyName(agency) + ".",
-            "Appoint somebody of that agency."));
+            what + " is only open to staff of " + framework().register().agencyName(agency) + ".",
+            "Select a person from that agency."));
   }
 
   private void member(Body body, Seat seat) {
@@ -154,14 +154,14 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
               body.ruleOf(seat),
               "seat",
               Sentence.capitalise(named(body, seat)) + " is full: " + places(seat) + ".",
-              "End an appointment to it first, or begin this one later."));
+              "End an existing appointment first, or enter a later start date."));
     }
   }
 
   private static String places(Seat seat) {
     return seat.places() == 1
-        ? "it has one place, and that is taken"
-        : "it has " + seat.places() + " places, and all are taken";
+        ? "its only place is taken"
+        : "all " + seat.places() + " places are taken";
   }
 
   private void requireLinkedPost(Body body, Seat seat) {
@@ -174,11 +174,11 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
               body.ruleOf(seat),
               "seat",
               Sentence.capitalise(named(body, seat))
-                  + " goes with the post of "
+                  + " is reserved for the role of "
                   + Sentence.or(
                       seat.posts().stream().map(framework().register()::postName).toList())
-                  + ", which this person does not hold on the first day.",
-              "Appoint whoever holds the post."));
+                  + ", which this person does not have on the start date.",
+              "Select a person who has that role."));
     }
   }
 
@@ -207,7 +207,7 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
           refusal(
               body.ruleOf(seat),
               "seat",
-              Sentence.capitalise(named(body, seat)) + " may not be taken by a deputy.",
+              Sentence.capitalise(named(body, seat)) + " cannot be filled by a deputy.",
               "Appoint a member."));
     }
     boolean member =
@@ -220,8 +220,8 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
                             && seat.posts().contains(post.post())));
     if (member) {
       judgement.addViolation(
-          Reason.integrity("person", "A deputy is somebody else than the member.")
-              .withRemedy("Name another person."));
+          Reason.integrity("person", "A member cannot be their own deputy.")
+              .withRemedy("Select a different person."));
     }
   }
 
@@ -235,7 +235,7 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
   }
 
   private static String named(Body body, Seat seat) {
-    return "the seat “" + seat.name() + "” of " + body.name();
+    return "the place “" + seat.name() + "” on " + body.name();
   }
 
   static Reason refusal(Optional<Rule> rule, String field, String says, String remedy) {

@@ -26,7 +26,7 @@ public final class EffectiveDateCheck {
                 + other.version()
                 + " takes effect on "
                 + LondonTime.format(other.inForceFrom())
-                + ", and no two versions begin on one day.")
-        .withRemedy("Choose another day, or withdraw that version first.");
+                + ". Two versions cannot start on the same date.")
+        .withRemedy("Enter a different date, or withdraw that version first.");
   }
 }

@@ -26,7 +26,7 @@ record EligibilityValidator(Nomination it, ValidationResult judgement) {
               Field field = it.framework().appointmentAsks().get(id);
               judgement.addViolation(
                   field == null
-                      ? Optional.of(Reason.input(id, "This framework does not ask that."))
+                      ? Optional.of(Reason.input(id, "The policy does not include that question."))
                       : field.validate(value));
             });
   }
@@ -69,12 +69,12 @@ record EligibilityValidator(Nomination it, ValidationResult judgement) {
           AppointmentValidator.refusal(
               rule,
               "person",
-              "This person may not hold "
+              "This person is not eligible for "
                   + what
                   + ": "
                   + Sentence.and(finding.because(Answer.YES))
                   + ".",
-              "Appoint somebody else."));
+              "Select a different person."));
     } else if (finding.answer() == Answer.NOT_KNOWN) {
       exclusion
           .when()
@@ -89,7 +89,7 @@ record EligibilityValidator(Nomination it, ValidationResult judgement) {
     Field field = it.framework().appointmentAsks().get(id);
     Reason reason =
         Reason.input(id, "“" + (field == null ? id : field.label()) + "” must be answered first.")
-            .withRemedy("Answer it before the appointment.");
+            .withRemedy("Answer it before you make the appointment.");
     return rule.map(reason::withRule).orElse(reason);
   }
 
@@ -103,12 +103,12 @@ record EligibilityValidator(Nomination it, ValidationResult judgement) {
           AppointmentValidator.refusal(
               rule,
               "person",
-              "This person may not hold "
+              "This person is not eligible for "
                   + what
-                  + ": they hold something for "
+                  + ": they have a role with "
                   + worksForOne.label()
                   + ".",
-              "Appoint somebody who is independent of it."));
+              "Select a person who is independent of it."));
     }
   }
 

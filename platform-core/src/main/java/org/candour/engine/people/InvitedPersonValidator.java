@@ -68,8 +68,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
         : Optional.of(
             Reason.input(
                     PERSON,
-                    "What the sign-in calls a person has 1 to 80 letters, digits or signs without"
-                        + " spaces.")
+                    "The account ID must be 1 to 80 characters, with no spaces.")
                 .withRemedy("Copy it from the sign-in service."));
   }
 
@@ -80,8 +79,8 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
   private void requirePendingInvitation(PersonId person) {
     if (!isInvited(person)) {
       judgement.addViolation(
-          Reason.integrity(PERSON, "This person is not invited, or has come in since.")
-              .withRemedy("Look at the people again."));
+          Reason.integrity(PERSON, "This person has no open invitation. They may have accepted it already.")
+              .withRemedy("Check the People page."));
     }
   }
 
@@ -91,7 +90,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
     if (address.isEmpty()) {
       judgement.addViolation(
           Reason.input(ADDRESS, "Enter their work email address.")
-              .withRemedy("The invitation is for whoever has it."));
+              .withRemedy("The invitation will be sent to this address."));
       return;
     }
     roster().people().stream()
@@ -105,32 +104,31 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
         .findFirst()
         .ifPresent(
             other ->
-                judgement.addViolation(addressTaken(other), "Somebody else has this address."));
+                judgement.addViolation(addressTaken(other), "Another person already uses this email address."));
   }
 
   private Reason addressTaken(PersonId other) {
     String name =
-        Optional.ofNullable(roster().names().get(other)).map(Value::words).orElse("Somebody");
+        Optional.ofNullable(roster().names().get(other)).map(Value::words).orElse("Another person");
     Optional<InvitedPerson> invited = roster().invitation(other);
     if (invited.isPresent()) {
       return Reason.integrity(
               ADDRESS,
               name
-                  + " was invited by this address on "
+                  + " was invited at this email address on "
                   + LondonTime.format(LondonTime.dayOf(invited.get().since()))
                   + ".")
-          .withRemedy("Send that invitation again, on the page of people.");
+          .withRemedy("You can resend that invitation from the People page.");
     }
     boolean holds =
         !roster().appointments().at(context.now()).heldBy(other, context.today()).isEmpty();
     return Reason.integrity(
             ADDRESS,
-            holds ? name + " has this address." : name + ", who has left, had this address.")
+            holds ? name + " already uses this email address." : name + ", who has left, used this email address.")
         .withRemedy(
             holds
-                ? "If you mean them, appoint them on their page. If not, check the address."
-                : "If you mean them, appoint them on their page: they sign in as before. If"
-                    + " somebody else has it now, take it away there first.");
+                ? "If this is the same person, add the role on their page. If not, check" + " the address."
+                : "If this is the same person, add the role on their page and they can" + " sign in as before. If not, remove the address from their page first.");
   }
 
   /** An account accepts for itself, unless the business unit has just confirmed it. */
@@ -155,25 +153,24 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
   private void linkUsed(PersonId invitee, PersonId account) {
     judgement.addViolation(checkAccountId(account));
     if (!context.isCaller(account)) {
-      judgement.addViolation(Reason.authority("Nobody comes in for somebody else."));
+      judgement.addViolation(Reason.authority("You cannot accept an invitation for another person."));
     }
     Optional<InvitedPerson> invited = roster().invitation(invitee);
     if (invited.filter(InvitedPerson::isPending).isEmpty()) {
       judgement.addViolation(
           Reason.integrity("invited", "This invitation has been used or withdrawn."));
     } else if (!context.now().isBefore(invited.get().until())) {
-      judgement.addViolation(Reason.integrity("invited", "This invitation has ended."));
+      judgement.addViolation(Reason.integrity("invited", "This invitation has expired."));
     }
     if (hasRole(account)) {
       judgement.addViolation(
-          Reason.integrity(PERSON, "You hold something in this partnership already.")
+          Reason.integrity(PERSON, "You already have a role in this partnership.")
               .withRemedy(
-                  "If the link is for somebody else, hand it on: it still works. If it is for you,"
-                      + " ask the business unit to appoint you on your own page."));
+                  "If the link is for another person, forward it to them: it still works." + " If it is for you, ask the business unit to add the role to your" + " account."));
     } else if (madeInvitation(account, invitee)) {
       judgement.addViolation(
-          Reason.authority("You made this invitation, and nobody appoints themself.")
-              .withRemedy("Hand the link to the person it is for. It still works."));
+          Reason.authority("You cannot accept an invitation that you sent.")
+              .withRemedy("Send the link to the person you invited. It still works."));
     }
   }
 
@@ -251,7 +248,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
       judgement.addViolation(context.checkMayManagePeople());
     }
     if (!roster().people().contains(howToReach.person())) {
-      judgement.addViolation(Reason.integrity(PERSON, "This partnership knows nobody by that id."));
+      judgement.addViolation(Reason.integrity(PERSON, "No person in this partnership has that ID."));
     }
     ContactDetails reach = ContactDetails.of(howToReach.answers());
     reach
@@ -269,18 +266,18 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
   private void validateCover(PersonId person, CoverPeriod cover) {
     if (cover.by().equals(person)) {
       judgement.addViolation(
-          Reason.input(HowToReach.COVERED_BY, "Choose somebody else: nobody covers for themself."));
+          Reason.input(HowToReach.COVERED_BY, "Select a different person to provide cover."));
     } else if (!hasRole(cover.by())) {
       judgement.addViolation(
           Reason.input(
-              HowToReach.COVERED_BY, "Choose somebody who holds something in this partnership."));
+              HowToReach.COVERED_BY, "Select a person who has a role in this partnership."));
     }
     if (cover.until().isBefore(cover.from())) {
       judgement.addViolation(
-          Reason.input(HowToReach.COVERED_UNTIL, "The last day must be on or after the first."));
+          Reason.input(HowToReach.COVERED_UNTIL, "The end date must be the same as or after the start date."));
     } else if (cover.until().isBefore(context.today())) {
       judgement.addViolation(
-          Reason.input(HowToReach.COVERED_UNTIL, "The last day must be today or later."));
+          Reason.input(HowToReach.COVERED_UNTIL, "The end date must be today or in the future."));
     }
   }
 }

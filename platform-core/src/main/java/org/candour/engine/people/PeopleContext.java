@@ -93,14 +93,14 @@ record PeopleContext(
 
   private Reason notAnAppointer(Set<String> by) {
     if (by.isEmpty()) {
-      return Reason.authority("Appointments here are made by the business unit.")
+      return Reason.authority("Only the business unit can make this appointment.")
           .withRemedy("Ask the business unit to make it.");
     }
     String who = Sentence.or(by.stream().map(current.register()::postName).toList());
-    return Reason.authority("This appointment is made by whoever holds the post of " + who + ".")
+    return Reason.authority("This appointment can only be made by the " + who + ".")
         .withRemedy(
             isBusinessUnit()
-                ? "If they have made it, record it as a report with the date they made it."
+                ? "If they have already made it, record it as a past event with that date."
                 : "Ask them to make it, or ask the business unit to record that they have.");
   }
 
@@ -108,8 +108,8 @@ record PeopleContext(
   private Optional<Reason> checkMayBootstrap() {
     return hasBusinessUnit()
         ? Optional.of(
-            Reason.authority("Somebody holds a post of the business unit here already.")
-                .withRemedy("They appoint everybody else."))
+            Reason.authority("This partnership already has a business unit.")
+                .withRemedy("Ask the business unit to add other people."))
         : Optional.empty();
   }
 
@@ -134,7 +134,7 @@ record PeopleContext(
         : isBusinessUnit() || appoints
             ? Optional.empty()
             : Optional.of(
-                Reason.authority("The people of a partnership are kept by its business unit.")
+                Reason.authority("Only the business unit can manage people.")
                     .withRemedy("Ask the business unit to record it."));
   }
 

@@ -53,7 +53,7 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
     } else if (event instanceof ProgramTold) {
       if (!context.isBusinessUnit()) {
         judgement.addViolation(
-            Reason.authority("Whether another program is told is up to the business unit.")
+            Reason.authority("Only the business unit can manage integrations.")
                 .withRemedy("Ask the business unit to do it."));
       }
     } else if (event instanceof SampleDrawn sampleDrawn) {
@@ -86,7 +86,7 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
     } else if (!new InvitedPersonValidator(context, judgement).validateIfHandled(event)
         && !new PolicyChangeValidator(context, judgement).validateIfHandled(event)) {
       judgement.addViolation(
-          Reason.integrity("what", "That is written in the journal of a case or of a body."));
+          Reason.integrity("what", "This must be recorded against a case or a group."));
     }
   }
 
@@ -98,7 +98,7 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
     judgement.addViolation(context.checkMayManagePeople());
     Value name = personNamed.answers().getOrDefault(PersonNamed.NAME, new Value.NotKnown()).open();
     if (!(name instanceof Value.Text text) || text.text().isBlank()) {
-      judgement.addViolation(Reason.input(PersonNamed.NAME, "Give the person's name."));
+      judgement.addViolation(Reason.input(PersonNamed.NAME, "Enter the person’s name."));
     } else {
       judgement.addViolation(NAME.validate(name));
     }
@@ -107,7 +107,7 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
     if (address instanceof Value.Text text && !WorkEmailAddress.isValid(text.text())) {
       judgement.addViolation(
           Reason.input(PersonNamed.ADDRESS, WorkEmailAddress.WRONG)
-              .withRemedy("Copy it from a mail of theirs, without the name."));
+              .withRemedy("Enter only the address, without their name."));
     }
     if (!new InvitedPersonValidator(context, judgement).isInvited(personNamed.person())) {
       judgement.addViolation(InvitedPersonValidator.checkAccountId(personNamed.person()));
@@ -120,17 +120,17 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
     Roster roster = context.roster();
     if (!roster.knows(appointed.person())) {
       judgement.addViolation(
-          Reason.integrity("person", "This partnership knows nobody by that id.")
-              .withRemedy("Check the id, or add the person first."));
+          Reason.integrity("person", "No person in this partnership has that ID.")
+              .withRemedy("Check the ID, or add the person first."));
     }
     if (roster.appointment(appointed.appointment()).isPresent()) {
       judgement.addViolation(
-          Reason.integrity("appointment", "There is such an appointment already."));
+          Reason.integrity("appointment", "This appointment already exists."));
     }
     if (context.before().founding() && !context.authority().isBusinessUnit(appointed.holding())) {
       judgement.addViolation(
-          Reason.authority("The first people of a partnership hold a post of its business unit.")
-              .withRemedy("They appoint everybody else."));
+          Reason.authority("The first people in a partnership must have a business unit role.")
+              .withRemedy("They can then add other people."));
     }
     Appointment proposed =
         new Appointment(
@@ -141,7 +141,7 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
             appointed.until());
     checkAgainstFramework(
         roster.includingReservedExcept(Optional.empty()), proposed, appointed.answers());
-    flagIfLate(appointed.from(), "It began on ");
+    flagIfLate(appointed.from(), "It started on ");
   }
 
   /** Validates the appointment against the framework and the other current appointments. */
@@ -158,8 +158,8 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
   private Optional<Reason> checkNotSelf(PersonId person) {
     return context.isCaller(person)
         ? Optional.of(
-            Reason.authority("Nobody appoints themself, nor makes their own appointment longer.")
-                .withRemedy("Ask somebody else of the business unit to do it."))
+            Reason.authority("You cannot give yourself a role or extend your own appointment.")
+                .withRemedy("Ask a colleague in the business unit to do it."))
         : Optional.empty();
   }
 
@@ -179,8 +179,8 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
     Optional<AppointmentStatus> held = context.roster().appointment(id).filter(h -> !h.withdrawn());
     if (held.isEmpty()) {
       judgement.addViolation(
-          Reason.integrity("appointment", "This partnership has made no such appointment.")
-              .withRemedy("Choose one of the appointments of this partnership."));
+          Reason.integrity("appointment", "That appointment could not be found.")
+              .withRemedy("Select one of this partnership’s appointments."));
     }
     return held;
   }
@@ -210,28 +210,28 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
       judgement.addViolation(
           Reason.integrity(
                   "until",
-                  "It begins on "
+                  "It starts on "
                       + LondonTime.format(held.from())
                       + ", so it cannot end on "
                       + LondonTime.format(appointmentEnded.until())
                       + ".")
-              .withRemedy("If it should never have been made, withdraw it."));
+              .withRemedy("If the appointment was made by mistake, withdraw it."));
     } else if (appointmentEnded.atOnce()
         ? over(held)
         : held.until().filter(u -> !appointmentEnded.until().isBefore(u)).isPresent()) {
       judgement.addViolation(
           Reason.integrity(
                   "until",
-                  "It ends on "
-                      + held.until().map(LondonTime::format).orElse("that day")
-                      + " already.")
+                  "It already ends on "
+                      + held.until().map(LondonTime::format).orElse("that date")
+                      + ".")
               .withRemedy(
-                  "Choose an earlier day. To make it longer, appoint again from the day after."));
+                  "Enter an earlier date. To extend it, add a new appointment starting the" + " next day."));
     }
     if (appointmentEnded.atOnce() && !appointmentEnded.until().equals(context.today())) {
       judgement.addViolation(
-          Reason.integrity("until", "What ends at once ends today.")
-              .withRemedy("Leave the day out, or give the last day."));
+          Reason.integrity("until", "An appointment that ends immediately must end today.")
+              .withRemedy("Leave the date blank, or end the appointment on a set date instead."));
     }
   }
 
@@ -252,10 +252,10 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
       judgement.addViolation(
           Reason.integrity(
                   "appointment",
-                  "Then nobody would hold a post of the business unit on "
+                  "This would leave no one in the business unit on "
                       + LondonTime.format(day)
-                      + ", and nobody could appoint anybody.")
-              .withRemedy("Appoint somebody else to a post of the business unit first."));
+                      + " to manage people and roles.")
+              .withRemedy("Add another person to the business unit first."));
     }
   }
 
@@ -272,12 +272,11 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
       judgement.addViolation(
           Reason.integrity(
                   "place",
-                  "In the journal of a partnership only an appointment, or its end, can be"
-                      + " corrected, by withdrawing it.")
+                  "You can only withdraw an entry that starts or ends an appointment.")
               .withRemedy(
-                  "Choose the entry that was wrong, withdraw it and record what is right."));
+                  "Withdraw the entry that is wrong, then record the correct details."));
     } else if (known.get().withdrawn()) {
-      judgement.addViolation(Reason.integrity("place", "That entry has been withdrawn already."));
+      judgement.addViolation(Reason.integrity("place", "That entry has already been withdrawn."));
     } else if (known.get().what() instanceof Appointed made) {
       validateAppointmentWithdrawal(made);
     } else {

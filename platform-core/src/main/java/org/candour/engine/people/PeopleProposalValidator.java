@@ -63,7 +63,7 @@ public record PeopleProposalValidator(PeopleFile peopleFile, Proposal proposal) 
   private static Reason noFramework(JournalEvent event) {
     return Reason.integrity(
             event instanceof Appointed ? "from" : "happened",
-            "No version of this partnership's framework is in force on that day.")
-        .withRemedy("Choose a day on which one is.");
+            "No version of the partnership’s policy is in force on that date.")
+        .withRemedy("Enter a date when the policy is in force.");
   }
 }

@@ -44,8 +44,8 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
     }
     if (context.proposal().basis() == EntryBasis.REPORT) {
       against(
-          Reason.integrity("basis", "A policy is changed here and now, and cannot be reported.")
-              .withRemedy("Do it as an act."));
+          Reason.integrity("basis", "A policy change cannot be recorded as a past event.")
+              .withRemedy("Make the change now."));
     }
     return true;
   }
@@ -55,15 +55,15 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
   }
 
   private void validateSubmission(PolicySent policySent) {
-    requireBusinessUnit("The policy is changed by the business unit.");
+    requireBusinessUnit("Only the business unit can change the policy.");
     waiting()
         .ifPresent(
             other ->
                 against(
                     Reason.integrity(
                             "version",
-                            "Version " + other.sent().version() + " waits for approval already.")
-                        .withRemedy("Have it approved or returned first.")));
+                            "Version " + other.sent().version() + " is already awaiting approval.")
+                        .withRemedy("It must be approved or returned first.")));
     requireFutureDate(policySent.from());
     checkNumberAndDateFree(policySent);
   }
@@ -73,8 +73,8 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
     EffectiveDateCheck.of(context.soFar().frameworks(), policySent.from()).forEach(this::against);
     if (context.soFar().frameworks().newest() >= policySent.version()) {
       against(
-          Reason.integrity("version", "There is a version " + policySent.version() + " already.")
-              .withRemedy("Send the draft again: it gets the next number."));
+          Reason.integrity("version", "Version " + policySent.version() + " already exists.")
+              .withRemedy("Send the draft again to give it the next version number."));
     }
   }
 
@@ -87,11 +87,11 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
       against(
           Reason.integrity(
                   "from",
-                  "A version takes effect tomorrow at the earliest. You gave "
+                  "The start date must be tomorrow or later. You entered "
                       + LondonTime.format(from)
                       + ".")
               .withRemedy(
-                  "Choose " + LondonTime.format(context.today().plusDays(1)) + " or a later day."));
+                  "Enter " + LondonTime.format(context.today().plusDays(1)) + " or a later date."));
     }
   }
 
@@ -104,10 +104,10 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
             against(
                 Reason.integrity(
                         "from",
-                        "It was to hold from "
+                        "This version was due to start on "
                             + LondonTime.format(proposedVersion.sent().from())
-                            + ", and a version takes effect tomorrow at the earliest.")
-                    .withRemedy("Return it, so that it is sent again with a later day."));
+                            + ", but the start date must be tomorrow or later.")
+                    .withRemedy("Return it so that it can be sent again with a later date."));
           }
           checkNumberAndDateFree(proposedVersion.sent());
           requireSecondPerson(proposedVersion);
@@ -121,10 +121,9 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
     if (proposedVersion.sent().writers().contains(person)
         || proposedVersion.entry().stamp().by().person().equals(person)) {
       against(
-          Reason.authority("You wrote in this version, so somebody else approves it.")
+          Reason.authority("You cannot approve a version that you helped to write.")
               .withRemedy(
-                  "Ask somebody who never wrote in it. If there is nobody, the scrutineer can see"
-                      + " to it that a second person is appointed."));
+                  "Ask a colleague who has not edited it. If there is no one else, the" + " scrutineer can arrange for a second person to be added."));
     } else {
       proposedVersion
           .sharedIdentityWarning(person, context.roster())
@@ -141,8 +140,8 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
       return context.isBusinessUnit()
           ? Optional.empty()
           : Optional.of(
-              Reason.authority("Changes of the policy are approved within the business unit.")
-                  .withRemedy("Ask somebody of the business unit who did not write in it."));
+              Reason.authority("Only the business unit can approve policy changes.")
+                  .withRemedy("Ask a colleague in the business unit who has not edited it."));
     }
     Set<String> callerPosts = context.authority().postsOf(context.proposal().by().person());
     List<String> names = posts.stream().map(context.current().register()::postName).toList();
@@ -150,7 +149,7 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
         ? Optional.empty()
         : Optional.of(
             Reason.authority(
-                    "Changes of the policy are approved by the " + Sentence.or(names) + ".")
+                    "Policy changes can only be approved by the " + Sentence.or(names) + ".")
                 .withRemedy("Ask them to approve it."));
   }
 
@@ -159,12 +158,12 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
     if (!context.isBusinessUnit()) {
       mayApprove().ifPresent(this::against);
     }
-    requireReason(policyReturned, "Say what is to be changed before it can be approved.");
+    requireReason(policyReturned, "Enter what needs to change before it can be approved.");
   }
 
   private void validateWithdrawal(PolicyWithdrawn policyWithdrawn) {
-    requireBusinessUnit("A version is withdrawn by the business unit.");
-    requireReason(policyWithdrawn, "Say why it is withdrawn.");
+    requireBusinessUnit("Only the business unit can withdraw a version.");
+    requireReason(policyWithdrawn, "Enter a reason for withdrawing it.");
     Optional<Framework> version =
         context.soFar().frameworks().versions().stream()
             .filter(framework -> framework.version() == policyWithdrawn.version())
@@ -173,7 +172,7 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
       against(
           Reason.integrity(
                   "version", "There is no version " + policyWithdrawn.version() + " to withdraw.")
-              .withRemedy("Choose a version that has not taken effect yet."));
+              .withRemedy("Select a version that has not yet taken effect."));
     } else if (!version.get().inForceFrom().isAfter(context.today())) {
       against(
           Reason.integrity(
@@ -182,13 +181,13 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
                       + policyWithdrawn.version()
                       + " took effect on "
                       + LondonTime.format(version.get().inForceFrom())
-                      + ", and what is in force cannot be withdrawn.")
-              .withRemedy("Begin a draft from the version before, and have it approved."));
+                      + " and can no longer be withdrawn.")
+              .withRemedy("Start a draft from the previous version and send it for approval."));
     }
   }
 
   private void validateConfirmation(ReadingConfirmed readingConfirmed) {
-    requireBusinessUnit("A reading is confirmed by the business unit.");
+    requireBusinessUnit("Only the business unit can confirm an interpretation.");
     boolean read =
         Optional.ofNullable(context.current().rules().get(readingConfirmed.rule()))
             .flatMap(Rule::assumed)
@@ -196,9 +195,9 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
             .isPresent();
     if (!read) {
       against(
-          Reason.integrity("rule", "The policy in force has no such reading to confirm.")
+          Reason.integrity("rule", "That interpretation is not in the current policy.")
               .withRemedy(
-                  "Look at what your policy leaves to you, and confirm what stands there."));
+                  "Select one of the interpretations awaiting confirmation."));
     }
   }
 
@@ -232,12 +231,12 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
         waiting().filter(proposedVersion -> proposedVersion.hasVersion(version));
     if (found.isEmpty()) {
       against(
-          Reason.integrity("version", "Version " + version + " does not wait for approval.")
-              .withRemedy("Look at the versions for what has become of it."));
+          Reason.integrity("version", "Version " + version + " is not awaiting approval.")
+              .withRemedy("Check its status in the list of versions."));
     } else if (!found.get().sent().text().equals(text)) {
       against(
-          Reason.integrity("text", "That is not the text that was sent for approval.")
-              .withRemedy("Read the version that waits now, and answer that."));
+          Reason.integrity("text", "This is not the text that was sent for approval.")
+              .withRemedy("Read the version that is now awaiting approval before you respond."));
     }
     return found;
   }

@@ -73,10 +73,9 @@ public record ProposedVersion(
     return common.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "Somebody of the same "
+            "A person with the same "
                 + Sentence.and(common)
-                + " wrote in it under another account. The service knows accounts, not whose they"
-                + " are.");
+                + " edited this version from another account. Check that they are not" + " the same person.");
   }
 
   private ProposedVersion answered(JournalEntry by) {

@@ -21,13 +21,13 @@ final class SampleValidator {
   static void validate(SampleDrawn sampleDrawn, PeopleContext context, ValidationResult judgement) {
     if (!context.isScrutineer()) {
       judgement.addViolation(
-          Reason.authority("A sample for an audit is drawn by the scrutineer of the partnership.")
-              .withRemedy("Ask the scrutineer to draw it."));
+          Reason.authority("Only the scrutineer can choose an audit sample.")
+              .withRemedy("Ask the scrutineer to choose it."));
     }
     if (context.proposal().basis() == EntryBasis.REPORT) {
       judgement.addViolation(
-          Reason.integrity("basis", "A sample is drawn here and now, and cannot be reported.")
-              .withRemedy("Draw it as an act."));
+          Reason.integrity("basis", "A sample cannot be recorded as a past event.")
+              .withRemedy("Choose the sample now."));
     }
     List<Reason> wrong = checkParameters(sampleDrawn);
     judgement.addViolation(wrong);
@@ -39,18 +39,18 @@ final class SampleValidator {
   private static List<Reason> checkParameters(SampleDrawn sampleDrawn) {
     List<Reason> wrong = new ArrayList<>();
     if (sampleDrawn.size() < 1 || sampleDrawn.size() > SampleDraw.MOST) {
-      wrong.add(Reason.input("size", "A sample has 1 to " + SampleDraw.MOST + " cases."));
+      wrong.add(Reason.input("size", "The sample size must be between 1 and " + SampleDraw.MOST + " cases."));
     }
     if (!SampleDraw.isSeed(sampleDrawn.seed())) {
       wrong.add(
           Reason.input(
               "seed",
-              "A seed has 1 to "
+              "The seed must be 1 to "
                   + SampleDraw.LONGEST_SEED
-                  + " letters from a to z, digits or hyphens, without spaces."));
+                  + " letters (a to z), numbers or hyphens, with no spaces."));
     }
     if (sampleDrawn.to().isBefore(sampleDrawn.from())) {
-      wrong.add(Reason.input("to", "The last day of a period is no earlier than the first."));
+      wrong.add(Reason.input("to", "The end date must be the same as or after the start date."));
     }
     return wrong;
   }
@@ -60,18 +60,18 @@ final class SampleValidator {
       return Optional.of(
           Reason.integrity(
                   "to",
-                  "There is nothing to draw from: no "
+                  "There are no cases to sample: you cannot see any "
                       + new SamplingFrame(
                               sampleDrawn.from(), sampleDrawn.to(), sampleDrawn.concept())
                           .words()
-                      + " are open to you.")
-              .withRemedy("Choose a longer period, or any kind of review."));
+                      + ".")
+              .withRemedy("Enter a longer period, or include all types of review."));
     }
     return matchesSeed(sampleDrawn)
         ? Optional.empty()
         : Optional.of(
-            Reason.integrity("drawn", "These are not the cases that the seed draws.")
-                .withRemedy("Draw the sample again."));
+            Reason.integrity("drawn", "These cases do not match the seed.")
+                .withRemedy("Choose the sample again."));
   }
 
   /**

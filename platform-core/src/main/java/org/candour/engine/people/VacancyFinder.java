@@ -36,7 +36,7 @@ public record VacancyFinder(
 
   private String post(Seat seat) {
     return seatOf(seat)
-        + " is vacant: nobody holds the post of "
+        + " is vacant: no one has the role of "
         + Sentence.or(seat.posts().stream().map(register::postName).toList())
         + ".";
   }
@@ -62,7 +62,7 @@ public record VacancyFinder(
   }
 
   private String seatOf(Seat seat) {
-    return "The seat “" + seat.name() + "” of " + body.name();
+    return "The place “" + seat.name() + "” on " + body.name();
   }
 
   private Vacancy vacancy(Seat seat, Vacancy.Kind kind, int places, String says) {

@@ -196,14 +196,14 @@ public record RetentionStatus(
   /** Explains how the last day is calculated, or why there is none. */
   public String explanation() {
     if (keptFor.isEmpty()) {
-      return "How long it is kept is not set by this framework";
+      return "A retention period is not set in the policy";
     }
     if (person.isPresent()) {
       return keptFor.get().words()
-          + " after their last day"
+          + " after their leaving date"
           + ended.map(day -> ", " + LondonTime.format(day)).orElse("");
     }
-    String from = meeting.isPresent() ? " after the meeting of " : " after the case ended on ";
+    String from = meeting.isPresent() ? " after the meeting on " : " after the case ended on ";
     return keptFor.get().words()
         + ended.map(day -> from + LondonTime.format(day)).orElse(" after the case ends");
   }
@@ -215,20 +215,20 @@ public record RetentionStatus(
     }
     if (keptFor.isEmpty()) {
       return Optional.of(
-          refusal(explanation() + ", so it is never past its time.")
-              .withRemedy("Say in your policy how long such records are kept."));
+          refusal(explanation() + ", so this record is never due for disposal.")
+              .withRemedy("Add a retention period to your policy."));
     }
     Reason reason =
         until()
             .map(
                 day ->
                     refusal(
-                        "It is kept until " + LondonTime.format(day) + ": " + explanation() + "."))
+                        "It must be kept until " + LondonTime.format(day) + ": " + explanation() + "."))
             .orElse(
                 refusal(
                     person.isPresent()
-                        ? "They have not left: an appointment of theirs has no last day."
-                        : "The case has not ended: a step or an action is still open."));
+                        ? "This person has not left: one of their roles has no end date."
+                        : "The case has not ended: a task or action is still open."));
     return isExpired(today) ? Optional.empty() : Optional.of(reason.withRule(keptFor.get().rule()));
   }
 

@@ -50,8 +50,8 @@ public record RetentionValidator(
   /** Builds that refusal from the erasure entry. */
   public static Reason erased(JournalEntry ended) {
     String day = LondonTime.format(ended.stamp().happened().day());
-    return Reason.integrity("what", "This case was past its time, and was erased on " + day + ".")
-        .withRemedy("If there is more to review, refer a new case.");
+    return Reason.integrity("what", "This case reached the end of its retention period and was erased on " + day + ".")
+        .withRemedy("If there is more to review, make a new referral.");
   }
 
   /** Validates the event for a case. */
@@ -66,7 +66,7 @@ public record RetentionValidator(
     String meeting = what.meeting().orElse("");
     List<JournalEntry> entries = MeetingRecords.in(journal).get(meeting);
     if (entries == null) {
-      judgement.addViolation(Reason.integrity("meeting", "This body has no such meeting."));
+      judgement.addViolation(Reason.integrity("meeting", "That meeting could not be found."));
     } else if (mayAct()) {
       validate(what, RetentionStatus.of(meeting, entries, retention()));
     }
@@ -82,7 +82,7 @@ public record RetentionValidator(
               standing -> validate(what, standing),
               () ->
                   judgement.addViolation(
-                      Reason.integrity("person", "This partnership knows nobody by that id.")));
+                      Reason.integrity("person", "No person in this partnership has that ID.")));
     }
   }
 
@@ -94,23 +94,23 @@ public record RetentionValidator(
     boolean runs = authority.isBusinessUnit(proposal.by().person());
     if (!runs) {
       judgement.addViolation(
-          Reason.authority("The business unit puts records on hold, and erases them.")
+          Reason.authority("Only the business unit can place legal holds and erase records.")
               .withRemedy("Ask the business unit."));
     } else if (proposal.basis() == EntryBasis.REPORT) {
-      judgement.addViolation(Reason.integrity("basis", "This is done here and now, not reported."));
+      judgement.addViolation(Reason.integrity("basis", "This cannot be recorded as a past event."));
     }
     return runs;
   }
 
   private void validate(RetentionEvent what, RetentionStatus standing) {
     if (what instanceof HoldPlaced holdPlaced) {
-      requireReason(holdPlaced, "Say why the record is put on hold.");
+      requireReason(holdPlaced, "Enter a reason for the legal hold.");
       judgement.addViolation(
-          standing.hold().map(journalEntry -> refusal("It is on hold already.")));
+          standing.hold().map(journalEntry -> refusal("This record is already under a legal hold.")));
     } else if (what instanceof HoldLifted holdLifted) {
-      requireReason(holdLifted, "Say why the hold is lifted.");
+      requireReason(holdLifted, "Enter a reason for lifting the legal hold.");
       if (standing.hold().isEmpty()) {
-        judgement.addViolation(refusal("It is not on hold."));
+        judgement.addViolation(refusal("This record is not under a legal hold."));
       }
     } else {
       judgement.addViolation(standing.hold().map(RetentionValidator::onHoldReason));
@@ -163,14 +163,14 @@ public record RetentionValidator(
     String what =
         switch (hold.subject().kind()) {
           case CASE -> "The case";
-          case PARTNERSHIP -> "What is known of this person";
+          case PARTNERSHIP -> "This person’s record";
           default -> "The meeting";
         };
     return refusal(
             what
-                + " has been on hold since "
+                + " has been under a legal hold since "
                 + LondonTime.format(hold.stamp().happened().day())
-                + ", so nothing of it can be erased.")
-        .withRemedy("Lift the hold first, if it is no longer needed.");
+                + ", so it cannot be erased.")
+        .withRemedy("If the legal hold is no longer needed, lift it first.");
   }
 }

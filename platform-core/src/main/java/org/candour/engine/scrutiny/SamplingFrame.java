@@ -52,6 +52,6 @@ public record SamplingFrame(LocalDate from, LocalDate to, Optional<String> conce
         + LondonTime.format(from)
         + " to "
         + LondonTime.format(to)
-        + concept.map(c -> " that have a review of the kind “" + c + "”").orElse("");
+        + concept.map(c -> " with a review of type “" + c + "”").orElse("");
   }
 }

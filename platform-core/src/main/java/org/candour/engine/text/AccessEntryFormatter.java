@@ -19,14 +19,14 @@ record AccessEntryFormatter(CaseNames names) {
   EntryText text(AccessEvent event) {
     if (event instanceof TakesPart takesPart) {
       return EntryText.of(
-          (takesPart.contact() ? "Contact of " : "Answers for ")
+          (takesPart.contact() ? "Contact for " : "Representative of ")
               + FrameworkNames.agency(names.framework(), takesPart.agency())
               + ": "
               + names.person(takesPart.person()));
     }
     if (event instanceof TakesPartNoLonger takesPartNoLonger) {
       return EntryText.of(
-          "No longer answers for "
+          "No longer represents "
               + FrameworkNames.agency(names.framework(), takesPartNoLonger.agency())
               + ": "
               + names.person(takesPartNoLonger.person()));
@@ -34,42 +34,42 @@ record AccessEntryFormatter(CaseNames names) {
     if (event instanceof ConflictDeclared conflictDeclared) {
       return EntryText.of(
           "Conflict of interest declared: " + names.person(conflictDeclared.person()),
-          "The case is closed to them.");
+          "They can no longer see this case.");
     }
     if (event instanceof ConflictEnded conflictEnded) {
       return EntryText.of("Conflict of interest ended: " + names.person(conflictEnded.person()));
     }
     if (event instanceof DeclarationsMade declarationsMade) {
       return EntryText.of(
-          "Declared: " + names.person(declarationsMade.person()), declared(declarationsMade));
+          "Declaration made: " + names.person(declarationsMade.person()), declared(declarationsMade));
     }
     if (event instanceof AccessAsked accessAsked) {
-      return EntryText.of(names.person(accessAsked.person()) + " asked to open the case");
+      return EntryText.of(names.person(accessAsked.person()) + " requested access to the case");
     }
     if (event instanceof AccessGiven accessGiven) {
       return EntryText.of(
-          names.person(accessGiven.person()) + " may open the case",
-          "Up to and with " + LondonTime.format(accessGiven.until()) + ".");
+          names.person(accessGiven.person()) + " was granted access to the case",
+          "Access ends after " + LondonTime.format(accessGiven.until()) + ".");
     }
     if (event instanceof AccessRefused accessRefused) {
-      return EntryText.of("Request refused: " + names.person(accessRefused.person()));
+      return EntryText.of("Access request refused: " + names.person(accessRefused.person()));
     }
     if (event instanceof AnswerAgreed answerAgreed) {
       return EntryText.of(
           "Agreed: " + agreed(answerAgreed) + EntryText.untilSuffix(answerAgreed.until()),
-          "One member, for their part.");
+          "Individual agreement by one member.");
     }
     if (event instanceof AccessEnded accessEnded) {
-      return EntryText.of("May no longer open the case: " + names.person(accessEnded.person()));
+      return EntryText.of("Access ended: " + names.person(accessEnded.person()));
     }
     return EntryText.GENERIC;
   }
 
   private String agreed(AnswerAgreed answerAgreed) {
     return switch (answerAgreed.act()) {
-      case GIVE -> names.person(answerAgreed.person()) + " may open the case";
-      case REFUSE -> "the request of " + names.person(answerAgreed.person()) + " is refused";
-      case END -> names.person(answerAgreed.person()) + " may no longer open the case";
+      case GIVE -> names.person(answerAgreed.person()) + " can see the case";
+      case REFUSE -> "the access request from " + names.person(answerAgreed.person()) + " is refused";
+      case END -> names.person(answerAgreed.person()) + " can no longer see the case";
     };
   }
 

@@ -58,7 +58,7 @@ public record AccountRequestWords(Roster roster, Map<String, String> names) {
                   + answer(request, AccountConfirmationRequested.ADDRESS)
                   + verification(request)
                   + ".",
-              "Account id: " + request.person() + "."));
+              "Account ID: " + request.person() + "."));
     }
     if (event instanceof AccountConfirmed confirmed) {
       return Optional.of(

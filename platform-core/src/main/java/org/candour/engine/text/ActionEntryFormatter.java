@@ -35,7 +35,7 @@ record ActionEntryFormatter(CaseNames names) {
     }
     if (event instanceof ActionsReminded actionsReminded) {
       return EntryText.of(
-          "Reminded of action "
+          "Reminder sent for action "
               + actionsReminded.actions().stream()
                   .map(ActionEntryFormatter::number)
                   .sorted(Comparator.comparing(Integer::valueOf))
@@ -50,7 +50,7 @@ record ActionEntryFormatter(CaseNames names) {
       return EntryText.of(
           "Action "
               + number(actionAnswered.action())
-              + (actionAnswered.accepted() ? " accepted" : " open again"));
+              + (actionAnswered.accepted() ? " signed off" : " reopened"));
     }
     return EntryText.GENERIC;
   }
@@ -59,7 +59,7 @@ record ActionEntryFormatter(CaseNames names) {
     String answers =
         actionAgreed
             .recommendation()
-            .map(id -> "It answers recommendation " + number(id) + ".")
+            .map(id -> "It addresses recommendation " + number(id) + ".")
             .orElse("");
     return new EntryText(
         "Action " + number(actionAgreed.action()) + " agreed",
@@ -73,7 +73,7 @@ record ActionEntryFormatter(CaseNames names) {
   }
 
   private String ownerAndDeadline(String agency, LocalDate by) {
-    return FrameworkNames.agency(names.framework(), agency) + ", by " + LondonTime.format(by) + ".";
+    return FrameworkNames.agency(names.framework(), agency) + ", due " + LondonTime.format(by) + ".";
   }
 
   private String[] origin(String review, Optional<String> step) {
@@ -83,9 +83,9 @@ record ActionEntryFormatter(CaseNames names) {
 
   private static String progressText(ActionReported.Progress progress) {
     return switch (progress) {
-      case UNDER_WAY -> "under way";
-      case DONE -> "reported as done";
-      case CANNOT -> "reported as not possible";
+      case UNDER_WAY -> "in progress";
+      case DONE -> "sent for sign-off";
+      case CANNOT -> "cannot be completed";
     };
   }
 

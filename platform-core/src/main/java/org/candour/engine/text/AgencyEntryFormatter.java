@@ -21,17 +21,17 @@ record AgencyEntryFormatter(CaseNames names) {
 
   private EntryText named(AgenciesNamed agenciesNamed) {
     return EntryText.of(
-        "Agencies asked for what they hold", agencyNames(agenciesNamed.agencies()) + ".");
+        "Agencies added to the review", agencyNames(agenciesNamed.agencies()) + ".");
   }
 
   private EntryText asked(AgenciesAsked agenciesAsked) {
     return EntryText.of(
-        (agenciesAsked.again() ? "Reminded: " : "Asked for: ")
+        (agenciesAsked.again() ? "Reminder sent: " : "Requested: ")
             + names.step(agenciesAsked.review(), agenciesAsked.step()),
         agencyNames(agenciesAsked.agencies())
             + agenciesAsked
                 .by()
-                .map(day -> " have until the end of " + LondonTime.format(day))
+                .map(day -> " to reply by " + LondonTime.format(day))
                 .orElse("")
             + ".");
   }

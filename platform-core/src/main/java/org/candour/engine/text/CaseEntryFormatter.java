@@ -144,8 +144,8 @@ public record CaseEntryFormatter(
         id,
         switch (id) {
           case "why", "reason" -> "Reason";
-          case ScrutinyEvent.ScrutinyNoted.TEXT -> "In their words";
-          case CorrectionEvent.Corrected.HAPPENED -> "It happened";
+          case ScrutinyEvent.ScrutinyNoted.TEXT -> "Comments";
+          case CorrectionEvent.Corrected.HAPPENED -> "Date it happened";
           case ErasureEvent.ValuesErased.DRAFTS -> "Drafts erased";
           default -> FrameworkNames.builtInLabel(id);
         },

@@ -10,8 +10,8 @@ final class CaseMigrationEntryFormatter {
   static EntryText text(CaseMigrationEvent event) {
     if (event instanceof GoesByVersion version) {
       return EntryText.of(
-          "Goes by version " + version.version() + " of the policy from here on",
-          "What was judged before stays judged by the earlier version.");
+          "Moved to version " + version.version() + " of the policy",
+          "Earlier entries still follow the previous version.");
     }
     return EntryText.GENERIC;
   }

@@ -16,14 +16,14 @@ record ClosureEntryFormatter(List<JournalEntry> history) {
   /** Returns the title, or empty if the event is not about closures. */
   Optional<String> title(JournalEvent event) {
     if (event instanceof DaysClosed daysClosed) {
-      return Optional.of("Closed: " + days(daysClosed));
+      return Optional.of("Non-working days added: " + days(daysClosed));
     }
     if (event instanceof DaysOpened daysOpened) {
-      return Optional.of("Open again: " + closedDays(daysOpened.place()));
+      return Optional.of("Non-working days removed: " + closedDays(daysOpened.place()));
     }
     return event instanceof DaysAnswered daysAnswered
         ? Optional.of(
-            (daysAnswered.agreed() ? "A second person agreed" : "Not agreed")
+            (daysAnswered.agreed() ? "Change approved" : "Change rejected")
                 + ", entry "
                 + daysAnswered.place()
                 + ": "
@@ -48,8 +48,8 @@ record ClosureEntryFormatter(List<JournalEntry> history) {
         .map(
             e ->
                 ((DaysAnswered) e.what()).agreed()
-                    ? "It counts since entry " + e.place() + "."
-                    : "It was not agreed to in entry " + e.place() + ", and never counted.")
+                    ? "Approved in entry " + e.place() + "."
+                    : "Rejected in entry " + e.place() + ", so it never took effect.")
         .findFirst();
   }
 
@@ -66,7 +66,7 @@ record ClosureEntryFormatter(List<JournalEntry> history) {
                     : event instanceof DaysOpened opened
                         ? Optional.of(closedDays(opened.place()))
                         : Optional.empty())
-        .orElse("days that were closed");
+        .orElse("dates not available");
   }
 
   private static String days(DaysClosed daysClosed) {

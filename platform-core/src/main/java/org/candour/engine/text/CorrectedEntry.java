@@ -65,11 +65,11 @@ public record CorrectedEntry(JournalEntry entry, List<JournalEntry> history) {
 
   private String describeCorrections(JournalEntry correction, Framework framework) {
     Corrected corrected = correctionEvent(correction);
-    String by = "by entry " + correction.place();
+    String by = "in entry " + correction.place();
     return switch (corrected.field()) {
       case Corrected.WITHDRAWN -> "Withdrawn " + by + ".";
       case Corrected.HAPPENED ->
-          "When it happened was corrected " + by + ": " + happened().words() + ".";
+          "The date was corrected " + by + ": " + happened().words() + ".";
       default ->
           "“" + FrameworkNames.field(framework, corrected.field()) + "” was corrected " + by + ".";
     };

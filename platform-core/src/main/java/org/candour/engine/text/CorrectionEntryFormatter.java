@@ -9,7 +9,7 @@ record CorrectionEntryFormatter(CaseNames names) {
   EntryText text(CorrectionEvent event) {
     if (event instanceof RecordAnswered recordAnswered) {
       return EntryText.of(
-          "Of the meeting in entry "
+          "Meeting record in entry "
               + recordAnswered.place()
               + ": "
               + responseText(recordAnswered.answer()));
@@ -22,17 +22,17 @@ record CorrectionEntryFormatter(CaseNames names) {
 
   private static String responseText(RecordAnswered.Answer answer) {
     return switch (answer) {
-      case RIGHT -> "it is right";
+      case RIGHT -> "confirmed";
       case CONFIRMED -> "confirmed";
-      case NOT_THERE -> "“I was not there”";
-      case VOTED_OTHERWISE -> "“I voted otherwise”";
+      case NOT_THERE -> "“I did not attend”";
+      case VOTED_OTHERWISE -> "“I voted differently”";
     };
   }
 
   private String corrects(String field) {
     return switch (field) {
-      case Corrected.HAPPENED -> "When it happened was wrong.";
-      case Corrected.WITHDRAWN -> "It never happened and is withdrawn.";
+      case Corrected.HAPPENED -> "The date was corrected.";
+      case Corrected.WITHDRAWN -> "Withdrawn because it was recorded in error.";
       default -> "Corrected: " + FrameworkNames.field(names.framework(), field) + ".";
     };
   }

@@ -27,13 +27,13 @@ record DecisionEntryFormatter(CaseNames names) {
     }
     if (event instanceof DisagreementRaised disagreementRaised) {
       return EntryText.of(
-          "No agreement: " + names.step(disagreementRaised.review(), disagreementRaised.step()),
+          "Disagreement recorded: " + names.step(disagreementRaised.review(), disagreementRaised.step()),
           disagreementRaised.step(),
           sitting(disagreementRaised.sitting()));
     }
     if (event instanceof DisagreementEscalated disagreementEscalated) {
       return EntryText.of(
-          "Disagreement went up: "
+          "Disagreement escalated: "
               + names.step(disagreementEscalated.review(), disagreementEscalated.step()),
           disagreementEscalated.step(),
           escalationDetails(disagreementEscalated));
@@ -50,7 +50,7 @@ record DecisionEntryFormatter(CaseNames names) {
     }
     if (event instanceof Agreed agreed) {
       return EntryText.of(
-          "Agreed: " + agreed(agreed), agreed.step(), List.of("One member, for their part."));
+          "Agreed: " + agreed(agreed), agreed.step(), List.of("Individual agreement by one member."));
     }
     if (event instanceof AttendanceCorrected attendanceCorrected) {
       return EntryText.of(
@@ -62,7 +62,7 @@ record DecisionEntryFormatter(CaseNames names) {
 
   private String agreed(Agreed agreed) {
     return agreed.act() == Agreed.Act.EXTEND
-        ? "more time for “"
+        ? "an extension for “"
             + names.step(agreed.review(), agreed.step())
             + "”"
             + EntryText.untilSuffix(agreed.until())
@@ -73,7 +73,7 @@ record DecisionEntryFormatter(CaseNames names) {
 
   private EntryText decided(DecisionMade decisionMade) {
     return EntryText.of(
-        "Decided: "
+        "Decision recorded: "
             + names.choice(decisionMade.review(), decisionMade.step(), decisionMade.option()),
         decisionMade.step(),
         adopting(sitting(decisionMade.sitting()), decisionMade.adopts()));
@@ -110,7 +110,7 @@ record DecisionEntryFormatter(CaseNames names) {
         .map(names.framework().ladders()::get)
         .flatMap(ladder -> ladder.from(disagreementEscalated.rung(), names.assessment().facts()))
         .flatMap(rung -> rung.owner())
-        .map(who -> "It came to " + who.name() + ".");
+        .map(who -> "Escalated to " + who.name() + ".");
   }
 
   private EntryText endorsed(EndorsementGiven endorsementGiven) {
@@ -140,7 +140,7 @@ record DecisionEntryFormatter(CaseNames names) {
     String aside =
         sitting.withdrawn() == 0
             ? ""
-            : sitting.withdrawn() + " stood aside because of an interest.";
+            : sitting.withdrawn() + " withdrew because of a conflict of interest.";
     return Stream.of(present, votes(sitting), aside).filter(s -> !s.isEmpty());
   }
 

@@ -8,7 +8,7 @@ import org.candour.domain.journal.RetentionEvent;
 record ErasureEntryFormatter(CaseNames names) {
   EntryText text(ErasureEvent event) {
     if (event instanceof ValuesErased valuesErased) {
-      return EntryText.of("Personal answers erased", erased(valuesErased));
+      return EntryText.of("Personal information erased", erased(valuesErased));
     }
     return EntryText.GENERIC;
   }

@@ -27,7 +27,7 @@ record FileEntryFormatter(CaseNames names) {
         fileAttached
             .file()
             .replaces()
-            .map(place -> "It replaces the one in entry " + place + ".")
+            .map(place -> "It replaces the file in entry " + place + ".")
             .stream()
             .toArray(String[]::new));
   }

@@ -36,9 +36,9 @@ public record FormattedEntry(
 
   /** Describes the versions it was validated against. */
   public String policy() {
-    return "Judged by version "
+    return "Checked against version "
         + stamp().framework()
-        + " of the framework and version "
+        + " of the policy and version "
         + stamp().calendar()
         + " of the calendar.";
   }
@@ -51,7 +51,7 @@ public record FormattedEntry(
   public static String flagLabel(EntryFlag.Kind kind) {
     return switch (kind) {
       case LATE -> "Late";
-      case BREACH -> "Broke a rule";
+      case BREACH -> "Departed from procedure";
       case OVERRIDDEN -> "Reason given";
       case NOTE -> "Note";
     };

@@ -37,10 +37,10 @@ public final class FrameworkNames {
   /** Returns the label of a built-in answer that no framework defines. */
   static String builtInLabel(String id) {
     return switch (id) {
-      case AgencyEvent.AgenciesAsked.WORDS -> "Words of the business unit";
+      case AgencyEvent.AgenciesAsked.WORDS -> "Message from the business unit";
       case ActionPlanEvent.Recommended.TEXT -> "Recommendation";
-      case ActionPlanEvent.ActionAgreed.TEXT -> "What is to be done";
-      case ActionPlanEvent.ActionReported.TEXT -> "What was done";
+      case ActionPlanEvent.ActionAgreed.TEXT -> "Action to be taken";
+      case ActionPlanEvent.ActionReported.TEXT -> "Progress update";
       case "reason", "why" -> "Reason";
       case AttachedFile.NAME -> "File";
       case AttachedFile.HASH -> "SHA-256 of the file";

@@ -74,11 +74,11 @@ public record PartnershipEntryFormatter(
           HowToReach.TELEPHONE,
           "Telephone",
           HowToReach.COVERED_BY,
-          "Who covers for them",
+          "Covered by",
           HowToReach.COVERED_FROM,
-          "From when",
+          "Cover starts",
           HowToReach.COVERED_UNTIL,
-          "Until when",
+          "Cover ends",
           "reason",
           "Reason",
           "why",
@@ -95,7 +95,7 @@ public record PartnershipEntryFormatter(
         name == null ? capacity : name + ", " + capacity,
         answers(entry.what()),
         withdrawal(entry)
-            .map(e -> "Withdrawn by entry " + e.place() + ", and counts no more.")
+            .map(e -> "Withdrawn in entry " + e.place() + " and no longer in effect.")
             .or(() -> closures().approvalOutcome(entry))
             .stream()
             .toList());
@@ -120,8 +120,8 @@ public record PartnershipEntryFormatter(
       return roster
           .appointment(appointmentEnded.appointment())
           .map(AppointmentStatus::appointment)
-          .map(a -> name(a.person()) + " ends: " + FrameworkNames.holding(framework, a.holding()))
-          .orElse("An appointment ends");
+          .map(a -> name(a.person()) + ", role ended: " + FrameworkNames.holding(framework, a.holding()))
+          .orElse("Role ended");
     }
     if (event instanceof OrganisationEvent.OrganisationRecorded organisation) {
       return OrganisationEntryFormatter.title(organisation);
@@ -131,23 +131,23 @@ public record PartnershipEntryFormatter(
           + (sampleDrawn.withheld()
               ? ""
               : drawn(sampleDrawn) + " of " + sampleDrawn.population() + " ")
-          + "cases drawn for an audit";
+          + "cases chosen for an audit";
     }
     if (event instanceof ValuesErased) {
-      return "Personal answers erased";
+      return "Personal information erased";
     }
     if (event instanceof RetentionEvent retentionEvent) {
       String whose = retentionEvent.person().map(this::name).orElse("");
       return event instanceof RetentionEnded
-          ? "Somebody who had left was erased as past their time"
-          : (event instanceof HoldPlaced ? "Put on hold: " : "Hold lifted: ") + whose;
+          ? "A former user’s details were erased at the end of the retention period"
+          : (event instanceof HoldPlaced ? "Legal hold placed: " : "Legal hold lifted: ") + whose;
     }
     if (event instanceof DatabaseRestored) {
       return "Restored from a backup";
     }
     if (event instanceof ProgramTold programTold) {
       return programTold.server()
-          + (programTold.told() ? " is told of changes" : " is told of changes no more");
+          + (programTold.told() ? " added as an integration" : " removed as an integration");
     }
     Optional<String> policy = PolicyEntryFormatter.title(event);
     if (policy.isPresent()) {
@@ -163,13 +163,13 @@ public record PartnershipEntryFormatter(
       return Optional.of("Invited: " + name(personInvited.person()));
     }
     if (event instanceof InvitationAccepted invitationAccepted) {
-      return Optional.of(name(invitationAccepted.person()) + " came in by their invitation");
+      return Optional.of(name(invitationAccepted.person()) + " accepted their invitation");
     }
     if (event instanceof InvitationWithdrawn invitationWithdrawn) {
       return Optional.of("Invitation withdrawn: " + name(invitationWithdrawn.person()));
     }
     return event instanceof HowToReach howToReach
-        ? Optional.of("How to reach " + name(howToReach.person()))
+        ? Optional.of("Contact details updated: " + name(howToReach.person()))
         : Optional.empty();
   }
 
@@ -197,26 +197,26 @@ public record PartnershipEntryFormatter(
           name.words()
               + (InvitedPerson.isProvisional(personNamed.person())
                   ? ", who was invited."
-                  : ", known to the sign-in as " + personNamed.person() + "."));
+                  : ", account ID " + personNamed.person() + "."));
       Optional.ofNullable(personNamed.answers().get(PersonNamed.ADDRESS))
           .ifPresent(address -> says.add("Work email address: " + address.open().words() + "."));
       return says;
     }
     if (event instanceof PersonInvited) {
-      return List.of("By a link that works once. Until they come in they hold nothing.");
+      return List.of("The invitation link can be used once. They have no access until they accept it.");
     }
     if (event instanceof InvitationAccepted invitationAccepted) {
       return List.of(
-          "The sign-in knows them as "
+          "Their account ID is "
               + invitationAccepted.person()
-              + ". They hold from then on what was appointed for them.");
+              + ". The roles in their invitation are now active.");
     }
     if (event instanceof InvitationWithdrawn) {
-      return List.of("Their link works no more.");
+      return List.of("Their invitation link no longer works.");
     }
     if (event instanceof HowToReach howToReach) {
       return howToReach.answers().isEmpty()
-          ? List.of("Nothing is said any more.")
+          ? List.of("Telephone and cover details removed.")
           : contactDetails(howToReach);
     }
     if (event instanceof OrganisationEvent.OrganisationRecorded organisation) {
@@ -232,7 +232,7 @@ public record PartnershipEntryFormatter(
     }
     if (event instanceof AppointmentEnded appointmentEnded) {
       return List.of(
-          (appointmentEnded.atOnce() ? "At once, on " : "Last day ")
+          (appointmentEnded.atOnce() ? "Ended immediately, on " : "End date: ")
               + LondonTime.format(appointmentEnded.until())
               + ".",
           endReasonText(appointmentEnded.because()) + ".");
@@ -242,11 +242,11 @@ public record PartnershipEntryFormatter(
           "From the "
               + new SamplingFrame(sampleDrawn.from(), sampleDrawn.to(), sampleDrawn.concept())
                   .words()
-              + ", by the seed "
+              + ", using the seed "
               + sampleDrawn.seed()
               + ".";
       return sampleDrawn.withheld()
-          ? List.of(drawn, "How many they are, and from how many, is not shown to you.")
+          ? List.of(drawn, "You cannot see the sample size or the total number of cases.")
           : List.of(drawn);
     }
     if (event instanceof ValuesErased valuesErased) {
@@ -256,7 +256,7 @@ public record PartnershipEntryFormatter(
     }
     if (event instanceof RetentionEvent) {
       return event instanceof HoldPlaced
-          ? List.of("Nothing that is known of them can be erased.")
+          ? List.of("Their details cannot be erased.")
           : List.of();
     }
     if (event instanceof DatabaseRestored databaseRestored) {
@@ -265,7 +265,7 @@ public record PartnershipEntryFormatter(
     if (event instanceof ProgramTold programTold) {
       return programTold.told()
           ? webhookDetails(programTold)
-          : List.of("Nothing is sent to it from now on.");
+          : List.of("It will receive no further notifications.");
     }
     Optional<List<String>> account = accountRequests().details(event);
     if (account.isPresent()) {
@@ -283,7 +283,7 @@ public record PartnershipEntryFormatter(
 
   private static List<String> webhookDetails(ProgramTold programTold) {
     return Stream.concat(
-            Stream.of("Another program gets the reference and a link, and nothing else, when:"),
+            Stream.of("The integration receives only the case reference and a link when:"),
             Arrays.stream(ChangeKind.values())
                 .filter(kind -> programTold.kinds().contains(kind.code()))
                 .map(kind -> kind.description() + "."))
@@ -293,7 +293,7 @@ public record PartnershipEntryFormatter(
   private static List<String> restoreDetails(DatabaseRestored databaseRestored) {
     List<String> says = new ArrayList<>();
     says.add("The backup was made on " + LondonTime.format(databaseRestored.backup()) + ".");
-    says.add("What was recorded after it is not here any more. Record it again.");
+    says.add("Anything recorded after that was lost and must be entered again.");
     if (databaseRestored.lost() > 0) {
       says.add(
           (databaseRestored.lost() == databaseRestored.kept() + 1
@@ -329,18 +329,18 @@ public record PartnershipEntryFormatter(
         + LondonTime.format(from)
         + until
             .map(u -> " until " + LondonTime.format(u))
-            .orElse(", for as long as nobody ends it");
+            .orElse(", with no end date");
   }
 
   /** Describes why an appointment ended. */
   public static String endReasonText(Because reason) {
     return switch (reason) {
       case LEFT -> "They no longer work for the organisation";
-      case MOVED -> "They have other duties now";
-      case TERM_OVER -> "The time they were appointed for is over";
-      case STOOD_DOWN -> "They give it up";
-      case REMOVED -> "They may not hold it any longer";
-      case OTHER -> "Something else";
+      case MOVED -> "They have moved to a different role";
+      case TERM_OVER -> "Their term has ended";
+      case STOOD_DOWN -> "They have stepped down";
+      case REMOVED -> "They are no longer eligible";
+      case OTHER -> "Another reason";
     };
   }
 

@@ -28,10 +28,10 @@ final class PolicyEntryFormatter {
     }
     if (event instanceof PolicyReturned policyReturned) {
       return Optional.of(
-          "Version " + policyReturned.version() + " of the policy returned to be changed");
+          "Version " + policyReturned.version() + " of the policy returned for changes");
     }
     if (event instanceof ReadingConfirmed) {
-      return Optional.of("A reading of the policy confirmed");
+      return Optional.of("Policy interpretation confirmed");
     }
     return event instanceof PolicyWithdrawn policyWithdrawn
         ? Optional.of("Version " + policyWithdrawn.version() + " of the policy withdrawn")
@@ -42,7 +42,7 @@ final class PolicyEntryFormatter {
     if (event instanceof PolicySent policySent) {
       return Optional.of(
           List.of(
-              "To hold from " + LondonTime.format(policySent.from()) + ".",
+              "Takes effect on " + LondonTime.format(policySent.from()) + ".",
               "Written by "
                   + Sentence.and(policySent.writers().stream().map(name).sorted().toList())
                   + ".",
@@ -59,7 +59,7 @@ final class PolicyEntryFormatter {
           List.of(
               "Rule "
                   + readingConfirmed.rule()
-                  + " is read so: “"
+                  + " is interpreted as: “"
                   + readingConfirmed.reading()
                   + "”"));
     }

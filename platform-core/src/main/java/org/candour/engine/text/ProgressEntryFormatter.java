@@ -20,31 +20,31 @@ record ProgressEntryFormatter(CaseNames names) {
     }
     if (event instanceof NoticeSent noticeSent) {
       return EntryText.of(
-          "Notice sent by mail: " + names.step(noticeSent.review(), noticeSent.step()),
+          "Notice emailed: " + names.step(noticeSent.review(), noticeSent.step()),
           noticeSent.step(),
           List.of(
               "To "
                   + Sentence.and(noticeSent.to().stream().map(names::person).sorted().toList())
-                  + ". It counts as given once the mail has gone to all of them."));
+                  + ". The task is complete when the email has been sent to all recipients."));
     }
     if (event instanceof SittingPlanned sittingPlanned) {
       return planned(sittingPlanned);
     }
     if (event instanceof DayPlanned dayPlanned) {
       return EntryText.of(
-          "Day set for: " + names.step(dayPlanned.review(), dayPlanned.step()),
+          "Date set: " + names.step(dayPlanned.review(), dayPlanned.step()),
           dayPlanned.step(),
           List.of(dayPlanned.on().words() + "."));
     }
     if (event instanceof Extended extended) {
       return EntryText.of(
-          "Date changed: " + names.step(extended.review(), extended.step()),
+          "Deadline extended: " + names.step(extended.review(), extended.step()),
           extended.step(),
           List.of("Now due by the end of " + LondonTime.format(extended.until()) + "."));
     }
     if (event instanceof SittingCalledOff sittingCalledOff) {
       return EntryText.of(
-          "Meeting not held for: " + names.step(sittingCalledOff.review(), sittingCalledOff.step()),
+          "Meeting cancelled: " + names.step(sittingCalledOff.review(), sittingCalledOff.step()),
           FrameworkNames.body(names.framework(), sittingCalledOff.body()) + ".");
     }
     return EntryText.GENERIC;
@@ -73,20 +73,20 @@ record ProgressEntryFormatter(CaseNames names) {
         .ifPresent(
             writer ->
                 says.add(
-                    names.person(writer) + " wrote it. Whoever sent it agreed for the agency."));
+                    names.person(writer) + " wrote this return. The sender approved it for the agency."));
     stepDone
         .notice()
         .ifPresent(
             place ->
                 says.add(
-                    "The notice of entry " + place + " went by mail to everybody it goes to."));
+                    "The notice in entry " + place + " was emailed to all recipients."));
     return EntryText.of(
         names.completedStep(stepDone.review(), stepDone.step()), stepDone.step(), says);
   }
 
   private EntryText planned(SittingPlanned sittingPlanned) {
     return EntryText.of(
-        "Meeting set for: " + names.step(sittingPlanned.review(), sittingPlanned.step()),
+        "Meeting booked: " + names.step(sittingPlanned.review(), sittingPlanned.step()),
         FrameworkNames.body(names.framework(), sittingPlanned.body())
             + ", "
             + sittingPlanned.on().words()

@@ -11,13 +11,13 @@ final class RetentionEntryFormatter {
 
   static EntryText text(RetentionEvent event) {
     if (event instanceof HoldPlaced) {
-      return EntryText.of("Put on hold", "Nothing of it can be erased.");
+      return EntryText.of("Legal hold placed", "Nothing in this record can be erased.");
     }
     if (event instanceof HoldLifted) {
-      return EntryText.of("Hold lifted");
+      return EntryText.of("Legal hold lifted");
     }
     if (event instanceof RetentionEnded) {
-      return EntryText.of("Erased as past its time");
+      return EntryText.of("Erased at the end of the retention period");
     }
     return EntryText.GENERIC;
   }

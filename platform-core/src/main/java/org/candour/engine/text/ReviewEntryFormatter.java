@@ -16,7 +16,7 @@ record ReviewEntryFormatter(CaseNames names) {
       return EntryText.of("Case opened");
     }
     if (event instanceof FactsRecorded) {
-      return EntryText.of("Facts recorded");
+      return EntryText.of("Case details updated");
     }
     if (event instanceof ReviewOpened reviewOpened) {
       return opened(reviewOpened);
@@ -24,7 +24,7 @@ record ReviewEntryFormatter(CaseNames names) {
     if (event instanceof CaseSetAside caseSetAside) {
       return EntryText.of(
           "Opened by mistake",
-          caseSetAside.instead().map(other -> "The case is " + other + ".").stream()
+          caseSetAside.instead().map(other -> "The correct case is " + other + ".").stream()
               .toArray(String[]::new));
     }
     return EntryText.GENERIC;

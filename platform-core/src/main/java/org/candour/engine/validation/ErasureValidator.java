@@ -35,28 +35,28 @@ public final class ErasureValidator {
       ValidationResult judgement) {
     if (!isBusinessUnit) {
       judgement.addViolation(
-          Reason.authority("Personal values are erased by the business unit.")
-              .withRemedy("Ask the business unit to erase them, and say on what ground."));
+          Reason.authority("Only the business unit can erase personal information.")
+              .withRemedy("Ask the business unit to erase it, and tell them why."));
       // Stop here, so that further errors do not reveal the journal's content to an unauthorised
       // caller.
       return;
     }
     if (basis == EntryBasis.REPORT) {
       judgement.addViolation(
-          Reason.integrity("basis", "Values are erased here and now, not reported as erased."));
+          Reason.integrity("basis", "An erasure cannot be recorded as a past event."));
     }
     if (!(valuesErased.answers().get(REASON) instanceof Value.Text why) || why.text().isBlank()) {
       judgement.addViolation(
-          Reason.input(REASON, "Give the reason for the erasure, and who asked for it."));
+          Reason.input(REASON, "Enter the reason for the erasure and who requested it."));
     }
     if (valuesErased.erased().isEmpty()
         && !valuesErased.answers().containsKey(ValuesErased.DRAFTS)) {
-      judgement.addViolation(Reason.input("values", "Choose at least one answer to erase."));
+      judgement.addViolation(Reason.input("values", "Select at least one answer to erase."));
     }
     Set<Erasure> seen = new HashSet<>();
     for (Erasure erasure : valuesErased.erased()) {
       if (!seen.add(erasure)) {
-        judgement.addViolation(Reason.input("values", "An answer is erased once: name each once."));
+        judgement.addViolation(Reason.input("values", "Select each answer only once."));
       }
       validateValue(erasure, journal, judgement);
     }
@@ -73,7 +73,7 @@ public final class ErasureValidator {
       judgement.addViolation(
           Reason.integrity(
                   "values",
-                  "Entry " + erasure.place() + " holds no answer called “" + erasure.field() + "”.")
+                  "Entry " + erasure.place() + " has no answer called “" + erasure.field() + "”.")
               .withRemedy("Choose an answer that the entry holds."));
     } else if (!(stored.get() instanceof Value.Personal personal)
         || !personal.id().equals(erasure.value())) {
@@ -84,8 +84,8 @@ public final class ErasureValidator {
                       + erasure.field()
                       + "” in entry "
                       + erasure.place()
-                      + " is no personal value, so it is part of the record for good.")
-              .withRemedy("If it is wrong, correct it or take it back."));
+                      + " is not personal information, so it cannot be erased.")
+              .withRemedy("If it is wrong, correct or withdraw it."));
     } else if (personal.content() instanceof Value.Erased) {
       judgement.addViolation(
           Reason.integrity(
@@ -94,7 +94,7 @@ public final class ErasureValidator {
                   + erasure.field()
                   + "” in entry "
                   + erasure.place()
-                  + " has been erased already."));
+                  + " has already been erased."));
     }
   }
 }

@@ -13,17 +13,17 @@ public final class EventTimeRule {
 
   public static List<Reason> check(Proposal proposal) {
     boolean act = proposal.basis() == EntryBasis.ACT;
-    String when = " You gave " + proposal.happened().words() + ".";
+    String when = " You entered " + proposal.happened().words() + ".";
     if (proposal.happened().start().isAfter(proposal.now())) {
-      String what = act ? "An act" : "Something that is reported as having happened";
+      String what = act ? "The date and time" : "The date it happened";
       return List.of(
-          Reason.integrity("happened", what + " cannot lie in the future." + when)
-              .withRemedy("Give a time that is not later than now."));
+          Reason.integrity("happened", what + " must not be in the future." + when)
+              .withRemedy("Enter the date and time it happened."));
     }
     return act && proposal.happened().last().isBefore(proposal.now())
         ? List.of(
-            Reason.integrity("happened", "An act happens now, not earlier." + when)
-                .withRemedy("If it has already happened, record it as a report with that time."))
+            Reason.integrity("happened", "You cannot enter an earlier time for something you are doing now." + when)
+                .withRemedy("If it has already happened, record it as a past event with that date" + " and time."))
         : List.of();
   }
 }

@@ -22,7 +22,7 @@ public record Prohibitions(ReviewType type, Facts facts) {
             prohibition ->
                 Reason.of(
                     prohibition.rule(),
-                    prohibition.name() + ": this may not be done in this review."))
+                    prohibition.name() + ": this is not allowed in this review."))
         .toList();
   }
 
@@ -37,11 +37,11 @@ public record Prohibitions(ReviewType type, Facts facts) {
                         "step",
                         "“"
                             + step.name()
-                            + "” may not be done in this review: "
+                            + "” is not allowed in this review: "
                             + prohibition.name()
                             + ".")
                     .withRemedy(
-                        "Leave it. If a fact it turns on is wrong, correct that fact first."))
+                        "If the case details are wrong, correct them first."))
         .toList();
   }
 
@@ -55,10 +55,10 @@ public record Prohibitions(ReviewType type, Facts facts) {
                         prohibition.rule(),
                         "Whether “"
                             + step.name()
-                            + "” may be done depends on something not known yet: "
+                            + "” is allowed depends on information that has not been recorded: "
                             + because(prohibition)
                             + ".")
-                    .withRemedy("Record what is known about it in the facts of the case."))
+                    .withRemedy("Add this information to the case details."))
         .toList();
   }
 

@@ -34,8 +34,7 @@ public record SeparationOfDuties(Step step, Authority authority, Proposal propos
         || (!apart.agency() && reported(earlier.stamp().basis(), earlier.stamp().by().person()))) {
       judgement.note(
           Optional.of(step.rule()),
-          "Reported by the business unit, so that it is not known whether somebody else did it than"
-              + " "
+          "Reported by the business unit, so it could not be checked that this was done" + " independently of "
               + earlierActor
               + ".");
       return;
@@ -51,12 +50,12 @@ public record SeparationOfDuties(Step step, Authority authority, Proposal propos
                   "step",
                   "“"
                       + step.name()
-                      + "” is for somebody "
-                      + (apart.agency() ? "of another agency " : "else ")
-                      + "than "
+                      + "” must be done by "
+                      + (apart.agency() ? "a different agency " : "a different person ")
+                      + "from "
                       + earlierActor
                       + ".")
-              .withRemedy("Ask " + step.owner().said() + " to have somebody else do it."));
+              .withRemedy("Ask " + step.owner().said() + " to assign it to a colleague who was not involved."));
     }
   }
 

@@ -99,12 +99,11 @@ public final class ValidationResult {
                 reason.remedy().map(r -> r + " ").orElse("")
                     + "Only the "
                     + others.get().words()
-                    + " may go past this rule, with a reason. If they have, the business unit"
-                    + " records it as a report that says so and why.");
+                    + " can depart from this rule, and must give a reason. If they have," + " the business unit can record it as a past event with their name" + " and reason.");
   }
 
   private static Reason requestingReason(Reason reason) {
-    String otherwise = "If it has to be so, give the reason. It is recorded with the entry.";
+    String otherwise = "To go ahead anyway, enter a reason. It will be saved in the history.";
     return reason.withRemedy(reason.remedy().map(r -> r + " " + otherwise).orElse(otherwise));
   }
 
@@ -130,7 +129,7 @@ public final class ValidationResult {
         .rule()
         .flatMap(Rule::setAside)
         .filter(who -> !who.by(asking.posts()))
-        .map(who -> " The business unit reports that the " + who.words() + " set the rule aside.")
+        .map(who -> " The business unit reports that the " + who.words() + " agreed to depart from the rule.")
         .orElse("");
   }
 

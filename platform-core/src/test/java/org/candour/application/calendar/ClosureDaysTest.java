@@ -279,7 +279,7 @@ class ClosureDaysTest {
         new CalendarCommand.AnswerDays(
             asked.closures().all().get(0).place(), true, Optional.empty());
     assertEquals(
-        List.of("You entered it yourself, so you cannot be the second person."),
+        List.of("You cannot approve your own change."),
         refused(at.casework().closures().execute(at.who("ann"), yes, CommandOptions.now())));
     Set<String> before = at.rows();
     at.does("ben", yes);
@@ -297,7 +297,7 @@ class ClosureDaysTest {
             at.casework().closures().execute(at.who("dan"), ahead, CommandOptions.now()),
             at.casework().closures().forecastImpact(at.who("dan"), ahead))) {
       assertEquals(
-          List.of("Days are closed and opened again by the business unit."), refused(outcome));
+          List.of("Only the business unit can add or remove non-working days."), refused(outcome));
     }
     assertInstanceOf(
         Outcome.NotFound.class, at.casework().closures().forecastImpact(at.who("nobody"), ahead));

@@ -170,7 +170,7 @@ class HowCasesEndTest {
     TenantUser who = holder(db, MANAGER);
     String reference = refer(db, who);
     assertEquals(
-        List.of(Optional.of("Nobody holds this post")),
+        List.of(Optional.of("This role is vacant")),
         due(db, who, reference).stream()
             .filter(workRow -> workRow.rule().equals("NS-H-01"))
             .map(ListRows.WorkRow::nobody)

@@ -165,7 +165,7 @@ class AttachedFilesTest {
         Outcome.NotFound.class, ground.attach("head", ground.theCase(), sent("b.pdf", pdf(99))));
     assertTrue(
         message(ground.attach("scrutineer", ground.theCase(), sent("b.pdf", pdf(99))))
-            .startsWith("You scrutinise this partnership"));
+            .startsWith("Scrutineers cannot change case details"));
     assertEquals(1, ground.rows());
   }
 
@@ -178,13 +178,12 @@ class AttachedFilesTest {
     assertEquals(RETURNS, file.of());
     assertEquals(Optional.of("police"), file.agency());
     assertEquals(
-        "Files on “Return what you hold” are attached by Northshire Police or by the business"
-            + " unit.",
+        "Files for “Return what you hold” can only be attached by Northshire Police or the" + " business unit.",
         message(ground.attach("director", police, sent("notes.pdf", pdf(99)))));
     AttachmentTarget nobody =
         new AttachmentTarget.InCase(ground.reference(), RETURNS, Optional.empty());
     assertEquals(
-        "Say which agency the file is from.",
+        "Select the agency that the file is from.",
         message(ground.attach("officer", nobody, sent("notes.pdf", pdf(99)))));
   }
 

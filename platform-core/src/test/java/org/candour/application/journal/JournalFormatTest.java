@@ -339,7 +339,7 @@ class JournalFormatTest {
             false,
             List.of(
                 new EntryFlag(
-                    EntryFlag.Kind.LATE, Optional.of("NS-H-1"), "Done after it was due.")),
+                    EntryFlag.Kind.LATE, Optional.of("NS-H-1"), "Completed after the due date.")),
             Map.of(
                 "NS-E-1",
                 new Finding(

@@ -142,10 +142,10 @@ class MinutesTest {
     assertTrue(held.seenBy("director").confirms());
     assertEquals(State.NONE, held.seenBy("nurse").state());
     assertEquals(
-        List.of("These minutes are for somebody else to confirm."),
+        List.of("You cannot confirm these minutes."),
         refused(held.answers("inspector", true, "")));
     assertEquals(
-        List.of("Say what is to be changed in the minutes."),
+        List.of("Enter what needs to change in the minutes."),
         refused(held.answers("director", false, " ")));
 
     done(held.answers("director", false, "There was no tea."));

@@ -299,7 +299,7 @@ class InvitedPeopleTest {
     void is_for_another_person_is_refused_to_its_creator_and_existing_users(TestStore db) {
       Fixture place = begun(db);
       Secret link = place.invited(WORKS);
-      assertTrue(refused(place.acceptInvitation(ANN, link)).contains("You hold something"));
+      assertTrue(refused(place.acceptInvitation(ANN, link)).contains("You already have a role"));
       assertEquals(InvitationAcceptance.LinkStatus.OPEN, place.linkStatus(link));
     }
   }
@@ -364,7 +364,7 @@ class InvitedPeopleTest {
           .containsExactly(
               BEN + ": Account confirmation requested for Ben Field",
               "ann: Account confirmed for Ben Field",
-              "ann: Ben Field came in by their invitation");
+              "ann: Ben Field accepted their invitation");
       assertThat(later.after(Duration.ofHours(1)).mails())
           .extracting(RenderedMail::address)
           .containsExactly("ben@example.org");
@@ -577,19 +577,19 @@ class InvitedPeopleTest {
       place.invited(WORKS);
       assertTrue(
           refused(place.does(invite("BEN@example.org", WORKS, false)))
-              .contains("Ben Field was invited by this address on 14 January 2026."));
+              .contains("Ben Field was invited at this email address on 14 January 2026."));
       done(
           place.does(
               new PersonCommand.NamePerson(ANN, "Ann Carter", Optional.of("ann@example.org"))));
       assertTrue(
           refused(place.does(invite("ann@example.org", WORKS, false)))
-              .contains("Ann Carter has this address."));
+              .contains("Ann Carter already uses this email address."));
       done(
           place.does(
               new PersonCommand.NamePerson(EVE, "Eve Lane", Optional.of("eve@example.org"))));
       assertTrue(
           refused(place.does(invite("eve@example.org", WORKS, false)))
-              .contains("Eve Lane, who has left, had this address."));
+              .contains("Eve Lane, who has left, used this email address."));
     }
   }
 
@@ -657,7 +657,7 @@ class InvitedPeopleTest {
                         new TenantUser(db.here(), BEN),
                         new PersonCommand.SayHowToReach(ANN, Optional.empty(), Optional.empty()),
                         CommandOptions.now()))
-            .contains("kept by its business unit"),
+            .contains("Only the business unit can manage people"),
         "of themself alone");
     String bytes =
         place.casework().record().ofPartnership(place.ann()).orElseThrow().stored().stream()
@@ -702,10 +702,10 @@ class InvitedPeopleTest {
     Fixture place = begun(db);
     done(place.acceptInvitation(BEN, place.invited(WORKS)));
     Map.of(
-            new CoverPeriod(BEN, TODAY, TODAY), "nobody covers for themself",
+            new CoverPeriod(BEN, TODAY, TODAY), "a different person to provide cover",
             new CoverPeriod(EVE, TODAY, TODAY), "who holds something",
-            new CoverPeriod(ANN, TODAY, TODAY.minusDays(1)), "on or after the first",
-            new CoverPeriod(ANN, TODAY.minusDays(9), TODAY.minusDays(1)), "today or later")
+            new CoverPeriod(ANN, TODAY, TODAY.minusDays(1)), "the same as or after the start date",
+            new CoverPeriod(ANN, TODAY.minusDays(9), TODAY.minusDays(1)), "today or in the future")
         .forEach(
             (cover, says) ->
                 assertTrue(

@@ -466,8 +466,7 @@ class PeopleJournalTest {
             .toList();
     assertEquals(
         List.of(
-            "The seat “Lay member” of Members' Group is full: it has one place, and that is"
-                + " taken."),
+            "The place “Lay member” on Members' Group is full: its only place is taken."),
         why);
     assertEquals(
         1,

@@ -238,7 +238,7 @@ class RetentionRulesTest {
     Unit next = Unit.on(db, PAST);
     assertEquals(List.of(otherCase), next.past());
     assertEquals(
-        List.of("The case has not ended: a step or an action is still open."),
+        List.of("The case has not ended: a task or action is still open."),
         refused(next.does(goesOn, ERASE)));
     done(next.does(otherCase, ERASE));
     assertEquals(List.of(), next.past());
@@ -252,7 +252,7 @@ class RetentionRulesTest {
     Unit silent = new Unit(db, Instant.parse("2099-01-01T12:00:00Z"), RetentionRules.notSet());
     assertEquals(new RetentionView.Listed(false, List.of(), false, List.of()), silent.list());
     assertEquals(
-        List.of("How long it is kept is not set by this framework, so it is never past its time."),
+        List.of("A retention period is not set in the policy, so this record is never due for" + " disposal."),
         refused(silent.does(otherCase, ERASE)));
   }
 
@@ -279,12 +279,12 @@ class RetentionRulesTest {
         unit.casework().lists().cases(unit.who(), "", 1).rows().get(0).status(),
         "though nobody knows any more whether the court had to be told");
     assertEquals(
-        List.of("This case was past its time, and was erased on 3 February 2028."),
+        List.of("This case reached the end of its retention period and was erased on 3" + " February 2028."),
         refused(
             unit.records(
                 otherCase, new ReviewCommand.RecordFacts(Map.of("name", new Value.Text("Ida"))))));
     assertEquals(
-        List.of("This case was past its time, and was erased on 3 February 2028."),
+        List.of("This case reached the end of its retention period and was erased on 3" + " February 2028."),
         refused(
             unit.records(
                 otherCase, new CorrectionCommand.Correct(2, "name", new Value.Text("Ida")))));
@@ -301,10 +301,10 @@ class RetentionRulesTest {
     RetainedRecordId.Case otherCase = ended(db);
     Unit early = Unit.on(db, "2026-03-02");
     assertEquals(
-        List.of("Say why the record is put on hold."),
+        List.of("Enter a reason for the legal hold."),
         refused(early.does(otherCase, new RetentionCommand.PlaceHold(" "))));
     assertEquals(
-        List.of("It is not on hold."),
+        List.of("This record is not under a legal hold."),
         refused(early.does(otherCase, new RetentionCommand.LiftHold("No."))));
     RetentionView held =
         done(early.does(otherCase, new RetentionCommand.PlaceHold("The Quill inquest.")));
@@ -314,7 +314,7 @@ class RetentionRulesTest {
     Unit unit = Unit.on(db, PAST);
     assertEquals(List.of(), unit.past());
     List<String> onHold =
-        List.of("The case has been on hold since 2 March 2026, so nothing of it can be erased.");
+        List.of("The case has been under a legal hold since 2 March 2026, so it cannot be erased.");
     assertEquals(onHold, refused(unit.does(otherCase, ERASE)));
     ErasureCommand.Erase erase =
         new ErasureCommand.Erase(List.of(new ErasureCommand.Erase.Answer(2, "name")), "Asked.");
@@ -341,7 +341,7 @@ class RetentionRulesTest {
     assertEquals(Optional.empty(), retention.list(scrutineer));
     assertEquals(Optional.empty(), retention.view(scrutineer, otherCase));
     assertEquals(
-        "The business unit puts records on hold, and erases them.",
+        "Only the business unit can place legal holds and erase records.",
         refused(retention.execute(scrutineer, otherCase, ERASE, CommandOptions.now())).get(0));
 
     TenantUser other = unit.who("other");
@@ -394,7 +394,7 @@ class RetentionRulesTest {
     Unit last = Unit.on(db, "2029-02-02");
     assertEquals(List.of(), last.past());
     assertEquals(
-        List.of("It is kept until 2 February 2029: 3 years after their last day, 2 February 2026."),
+        List.of("It is kept until 2 February 2029: 3 years after their leaving date, 2" + " February 2026."),
         refused(last.does(una, ERASE)));
 
     Unit next = Unit.on(db, "2029-02-03");
@@ -417,7 +417,7 @@ class RetentionRulesTest {
     assertEquals(List.of(una), unit.list().held().stream().map(RetentionView.Row::of).toList());
     List<String> onHold =
         List.of(
-            "What is known of this person has been on hold since 3 February 2029, so nothing of it can be erased.");
+            "This person’s record has been under a legal hold since 3 February 2029, so it" + " cannot be erased.");
     assertEquals(onHold, refused(unit.does(una, ERASE)));
     long named =
         unit
@@ -443,7 +443,7 @@ class RetentionRulesTest {
     unit.execute(appointment(una.person(), LocalDate.of(2029, 3, 1), Optional.empty()));
     assertEquals(List.of(), unit.past());
     assertEquals(
-        List.of("They have not left: an appointment of theirs has no last day."),
+        List.of("This person has not left: one of their roles has no end date."),
         refused(unit.does(una, ERASE)));
 
     new PanelFixture(db, TestStore.NOW).holds("scrutineer", "council");
@@ -504,7 +504,7 @@ class RetentionRulesTest {
         new ErasureCommand.Erase(List.of(new ErasureCommand.Erase.Answer(sent, item)), "Asked.");
     done(then.does(otherCase, new RetentionCommand.PlaceHold("An inquest.")));
     assertEquals(
-        List.of("The case has been on hold since 2 February 2026, so nothing of it can be erased."),
+        List.of("The case has been under a legal hold since 2 February 2026, so it cannot be" + " erased."),
         refused(
             then.casework()
                 .meetings()
@@ -532,13 +532,13 @@ class RetentionRulesTest {
             Optional.empty());
     CaseCommand mistake = new ReviewCommand.SetAside(Optional.empty(), "Sent twice.");
     done(then.casework().cases().execute(then.who(), otherCase.reference(), mistake, why));
-    assertTrue(refused(then.does(meeting, ERASE)).get(0).contains("1 year after the meeting of"));
+    assertTrue(refused(then.does(meeting, ERASE)).get(0).contains("1 year after the meeting on"));
 
     Unit unit = Unit.on(db, PAST);
     assertEquals(List.of(otherCase, meeting), unit.past());
     done(unit.does(meeting, new RetentionCommand.PlaceHold("An inquiry.")));
     assertTrue(
-        refused(unit.does(meeting, ERASE)).get(0).startsWith("The meeting has been on hold"));
+        refused(unit.does(meeting, ERASE)).get(0).startsWith("The meeting has been under a legal hold"));
     assertTrue(refused(unit.does(otherCase, ERASE)).get(0).contains("have notes about this case"));
     done(unit.does(meeting, new RetentionCommand.LiftHold("The inquiry is over.")));
 

@@ -402,7 +402,7 @@ class ReturnsTest {
             .get(0)
             .says()
             .startsWith(
-                "A day of its own: " + LondonTime.format(before.day().orElseThrow().minusDays(1))));
+                "Different deadline for this agency: " + LondonTime.format(before.day().orElseThrow().minusDays(1))));
     assertEquals(Optional.of("Look at March first."), after.words());
   }
 }

@@ -273,7 +273,7 @@ class AuditSamplerTest {
       Fixture at = Fixture.staffed(db);
       at.refer();
       assertEquals(
-          List.of("A sample for an audit is drawn by the scrutineer of the partnership."),
+          List.of("Only the scrutineer can choose an audit sample."),
           refused(at.draws("ann", YEAR, 4, "1")));
       for (String person : List.of("dan", "officer", "nobody")) {
         assertInstanceOf(Outcome.NotFound.class, at.draws(person, YEAR, 4, "1"), person);

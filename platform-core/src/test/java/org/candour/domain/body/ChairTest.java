@@ -85,8 +85,7 @@ class ChairTest {
       assertTrue(chair.allows(holding("council", "director")));
       assertEquals(
           Optional.of(
-              "The head may not take the chair. The chair for this case is the Service Director,"
-                  + " since a serious case review is likely."),
+              "The head cannot chair. The chair for this case is the Service Director," + " since a serious case review is likely."),
           chair.refusal(holding("council", "head")));
     }
 
@@ -103,8 +102,7 @@ class ChairTest {
       Chair chair = chair(Facts.none());
       assertEquals(Chair.State.NOT_KNOWN, chair.state());
       assertEquals(
-          "Who chairs depends on something not known yet: a serious case review is likely. It is"
-              + " the Service Director or Head of Safeguarding.",
+          "The chair depends on information that has not been recorded: a serious case" + " review is likely. It will be the Service Director or Head of Safeguarding.",
           chair.says());
       assertTrue(chair.allows(holding("council", "head")));
       assertFalse(chair.allows(holding("council", "administrator")));
@@ -176,7 +174,7 @@ class ChairTest {
       assertFalse(chair.allows(holding("police", "anybody")));
       assertFalse(chair.allows(asNonVoting(holding("council", "anybody"))));
       assertEquals(
-          "The chair passes round the agencies; this turn is the council's.", chair.says());
+          "The chair rotates between agencies; the current turn is the council's.", chair.says());
     }
 
     @Test
@@ -224,8 +222,7 @@ class ChairTest {
       assertTrue(chair.allows(holding("health", "nurse")));
       assertFalse(chair.allows(holding("council", "head")));
       assertEquals(
-          "The chair passes round the posts; this turn is the Head of Safeguarding's. There is an"
-              + " interest in this item, so it passes to "
+          "The chair rotates between roles; the current turn is the Head of" + " Safeguarding's. There is an interest in this item, so it passes to "
               + REGISTER.agencyName("health")
               + ".",
           chair.says());
@@ -258,8 +255,7 @@ class ChairTest {
     void chairs_while_the_chair_is_away() {
       assertTrue(chair.allows(director, List.of(director)));
       assertEquals(
-          "The chair is the Head of Safeguarding. When the chair is away, the vice-chair: the chair"
-              + " is the Service Director.",
+          "The chair is the Head of Safeguarding. If the chair is absent, the vice-chair" + " takes over: the chair is the Service Director.",
           chair.says());
     }
 
@@ -296,7 +292,7 @@ class ChairTest {
       assertFalse(chair(alone).leavesChoice(List.of(director)));
       assertTrue(chair(alone).allows(head));
       assertEquals(
-          "The chair is the Head of Safeguarding. When they are away, nobody else chairs.",
+          "The chair is the Head of Safeguarding. No one else can chair in their absence.",
           chair(alone).says());
       assertEquals(Optional.of("head"), alone.post(Facts.none()));
     }
@@ -329,8 +325,7 @@ class ChairTest {
           chair
               .says()
               .endsWith(
-                  "The term of 2 years ended on 14 January 2026: the chair normally passes on, and"
-                      + " stays only with a reason."));
+                  "The term of 2 years ended on 14 January 2026: the chair normally" + " changes, unless a reason is recorded."));
       assertTrue(chair.allows(holding("council", "head")));
     }
   }
@@ -338,7 +333,7 @@ class ChairTest {
   @Test
   void any_chair_is_accepted_when_the_framework_sets_no_rule() {
     Chair chair = new ChairNotSet().chair(Facts.none(), DAY, REGISTER);
-    assertEquals("Who chairs is not set by this framework.", chair.says());
+    assertEquals("The chair is not set in the policy.", chair.says());
     assertEquals(Optional.empty(), chair.refusal(holding("anywhere", "anything")));
   }
 }

@@ -39,7 +39,7 @@ class SeatResolverTest {
     void the_director_of_adult_services_sits() {
       assertTrue(sits("adults-director", facts));
       assertEquals(
-          "adults-director may take: Council, adults as a member.",
+          "adults-director can attend for: Council, adults as a member.",
           seating("adults-director", facts).says());
     }
 
@@ -51,8 +51,7 @@ class SeatResolverTest {
     @Test
     void a_colleague_from_the_council_is_told_whose_seat_it_is() {
       assertEquals(
-          "A Colleague holds no seat on the Case Review Panel for this case: the council seat is"
-              + " for the Director of Adult Services, since the subject is an adult.",
+          "A Colleague is not a member of the Case Review Panel for this case: the council" + " seat is for the Director of Adult Services, since the subject is an adult.",
           panel
               .seating()
               .of(ReviewPanelFixture.person("colleague"), "A Colleague", DAY, facts)
@@ -75,8 +74,7 @@ class SeatResolverTest {
           List.of(
               "the council seat is for the Director of Children's Services, since the subject is a"
                   + " child",
-              "the council seat for the Director of Adult Services is not part of this case, since"
-                  + " it is not so that the subject is an adult"),
+              "the council seat for the Director of Adult Services does not apply to this" + " case, because this condition is not met: the subject is an adult"),
           seating("adults-director", facts).whyNot());
     }
   }
@@ -94,9 +92,7 @@ class SeatResolverTest {
     @Test
     void neither_director_is_seated_and_the_reason_says_what_is_not_known() {
       assertEquals(
-          "childrens-director holds no seat on the Case Review Panel for this case: the council"
-              + " seat depends on something not known yet: the subject is a child; the council seat"
-              + " depends on something not known yet: the subject is an adult.",
+          "childrens-director is not a member of the Case Review Panel for this case: the" + " council seat depends on information that has not been recorded: the subject is" + " a child; the council seat depends on information that has not been recorded:" + " the subject is an adult.",
           seating("childrens-director", Facts.none()).says());
     }
 
@@ -126,16 +122,14 @@ class SeatResolverTest {
     @Test
     void does_not_take_a_seat_that_allows_none() {
       assertEquals(
-          "police-deputy holds no seat on the Case Review Panel for this case: the Police seat may"
-              + " not be taken by a deputy.",
+          "police-deputy is not a member of the Case Review Panel for this case: the" + " Police seat cannot be filled by a deputy.",
           seating("police-deputy", facts).says());
     }
 
     @Test
     void from_another_agency_does_not_take_the_seat() {
       assertEquals(
-          "outside-deputy holds no seat on the Case Review Panel for this case: the ICB seat may be"
-              + " taken only by that agency's own people.",
+          "outside-deputy is not a member of the Case Review Panel for this case: the ICB" + " seat can only be filled by that agency’s own staff.",
           seating("outside-deputy", facts).says());
     }
   }
@@ -148,7 +142,7 @@ class SeatResolverTest {
   @Test
   void a_person_from_an_agency_without_a_seat_is_told_only_that() {
     assertEquals(
-        "visitor holds no seat on the Case Review Panel for this case.",
+        "visitor is not a member of the Case Review Panel for this case.",
         seating("visitor", ReviewPanelFixture.about("adult")).says());
   }
 

@@ -20,7 +20,7 @@ class FindingTest {
   @Test
   void names_the_unmet_conditions() {
     assertEquals(
-        "this is not so: the person moved",
+        "the following does not apply: the person moved",
         new Criterion.All(List.of(yes("died"), yes("moved"))).evaluate(FACTS).why());
   }
 
@@ -28,7 +28,7 @@ class FindingTest {
   void names_a_condition_that_is_true_but_must_be_false() {
     Criterion none =
         new Criterion.None(List.of(new Criterion.All(List.of(yes("died"), yes("died")))));
-    assertEquals("this is so: the person died", none.evaluate(FACTS).why());
+    assertEquals("the following applies: the person died", none.evaluate(FACTS).why());
     assertEquals(List.of("the person died"), none.evaluate(FACTS).because(Answer.NO));
   }
 
@@ -36,7 +36,7 @@ class FindingTest {
   void omits_a_sub_condition_with_a_different_result() {
     Criterion any = new Criterion.Any(List.of(yes("moved"), yes("died")));
     assertEquals(
-        "this is not so: the person moved",
+        "the following does not apply: the person moved",
         new Criterion.All(List.of(any, yes("moved"))).evaluate(FACTS).why());
   }
 

@@ -106,7 +106,7 @@ class FieldTest {
     Instant now = Instant.parse("2026-03-20T10:00:00Z");
     assertTrue(BORN.validateNotInFuture(new Value.Partly(2026, Optional.of(3)), now).isEmpty());
     assertEquals(
-        "“Date of birth” cannot lie in the future. You gave April 2026.",
+        "“Date of birth” must not be in the future. You entered April 2026.",
         BORN.validateNotInFuture(new Value.Partly(2026, Optional.of(4)), now).orElseThrow().says());
   }
 
@@ -137,13 +137,13 @@ class FieldTest {
     @Test
     void is_refused_with_an_unknown_part_with_too_many_entries_or_as_text() {
       assertEquals(
-          "“Who lives there?”, entry 1: “shoe” is not asked.",
+          "“Who lives there?”, entry 1: “shoe” is not a question on this form.",
           describe(HOUSEHOLD, rows(Map.of("shoe", new Value.Text("42")))));
       assertEquals(
-          "“Who lives there?” takes at most 20 entries.",
+          "“Who lives there?” can have no more than 20 entries.",
           describe(HOUSEHOLD, new Value.Rows(Collections.nCopies(21, ANN))));
       assertEquals(
-          "“Who lives there?” takes one entry for each",
+          "“Who lives there?” must be a list of entries",
           describe(HOUSEHOLD, new Value.Text("Ann and Bob")));
     }
 
@@ -183,7 +183,7 @@ class FieldTest {
 
     @Test
     void is_no_answer_elsewhere() {
-      assertEquals("“Name” is not answered with “none”.", describe(NAME, new Value.Nil()));
+      assertEquals("“Name” cannot be answered with “none”.", describe(NAME, new Value.Nil()));
     }
 
     @Test
@@ -195,7 +195,7 @@ class FieldTest {
           List.<Map<String, Value>>of(Map.of(), Map.of("household", new Value.Rows(List.of())))) {
         Reason reason = ask.validate(silent).orElseThrow();
         assertEquals(Optional.of(RULE), reason.rule());
-        assertEquals(Optional.of("Answer it, or choose “Nobody”."), reason.remedy());
+        assertEquals(Optional.of("Enter an answer, or select “Nobody”."), reason.remedy());
       }
     }
   }
@@ -206,7 +206,7 @@ class FieldTest {
     void is_refused_as_a_bare_yes_or_no_however_it_is_written() {
       for (String bare : List.of("yes", "No", " YES. ", "n", "Yes!", "no...")) {
         assertEquals(
-            "“What was it like for the child?” takes more than yes or no.",
+            "“What was it like for the child?” needs more than a yes or no.",
             describe(open(Optional.empty()), new Value.Text(bare)),
             bare);
       }

@@ -21,7 +21,7 @@ class LongestTextTest {
   @Nested
   class For_a_short_text {
     private final Optional<String> asks =
-        Optional.of("“Name” takes text of one line, of at most 200 characters");
+        Optional.of("“Name” must be one line of 200 characters or fewer");
 
     @Test
     void takes_200_characters_and_no_more() {
@@ -40,7 +40,7 @@ class LongestTextTest {
   @Nested
   class For_a_narrative {
     private final Optional<String> asks =
-        Optional.of("“Name” takes text of at most 20,000 characters");
+        Optional.of("“Name” must be 20,000 characters or fewer");
 
     @Test
     void takes_lines_and_20000_characters() {

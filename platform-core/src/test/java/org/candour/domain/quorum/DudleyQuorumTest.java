@@ -37,7 +37,7 @@ class DudleyQuorumTest {
   void is_quorate_with_one_from_each() {
     QuorumVerdict verdict = evaluate(HEALTH, POLICE, COUNCIL);
     assertEquals(QUORATE, verdict.state());
-    assertEquals("Quorate: 3 of 3 required representatives are here.", verdict.says());
+    assertEquals("Quorate: 3 of 3 required representatives are present.", verdict.says());
   }
 
   @Test
@@ -67,16 +67,14 @@ class DudleyQuorumTest {
       QuorumVerdict verdict = evaluate(HEALTH, COUNCIL, proxyFrom("probation", POLICE));
       assertEquals(NOT_QUORATE, verdict.state());
       assertEquals(
-          "Proxy from probation acts for another agency than the one whose seat it is.",
+          "Proxy from probation is representing an agency other than their own.",
           verdict.notCounted().get(0).message());
     }
 
     @Test
     void and_everybody_missing_is_named_at_once() {
       assertEquals(
-          "Not quorate: 1 of 3 required representatives is here. There is no one from health. There"
-              + " is no one from the police. To become quorate you need someone from health and"
-              + " someone from the police.",
+          "Not quorate: 1 of 3 required representatives is present. There is no" + " representative from health. There is no representative from the police. To" + " become quorate you need a representative from health and a representative from" + " the police.",
           evaluate(COUNCIL).says());
     }
 

@@ -57,8 +57,7 @@ class MiltonKeynesVotingTest {
       VoteVerdict verdict = fourAyes.evaluate(financial);
       assertEquals(State.NOT_CARRIED, verdict.state());
       assertEquals(
-          "Not carried: all 5 responsible authorities must vote for it. 4 for, 0 against. No vote"
-              + " for it from: probation.",
+          "Not carried: all 5 responsible authorities must vote in favour. 4 for, 0" + " against. Did not vote in favour: probation.",
           verdict.says());
     }
 
@@ -72,7 +71,7 @@ class MiltonKeynesVotingTest {
       Attendee deputy = deputyOf(probation);
       VoteVerdict verdict = fourAyes.with(deputy).votes(deputy, AYE).evaluate(financial);
       assertEquals(State.CARRIED, verdict.state());
-      assertEquals("Carried: all 5 responsible authorities voted for it.", verdict.says());
+      assertEquals("Carried: all 5 responsible authorities voted in favour.", verdict.says());
     }
 
     @Test
@@ -101,7 +100,7 @@ class MiltonKeynesVotingTest {
     @Test
     void the_description_says_that_absent_members_have_not_voted_for_it() {
       assertEquals(
-          "All responsible authorities must vote for it; whoever is absent has not.",
+          "All responsible authorities must vote in favour, including any who are absent.",
           financial.words());
     }
   }
@@ -132,7 +131,7 @@ class MiltonKeynesVotingTest {
               .votes(leader, AYE)
               .evaluate(inTheRoom);
       assertEquals(
-          List.of("Member of gp is not in the room, so their vote is not recorded."),
+          List.of("Member of gp is not attending in person, so their vote is not recorded."),
           verdict.refused().stream().map(Reason::says).toList());
       assertEquals(List.of(), verdict.dissent());
     }
@@ -148,7 +147,7 @@ class MiltonKeynesVotingTest {
     @Test
     void the_description_mentions_the_room() {
       assertEquals(
-          "Members in the room vote; more than half of those present who may vote carries.",
+          "Members in the room vote; more than half of the voting members present decides.",
           inTheRoom.words());
     }
   }

@@ -22,7 +22,7 @@ class StockportAndKentQuorumTest {
     @Test
     void says_that_the_framework_does_not_set_one() {
       QuorumVerdict verdict = QuorumNotSet.silent().evaluate(List.of(member("health")));
-      assertEquals("Quorum is not set by this framework.", verdict.says());
+      assertEquals("Quorum is not set in the policy.", verdict.says());
       assertEquals(State.NOT_SET, verdict.state());
     }
 
@@ -55,7 +55,7 @@ class StockportAndKentQuorumTest {
       assertEquals(State.NOT_SET, verdict.state());
       assertTrue(verdict.says().contains("That would not be met."));
       assertEquals(
-          "sits in a seat that does not count towards quorum", verdict.notCounted().get(0).why());
+          "does not count towards the quorum", verdict.notCounted().get(0).why());
     }
 
     @Test
@@ -68,8 +68,7 @@ class StockportAndKentQuorumTest {
     @Test
     void the_description_states_the_recommendation() {
       assertEquals(
-          "Quorum is not set by this framework. Recommended: one from each of: the council, the"
-              + " police and health.",
+          "Quorum is not set in the policy. Recommended: one from each of: the council," + " the police and health.",
           new QuorumNotSet(Optional.of(recommended), false).words());
     }
   }

@@ -48,7 +48,7 @@ class WhoCountsTest {
   void not_a_member_whose_seat_does_not_apply_to_the_case() {
     QuorumVerdict verdict = evaluate(TWO, FIRST, SECOND.withoutSeat());
     assertEquals(State.NOT_QUORATE, verdict.state());
-    assertEquals("holds no seat for this case", verdict.notCounted().get(0).why());
+    assertEquals("is not a member for this case", verdict.notCounted().get(0).why());
   }
 
   @Nested
@@ -86,7 +86,7 @@ class WhoCountsTest {
       QuorumVerdict verdict = evaluate(TWO, named("first-member", FIRST), secondSeat);
       assertEquals(State.NOT_QUORATE, verdict.state());
       assertEquals(
-          "first-member sits in two seats and counts once.", verdict.notCounted().get(0).message());
+          "first-member fills two places but counts once.", verdict.notCounted().get(0).message());
     }
 
     @Test
@@ -125,7 +125,7 @@ class WhoCountsTest {
   @Test
   void not_more_people_than_the_seat_has_places() {
     assertEquals(
-        "sits in a seat that is already filled",
+        "is attending for a place that is already filled",
         evaluate(TWO, FIRST, named("A third", FIRST)).notCounted().get(0).why());
   }
 
@@ -160,16 +160,14 @@ class WhoCountsTest {
     void are_quorate_when_each_is_met() {
       Attendee coordinator = holding("co-ordinator", member("council"));
       assertEquals(
-          "Quorate: 2 of 2 required representatives are here. 3 members are here; 3 needed.",
+          "Quorate: 2 of 2 required representatives are present. 3 members are present; 3" + " needed.",
           evaluate(quorum, member("police"), coordinator, member("hospital")).says());
     }
 
     @Test
     void name_everything_that_is_missing() {
       assertEquals(
-          "Not quorate: 1 of 2 required representatives is here. Not here: the Domestic Abuse"
-              + " Co-ordinator. 2 of the 3 members needed are here. To become quorate you need the"
-              + " Domestic Abuse Co-ordinator and 1 more member.",
+          "Not quorate: 1 of 2 required representatives is present. Not present: the" + " Domestic Abuse Co-ordinator. 2 of the 3 members needed are present. To become" + " quorate you need the Domestic Abuse Co-ordinator and 1 more member.",
           evaluate(quorum, member("police"), member("council")).says());
     }
 

@@ -165,9 +165,7 @@ class WorkingDaysTest {
 
       assertTrue(limit.provisional());
       assertEquals(
-          "5 January 2028: 5 working days after 29 December 2027 (counted as day 0), not counting"
-              + " weekends. Provisional: bank holidays are published up to 31 December 2027, so"
-              + " this date may move",
+          "5 January 2028: 5 working days after 29 December 2027 (counted as day 0), not" + " counting weekends. Provisional: bank holidays have only been published up to" + " 31 December 2027, so this date may change",
           limit.words());
     }
 

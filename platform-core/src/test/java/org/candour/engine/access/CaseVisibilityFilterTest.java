@@ -137,7 +137,7 @@ public class CaseVisibilityFilterTest {
           said.caseFile().journal().size() - 1,
           seen(attached, PeopleFixtures.INSPECTOR).journal().size());
       assertEquals(
-          "Files on “council-view” are attached by the Director or by the business unit.",
+          "Files for “council-view” can only be attached by the Director or the business unit.",
           said.by(PeopleFixtures.INSPECTOR)
               .isRefused(CaseScenario.attaches("council-view", Optional.empty()))
               .get(0)
@@ -195,8 +195,7 @@ public class CaseVisibilityFilterTest {
     void and_they_are_told_that_it_is_left_out_and_by_which_rule() {
       assertEquals(
           List.of(
-              "“council-view” is not shown to you until it and “police-view” have both been"
-                  + " recorded."),
+              "“council-view” will be shown to you when both it and “police-view” have" + " been recorded."),
           police.unseen().stream().map(u -> u.why().says()).toList());
       assertEquals("NS-V-01", police.unseen().get(0).why().rule().orElseThrow().id().value());
     }

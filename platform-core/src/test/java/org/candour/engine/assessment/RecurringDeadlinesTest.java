@@ -82,7 +82,7 @@ class RecurringDeadlinesTest {
 
       assertEquals(List.of("OPEN 2026-05-02"), states(met.assessment()));
       assertTrue(
-          met.due("meeting", "NS-D-02").says().startsWith("Done for this time. Next: 2 May"));
+          met.due("meeting", "NS-D-02").says().startsWith("Up to date. Next due: 2 May"));
       assertEquals(List.of(), met.flagged(EntryFlag.Kind.LATE));
     }
 

@@ -154,7 +154,7 @@ class WholeChangesTest {
             .all();
     Changed quorum =
         changes.stream().filter(changed -> changed.at().equals(at)).findFirst().orElseThrow();
-    assertEquals(List.of("Quorum is not set by this framework."), quorum.was());
+    assertEquals(List.of("Quorum is not set in the policy."), quorum.was());
     assertTrue(quorum.is().get(0).startsWith("At least 2 members."), changes::toString);
   }
 

@@ -144,7 +144,7 @@ class DayOrderTest {
   @Test
   void are_refused_at_the_field_where_the_framework_sets_it() {
     submit(new ReviewEvent.CaseOpened("ES-1"));
-    String wrong = "“Day of death” lies before “Date of birth”.";
+    String wrong = "“Day of death” cannot be before “Date of birth”.";
     assertEquals(wrong, refusal(facts("born", "2019-03-04", "died-on", "2018-03-04")));
     assertInstanceOf(Ruling.Admitted.class, facts("born", "2019-03-04"));
     Ruling refused = facts("died-on", "2019-02");
@@ -161,7 +161,7 @@ class DayOrderTest {
     Ruling older = submit(new CorrectionEvent.Corrected(2, "born", Map.of("born", date("2021"))));
     assertInstanceOf(Ruling.Admitted.class, older);
     assertEquals(
-        "“Day of death” lies before “Date of birth”.",
+        "“Day of death” cannot be before “Date of birth”.",
         refusal(submit(new CorrectionEvent.Corrected(3, "born", Map.of("born", date("2021"))))));
   }
 
@@ -171,7 +171,7 @@ class DayOrderTest {
     assertInstanceOf(Ruling.Admitted.class, facts("born", "2019-03-04", "harmed-on", "2019-01-02"));
     List<EntryFlag> marks = journal.get(1).verdict().marks();
     assertEquals(
-        List.of("“Day of the harm” lies before “Date of birth”. Check both dates."),
+        List.of("“Day of the harm” cannot be before “Date of birth”. Check both dates."),
         marks.stream().map(EntryFlag::says).toList());
     assertTrue(journal.get(1).verdict().effective());
     facts("harmed-on", "2019");

@@ -156,7 +156,7 @@ record ToDoListBuilder(ReviewStatus review, CaseView view, String here, Instant 
   /** Builds the optional task of scheduling another meeting. */
   private ToDo anotherMeeting(Offer offer) {
     return new ToDo(
-        offer.label().replaceFirst("^Set the meeting", "Set another meeting"),
+        offer.label().replaceFirst("^Book a meeting", "Book another meeting"),
         here + Urls.of(offer.step(), code(offer)),
         "",
         new Badge(Badge.Look.REST, "If needed"));

@@ -158,7 +158,7 @@ class ActionPagesTest {
                 view.caller(),
                 wanted,
                 TODAY));
-    assertTrue(list.contains("Reported as done"), list);
+    assertTrue(list.contains("Awaiting sign-off"), list);
     String board =
         TestPageRenderer.page(
             "actions/board.vm",

@@ -175,7 +175,7 @@ class CalendarPagesTest {
     boolean moves = !impact(scenes, false, true).moved().isEmpty();
     assertEquals(moves, html.contains("No longer due"), html);
     assertEquals(moves, html.contains("/cases/T-2026-0001\""), html);
-    assertEquals(moves, html.contains("has to wait for it, and is due by"), html);
+    assertEquals(moves, html.contains("cannot start until then, but is due by"), html);
     assertTrue(html.contains("Ask a second person"), html);
     assertTrue(html.contains("name=\"from-day\" value=\"5\""), html);
   }

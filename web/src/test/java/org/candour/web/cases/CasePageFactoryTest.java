@@ -327,7 +327,7 @@ class CasePageFactoryTest {
   /** A case with a decision that needs a meeting, and the text that prompts for it. */
   private record ToMeet(CasePageFixture scenes, Step.Decision step) {
     String asked() {
-      return "Set the meeting for: " + step.name().replace("'", "&#39;") + "<";
+      return "Book a meeting: " + step.name().replace("'", "&#39;") + "<";
     }
   }
 

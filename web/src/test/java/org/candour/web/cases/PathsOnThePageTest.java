@@ -71,13 +71,13 @@ class PathsOnThePageTest {
     paths.does(
         "manager",
         new DecisionEvent.DisagreementRaised("review-1", "decide", Map.of(), Optional.empty()));
-    assertTrue(page("director").contains("Settle: What is done"));
+    assertTrue(page("director").contains("Settle the disagreement: What is done"));
 
     paths.does(
         "director",
         new DecisionEvent.DisagreementEscalated(
             "review-1", "decide", 2, Map.of(), Optional.empty()));
-    assertTrue(history("director").contains("It came to Chief Executive."));
+    assertTrue(history("director").contains("Escalated to Chief Executive."));
   }
 
   @Test

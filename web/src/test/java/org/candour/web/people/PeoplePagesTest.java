@@ -192,7 +192,7 @@ class PeoplePagesTest {
             PersonPage.of(ANN, view, UncoveredWorkSection.none(), scenes.caller()));
     assertTrue(html.contains("/people/end/a1"), html);
     assertFalse(html.contains("/people/end/a2"), html);
-    assertTrue(html.contains("They have other duties now"), html);
+    assertTrue(html.contains("They have moved to a different role"), html);
     assertTrue(html.contains("ann/1 &lt;b&gt;"), html);
     String others =
         render(
@@ -228,9 +228,9 @@ class PeoplePagesTest {
     assertTrue(page.events().get(0).words().title().endsWith("withdrawn"), html);
     assertTrue(html.contains("Ann &lt;script&gt; O&#39;Hara ends: "), html);
     assertTrue(html.contains("A new &lt;i&gt;post&lt;/i&gt;"), html);
-    assertTrue(html.contains("Withdrawn by entry"), html);
-    assertTrue(html.contains("A sample of 3 of 3 cases drawn for an audit"), html);
-    assertTrue(html.contains("of the kind “rapid &lt;b&gt;”, by the seed 48213377."), html);
+    assertTrue(html.contains("Withdrawn in entry"), html);
+    assertTrue(html.contains("A sample of 3 of 3 cases chosen for an audit"), html);
+    assertTrue(html.contains("of the kind “rapid &lt;b&gt;”, using the seed 48213377."), html);
     assertFalse(html.contains("T-2026-0001"), html);
   }
 
@@ -245,7 +245,7 @@ class PeoplePagesTest {
         new PeopleHistory(view(scenes.framework, true), journal, List.of(), true);
     String html =
         render("history", scenes.caller(), PeopleHistoryPage.of(history, scenes.caller()));
-    assertTrue(html.contains("A sample of cases drawn for an audit"), html);
+    assertTrue(html.contains("A sample of cases chosen for an audit"), html);
     assertTrue(html.contains("is not shown to you."), html);
     assertFalse(html.contains("0 of 0"), html);
   }

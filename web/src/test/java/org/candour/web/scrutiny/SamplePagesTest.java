@@ -260,8 +260,7 @@ class SamplePagesTest {
       assertTrue(html.contains("14 January 2026 at 9:15am"));
       assertTrue(
           html.contains(
-              "23 cases referred from 1 January 2025 to 31 December 2025 that have a review of the"
-                  + " kind “rapid review”"));
+              "23 cases referred from 1 January 2025 to 31 December 2025 with a review of" + " type “rapid review”"));
       assertTrue(
           html.contains(
               "the SHA-256 of the seed, a space and the case&#39;s reference; the 7 cases with the"

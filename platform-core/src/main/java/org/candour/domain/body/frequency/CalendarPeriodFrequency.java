@@ -42,7 +42,7 @@ public record CalendarPeriodFrequency(int atLeast, CalendarCycle cycle, String c
       CalendarCycle.Span span, Occurrences diary, LocalDate day) {
     int held = countIn(span, diary.done(day));
     int set = countIn(span, diary.scheduled(day));
-    String says = counted(held, diary) + ", " + set + " set, " + span.describe() + ".";
+    String says = counted(held, diary) + ", " + set + " scheduled, " + span.describe() + ".";
     if (held >= atLeast) {
       return new ExpectedOccurrence(State.KEPT, span.last(), says);
     }
@@ -52,7 +52,7 @@ public record CalendarPeriodFrequency(int atLeast, CalendarCycle cycle, String c
         : new ExpectedOccurrence(
             State.OPEN,
             span.last(),
-            says + " " + missing + " more to be set, by " + LondonTime.format(span.last()) + ".");
+            says + " " + missing + " more to schedule by " + LondonTime.format(span.last()) + ".");
   }
 
   private String counted(int held, Occurrences diary) {

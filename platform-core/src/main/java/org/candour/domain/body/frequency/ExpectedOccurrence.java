@@ -40,8 +40,8 @@ public record ExpectedOccurrence(State state, LocalDate by, String says) {
         says
             + switch (state) {
               case OVERDUE -> " It was due by " + LondonTime.format(by) + ".";
-              case SET -> " It is set in time.";
-              default -> " It is due by " + LondonTime.format(by) + ", and nothing is set.";
+              case SET -> " It is scheduled in time.";
+              default -> " It is due by " + LondonTime.format(by) + " and has not been scheduled.";
             });
   }
 }

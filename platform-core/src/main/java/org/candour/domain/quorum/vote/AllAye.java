@@ -18,14 +18,14 @@ public record AllAye(Electorate electorate) implements Voting {
     boolean carried = without.isEmpty() && !all.isEmpty();
     String says =
         carried
-            ? "Carried: all " + all.size() + " " + electorate.label() + " voted for it."
+            ? "Carried: all " + all.size() + " " + electorate.label() + " voted in favour."
             : "Not carried: all "
                 + all.size()
                 + " "
                 + electorate.label()
-                + " must vote for it. "
+                + " must vote in favour. "
                 + tally.summary()
-                + " No vote for it from: "
+                + " Did not vote in favour: "
                 + Sentence.and(without)
                 + ".";
     return tally.verdict(carried ? VoteVerdict.State.CARRIED : VoteVerdict.State.NOT_CARRIED, says);
@@ -42,6 +42,6 @@ public record AllAye(Electorate electorate) implements Voting {
 
   @Override
   public String words() {
-    return "All " + electorate.describe() + " must vote for it; whoever is absent has not.";
+    return "All " + electorate.describe() + " must vote in favour, including any who are absent.";
   }
 }

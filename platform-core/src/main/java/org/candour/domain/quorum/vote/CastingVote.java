@@ -70,7 +70,7 @@ public record CastingVote(
             found ->
                 found.answer() == Answer.NO
                     ? "The chair has no casting vote in this case, because " + found.why() + "."
-                    : "Whether the chair has a casting vote cannot be told yet, because "
+                    : "It is not yet known whether the chair has a casting vote, because "
                         + found.why()
                         + ".");
   }
@@ -95,12 +95,12 @@ public record CastingVote(
       return notHere;
     }
     if (poll.chair().isEmpty()) {
-      return Optional.of("Nobody recorded who chairs, so nobody has a casting vote.");
+      return Optional.of("No chair is recorded, so there is no casting vote.");
     }
     return poll.present().stream().anyMatch(attendee -> mayCast(attendee, poll.chair().get()))
         ? Optional.empty()
         : Optional.of(
-            "The chair is not " + (electorate.inRoomOnly() ? "in the room" : "here") + ".");
+            "The chair is not " + (electorate.inRoomOnly() ? "in the room" : "present") + ".");
   }
 
   private boolean mayCast(Attendee attendee, PersonId chair) {
@@ -131,14 +131,14 @@ public record CastingVote(
         how == How.OWN_VOTE ? casting : others,
         how == How.OWN_VOTE
             ? "The chair's own vote settles a tie; there is no second one."
-            : "Only whoever chairs has a casting vote.");
+            : "Only the chair has a casting vote.");
   }
 
   private String explain(VoteVerdict first, VoteVerdict.State state, Optional<Ballot> ballot) {
     String votes =
         count(first, Ballot.AYE) + " for, " + count(first, Ballot.NO) + " against, a tie";
     if (ballot.isEmpty() || ballot.get() == Ballot.ABSTAIN) {
-      return "Not carried: " + votes + ". The chair may settle it, and has not.";
+      return "Not carried: " + votes + ". The chair has not used their casting vote.";
     }
     return (state == VoteVerdict.State.CARRIED ? "Carried: " : "Not carried: ")
         + votes
@@ -170,8 +170,8 @@ public record CastingVote(
             ? ""
             : ", but not on " + Sentence.or(notOn.values().stream().sorted().toList());
     return Sentence.capitalise(electorate.describe())
-        + " vote; more than half of those voting carries. At a tie the chair "
-        + (how == How.OWN_VOTE ? "settles it by their own vote" : "has a casting vote")
+        + " vote; a simple majority of those voting decides. In a tie, the chair "
+        + (how == How.OWN_VOTE ? "decides by their own vote" : "has a casting vote")
         + except
         + (onlyWhen.isPresent() ? ", and in some cases only" : "")
         + ".";

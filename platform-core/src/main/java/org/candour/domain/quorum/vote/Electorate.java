@@ -47,7 +47,7 @@ public record Electorate(Optional<String> seatTag, String label, boolean inRoomO
       return Optional.of("has no vote: only " + label + " vote on this");
     }
     return inRoomOnly && attendee.mode() == MeetingMode.REMOTE
-        ? Optional.of("is not in the room, so their vote is not recorded")
+        ? Optional.of("is not attending in person, so their vote is not recorded")
         : Optional.empty();
   }
 

@@ -20,7 +20,7 @@ public record Hurdle(Threshold bar, SeatClass of, boolean byWeight) {
    * partners".
    */
   String measureText() {
-    String noun = byWeight ? "the weight" : "the people";
+    String noun = byWeight ? "the weighted vote" : "the members";
     return of.tag().isEmpty() ? noun : noun + " in " + of.words();
   }
 }

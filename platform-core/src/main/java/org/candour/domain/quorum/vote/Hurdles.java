@@ -46,7 +46,7 @@ public record Hurdles(
   private String explain(Hurdle hurdle, List<SeatCount> ayes, List<SeatCount> all) {
     int base = sum(hurdle, all);
     return Sentence.capitalise(hurdle.measureText())
-        + " for it: "
+        + " in favour: "
         + sum(hurdle, ayes)
         + " of "
         + base

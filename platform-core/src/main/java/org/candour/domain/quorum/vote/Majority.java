@@ -14,7 +14,7 @@ public record Majority(Electorate electorate, Among among) implements Voting {
     /** Those voting for or against; abstentions are ignored. */
     VOTING("of those voting"),
     /** Those present who may vote; abstentions count against. */
-    PRESENT("of those present who may vote"),
+    PRESENT("of the voting members present"),
     /** The whole membership; abstentions and absences count against. */
     ELECTORATE("of the membership");
 
@@ -52,7 +52,7 @@ public record Majority(Electorate electorate, Among among) implements Voting {
 
   private String needed(int all) {
     return all == 0
-        ? " Nobody has voted."
+        ? " No votes have been recorded."
         : " Needed: more than half " + among.words + ", so " + (all / 2 + 1) + " of " + all + ".";
   }
 
@@ -61,6 +61,6 @@ public record Majority(Electorate electorate, Among among) implements Voting {
     return Sentence.capitalise(electorate.describe())
         + " vote; more than half "
         + among.words
-        + " carries.";
+        + " decides.";
   }
 }

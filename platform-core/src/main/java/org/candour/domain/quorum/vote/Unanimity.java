@@ -15,7 +15,7 @@ public record Unanimity(Electorate electorate) implements Voting {
     if (!against.isEmpty()) {
       return tally.verdict(
           VoteVerdict.State.DISAGREEMENT,
-          "No agreement: "
+          "Disagreement recorded: "
               + Sentence.and(against)
               + (against.size() == 1 ? " disagrees. " : " disagree. ")
               + tally.summary());
@@ -34,7 +34,7 @@ public record Unanimity(Electorate electorate) implements Voting {
 
   private static String describeOutstanding(Tally tally) {
     List<String> open = tally.notVoted();
-    return open.isEmpty() ? "" : " Not answered: " + Sentence.and(open) + ".";
+    return open.isEmpty() ? "" : " No vote recorded for: " + Sentence.and(open) + ".";
   }
 
   @Override

@@ -14,18 +14,18 @@ record VoteValidator(Headcount counted, Poll poll) {
 
   Optional<Reason> validate(Vote vote, Set<PersonId> voted) {
     if (vote.settlesTie()) {
-      return Optional.of(ruleReason("Nobody has a casting vote here."));
+      return Optional.of(ruleReason("There is no casting vote in this group."));
     }
     List<Attendee> seats =
         poll.present().stream().filter(a -> a.person().equals(vote.person())).toList();
     if (seats.isEmpty()) {
       return Optional.of(
           Reason.integrity(
-              "votes", describeSeat(vote) + " is by somebody who is not recorded as present."));
+              "votes", describeSeat(vote) + " is from a person who is not recorded as present."));
     }
     String name = seats.get(0).shownAs();
     if (voted.contains(vote.person())) {
-      return Optional.of(ruleReason(name + " has already voted: a person has one vote."));
+      return Optional.of(ruleReason(name + " has already voted. Each person has one vote."));
     }
     return isCountedInSeat(vote)
         ? Optional.empty()
@@ -36,8 +36,8 @@ record VoteValidator(Headcount counted, Poll poll) {
     return poll.seats().stream()
         .filter(seat -> seat.id().equals(vote.seat()))
         .findFirst()
-        .map(seat -> "The vote in the seat “" + seat.name() + "”")
-        .orElse("A vote in a seat that this body does not have here");
+        .map(seat -> "The vote for the place “" + seat.name() + "”")
+        .orElse("A vote for a place that this group does not have for this case");
   }
 
   private boolean isCountedInSeat(Vote vote) {
@@ -53,7 +53,7 @@ record VoteValidator(Headcount counted, Poll poll) {
         .filter(out -> sits(out.attendee(), vote))
         .map(UncountedAttendee::message)
         .findFirst()
-        .orElse(seats.get(0).shownAs() + " does not sit in the seat they voted in.");
+        .orElse(seats.get(0).shownAs() + " is not attending for the place they voted for.");
   }
 
   private static boolean sits(Attendee attendee, Vote vote) {

@@ -9,7 +9,7 @@ import org.candour.domain.rule.Sentence;
  * enforced only once the partnership adopts it.
  */
 public record VotingNotSet(Optional<Voting> recommended, boolean adopted) implements Voting {
-  private static final String NOT_SET = "How this body decides is not set by this framework.";
+  private static final String NOT_SET = "How this group decides is not set in the policy.";
 
   /** Returns an unset rule with no recommendation. */
   public static VotingNotSet silent() {
@@ -32,7 +32,7 @@ public record VotingNotSet(Optional<Voting> recommended, boolean adopted) implem
     boolean met = voting.evaluate(poll).state() == VoteVerdict.State.CARRIED;
     return recommendation(voting)
         + (met ? " That would be met." : " That would not be met.")
-        + " It binds only once the partnership adopts it.";
+        + " It will only apply if the partnership adopts it.";
   }
 
   private static String recommendation(Voting voting) {

@@ -75,7 +75,7 @@ class CastingVoteTest {
       VoteVerdict verdict = evaluate(tie, How.SECOND_VOTE, Optional.of(chair), "ordinary");
       assertEquals(State.NOT_CARRIED, verdict.state());
       assertEquals(
-          "Not carried: 1 for, 1 against, a tie. The chair may settle it, and has not.",
+          "Not carried: 1 for, 1 against, a tie. The chair has not used their casting vote.",
           verdict.says());
     }
 
@@ -85,7 +85,7 @@ class CastingVoteTest {
           evaluate(casting(police, AYE), How.SECOND_VOTE, Optional.of(chair), "ordinary");
       assertEquals(State.NOT_CARRIED, verdict.state());
       assertEquals(
-          List.of("Only whoever chairs has a casting vote."),
+          List.of("Only the chair has a casting vote."),
           verdict.refused().stream().map(Reason::says).toList());
     }
 
@@ -177,6 +177,6 @@ class CastingVoteTest {
     VoteVerdict verdict =
         casting(chair, AYE).evaluate(new Majority(Electorate.members(), Majority.Among.VOTING));
     assertEquals(State.NOT_CARRIED, verdict.state());
-    assertEquals("Nobody has a casting vote here.", verdict.refused().get(0).says());
+    assertEquals("There is no casting vote in this group.", verdict.refused().get(0).says());
   }
 }

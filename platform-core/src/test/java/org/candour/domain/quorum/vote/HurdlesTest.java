@@ -50,8 +50,7 @@ class HurdlesTest {
         table.all(NO).votes(council, AYE).votes(police, AYE).votes(fire, AYE).evaluate(voting);
     assertEquals(State.CARRIED, verdict.state());
     assertEquals(
-        "Carried: 3 for, 2 against (Member of health and Member of school). The weight for it: 75"
-            + " of 100, and 67 was needed. The people for it: 3 of 5, and 3 was needed.",
+        "Carried: 3 for, 2 against (Member of health and Member of school). The weighted" + " vote in favour: 75 of 100, and 67 was needed. The members in favour: 3 of 5, and" + " 3 was needed.",
         verdict.says());
   }
 
@@ -59,14 +58,14 @@ class HurdlesTest {
   void fails_on_the_people_when_two_heavy_ones_are_alone() {
     VoteVerdict verdict = table.all(NO).votes(council, AYE).votes(police, AYE).evaluate(voting);
     assertEquals(State.NOT_CARRIED, verdict.state());
-    assertTrue(verdict.says().endsWith("The people for it: 2 of 5, and 3 is needed."));
+    assertTrue(verdict.says().endsWith("The members in favour: 2 of 5, and 3 is needed."));
   }
 
   @Test
   void fails_on_the_weight_when_everybody_else_outnumbers_the_council() {
     VoteVerdict verdict = table.all(AYE).votes(council, NO).evaluate(voting);
     assertEquals(State.NOT_CARRIED, verdict.state());
-    assertTrue(verdict.says().contains("The weight for it: 50 of 100, and 67 is needed."));
+    assertTrue(verdict.says().contains("The weighted vote in favour: 50 of 100, and 67 is needed."));
   }
 
   @Nested

@@ -51,8 +51,7 @@ class VotingTest {
               .evaluate(majority(Among.PRESENT));
       assertEquals(State.CARRIED, verdict.state());
       assertEquals(
-          "Carried: 2 for, 1 against (Member of police). Needed: more than half of those present"
-              + " who may vote, so 2 of 3.",
+          "Carried: 2 for, 1 against (Member of police). Needed: more than half of the" + " voting members present, so 2 of 3.",
           verdict.says());
       assertEquals(POLICE.person(), verdict.dissent().get(0).person());
     }
@@ -85,14 +84,14 @@ class VotingTest {
     void is_not_reached_without_votes() {
       VoteVerdict verdict = table.evaluate(majority(Among.VOTING));
       assertEquals(State.NOT_CARRIED, verdict.state());
-      assertEquals("Not carried: 0 for, 0 against. Nobody has voted.", verdict.says());
+      assertEquals("Not carried: 0 for, 0 against. No votes have been recorded.", verdict.says());
       assertEquals(4, verdict.notVoted().size());
     }
 
     @Test
     void says_who_votes_and_what_carries() {
       assertEquals(
-          "Members vote; more than half of the membership carries.",
+          "Members vote; more than half of the membership decides.",
           majority(Among.ELECTORATE).words());
     }
   }
@@ -125,7 +124,7 @@ class VotingTest {
           table.all(AYE).votes(POLICE, ABSTAIN).silent(COUNCIL).evaluate(agreement);
       assertEquals(State.NOT_CARRIED, verdict.state());
       assertEquals(
-          "Not agreed yet: 2 for, 0 against, 1 abstained. Not answered: Member of council.",
+          "Not agreed yet: 2 for, 0 against, 1 abstained. No vote recorded for: Member of" + " council.",
           verdict.says());
     }
 
@@ -149,8 +148,7 @@ class VotingTest {
           table.votes(COUNCIL, AYE).votes(POLICE, NO).evaluate(VotingNotSet.silent());
       assertEquals(State.NOT_SET, verdict.state());
       assertEquals(
-          "How this body decides is not set by this framework. Recorded: 1 for, 1 against (Member"
-              + " of police).",
+          "How this group decides is not set in the policy. Recorded: 1 for, 1 against" + " (Member of police).",
           verdict.says());
       assertEquals(1, verdict.dissent().size());
     }
@@ -159,13 +157,10 @@ class VotingTest {
     void shows_whether_a_recommendation_would_be_met_and_that_it_does_not_bind() {
       Voting voting = new VotingNotSet(Optional.of(new Unanimity(Electorate.members())), false);
       assertEquals(
-          "How this body decides is not set by this framework. Recorded: 4 for, 0 against."
-              + " Recommended: agreement of all members present. That would be met. It binds only"
-              + " once the partnership adopts it.",
+          "How this group decides is not set in the policy. Recorded: 4 for, 0 against." + " Recommended: agreement of all members present. That would be met. It will only" + " apply if the partnership adopts it.",
           table.all(AYE).evaluate(voting).says());
       assertEquals(
-          "How this body decides is not set by this framework. Recommended: agreement of all"
-              + " members present.",
+          "How this group decides is not set in the policy. Recommended: agreement of all" + " members present.",
           voting.words());
     }
 
@@ -189,7 +184,7 @@ class VotingTest {
       VoteVerdict verdict =
           table.without(POLICE).votes(POLICE, AYE).evaluate(majority(Among.PRESENT));
       assertEquals(
-          "The vote in the seat “police” is by somebody who is not recorded as present.",
+          "The vote for the place “police” is from a person who is not recorded as present.",
           verdict.refused().get(0).says());
       assertEquals(Reason.Kind.INTEGRITY, verdict.refused().get(0).kind());
     }
@@ -217,10 +212,8 @@ class VotingTest {
                   new Vote(new PersonId("bob"), "no-such-seat", AYE)));
       assertEquals(
           List.of(
-              "The vote in the seat “Council (children)” is by somebody who is not recorded as"
-                  + " present.",
-              "A vote in a seat that this body does not have here is by somebody who is not"
-                  + " recorded as present."),
+              "The vote for the place “Council (children)” is from a person who is not" + " recorded as present.",
+              "A vote for a place that this group does not have for this case is from a" + " person who is not recorded as present."),
           majority(Among.PRESENT).evaluate(poll).refused().stream().map(Reason::says).toList());
     }
 
@@ -237,7 +230,7 @@ class VotingTest {
       Attendee deputy = deputyOf(POLICE);
       assertEquals(
           List.of(
-              "Deputy of Member of police deputises for a member who is here; the two count once."),
+              "Deputy of Member of police is deputising for a member who is present, so" + " the two count as one."),
           refusals(table.with(deputy).votes(POLICE, AYE).votes(deputy, AYE)));
     }
 
@@ -251,7 +244,7 @@ class VotingTest {
               .evaluate(majority(Among.PRESENT));
       assertEquals(1, verdict.cast().size());
       assertEquals(
-          "Member of council has already voted: a person has one vote.",
+          "Member of council has already voted. Each person has one vote.",
           verdict.refused().get(0).says());
     }
 
@@ -280,7 +273,7 @@ class VotingTest {
     void cast_in_a_seat_that_is_not_theirs() {
       VotingScenario votes = table.cast(new Vote(POLICE.person(), "council", AYE));
       assertEquals(
-          List.of("Member of police does not sit in the seat they voted in."), refusals(votes));
+          List.of("Member of police is not attending for the place they voted for."), refusals(votes));
     }
 
     @Test

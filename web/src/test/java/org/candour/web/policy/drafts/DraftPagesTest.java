@@ -121,7 +121,7 @@ class DraftPagesTest {
         Map.of("ann", "Ann Carter"),
         approves,
         status == Status.SCHEDULED,
-        approves ? List.of("Somebody of the same name wrote in it.") : List.of());
+        approves ? List.of("A person with the same name wrote in it.") : List.of());
   }
 
   @Test
@@ -316,7 +316,7 @@ class DraftPagesTest {
                 List.of()));
     assertTrue(may.contains("value=\"approve\""), may);
     assertTrue(
-        may.contains("Somebody of the same name wrote in it. If that account is yours"), may);
+        may.contains("A person with the same name wrote in it. If that account is yours"), may);
     assertTrue(may.contains("Version 4 takes effect on 1 March 2026 and does not have"), may);
     assertTrue(may.contains("<li>“Three are enough” is new.</li>"), may);
     assertTrue(may.contains("Version 3 was made from version 2 and has its changes too"), may);
