@@ -4091,11 +4091,11 @@ components:
           schema: { $ref: "#/components/schemas/Problem" }
           example:
             type: /api/problems/bad-input
-            title: Something in the request is not right
+            title: The request is not valid
             status: 400
             detail: One field needs to be changed. Nothing was recorded.
             reasons:
-              - { says: "“hapened” is not known here.", kind: input, remedy: "Did you mean “happened”?", field: hapened }
+              - { says: "“hapened” is not a recognised field.", kind: input, remedy: "Did you mean “happened”?", field: hapened }
     NotSignedIn:
       description: The token is missing or invalid.
       headers:
@@ -4179,7 +4179,7 @@ components:
             type: /api/problems/refused
             title: Refused
             status: 422
-            detail: There is one reason. Nothing was recorded but the refusal.
+            detail: There is one reason. Only the refusal was recorded.
             reasons:
               - says: "Not quorate: 2 of 3 required representatives are here. To become quorate you need the police."
                 kind: rule

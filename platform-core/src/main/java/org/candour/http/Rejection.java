@@ -6,11 +6,11 @@ public enum Rejection {
    * A form that failed the CSRF check: it came from another site, or its page was left open too
    * long.
    */
-  FORM("A form that is not known to be of an open page was turned away"),
+  FORM("A form with an invalid or expired security token was rejected"),
   /** An invalid token. */
-  TOKEN("A token that does not hold was turned away"),
+  TOKEN("An invalid token was rejected"),
   /** A request that exceeded a rate limit. */
-  FLOOD("Something that was asked too often in a short time was turned away");
+  FLOOD("A request over the rate limit was rejected");
 
   private final String words;
 

@@ -50,7 +50,7 @@ public class RejectionLog {
     counter.unlogged = 0;
     counter.lastLogged = now;
     return Optional.of(
-        what.words() + (times == 1 ? "." : ": " + times + " times since the last such line."));
+        what.words() + (times == 1 ? "." : ": " + times + " times since this was last logged."));
   }
 
   private static Instant next(Instant lastLogged) {

@@ -75,16 +75,16 @@ class CaseEntryDescriptionsTest {
       5 Return what you hold | Northshire Police: nothing held.
       6 Meeting booked: What happens next | Review Panel, 1 April 2026.
       7 Date set: What happens next | 1 April 2026.
-      8 Date changed: Return what you hold | Now due by the end of 1 April 2026.
-      9 No agreement: What happens next | Review Panel, with Chief inspector. 0 for, 1 \
+      8 Deadline extended: Return what you hold | Now due by the end of 1 April 2026.
+      9 Disagreement recorded: What happens next | Review Panel, with Chief inspector. 0 for, 1 \
       against, 0 abstained. 1 withdrew because of a conflict of interest.
-      10 Disagreement escalated: What happens next | It came to the Chief Executive. Review \
-      Panel, with Chief inspector. 0 for, 1 against, 0 abstained. 1 stood aside because of \
-      an interest.
+      10 Disagreement escalated: What happens next | Escalated to the Chief Executive. Review \
+      Panel, with Chief inspector. 0 for, 1 against, 0 abstained. 1 withdrew because of \
+      a conflict of interest.
       11 Disagreement settled: Learning exercise | Review Panel, with Chief inspector. 0 \
       for, 1 against, 0 abstained. 1 withdrew because of a conflict of interest. \
       Adopts the report in entry 7.
-      12 Decided: Learning exercise | Review Panel, with Chief inspector. 0 for, 1 \
+      12 Decision recorded: Learning exercise | Review Panel, with Chief inspector. 0 for, 1 \
       against, 0 abstained. 1 withdrew because of a conflict of interest.
       13 Scrutineer's answer: Agrees
       14 Attendance corrected at the Review Panel
@@ -96,33 +96,33 @@ class CaseEntryDescriptionsTest {
       20 Response to the challenge in entry 19 recorded
       21 Conflict of interest declared: Mo Field | They can no longer see this case.
       22 Conflict of interest ended: Mo Field
-      23 Declared: Mo Field
+      23 Declaration made: Mo Field
       24 Mo Field requested access to the case
-      25 Mo Field may open the case | Up to and with 1 April 2026.
-      26 Request refused: Mo Field
+      25 Mo Field was granted access to the case | Access ends after 1 April 2026.
+      26 Access request refused: Mo Field
       27 Access ended: Ash Ford
       28 Agreed: Scrutineer's answer: Agrees | Individual agreement by one member.
-      29 Agreed: an extension for “Return what you hold”, until 1 April 2026 | One member, for \
-      their part.
+      29 Agreed: an extension for “Return what you hold”, until 1 April 2026 | Individual agreement \
+      by one member.
       30 Meeting record in entry 12: “I did not attend”
       31 Meeting cancelled: What happens next | Review Panel.
-      32 Opened by mistake | The case is NS-2.
-      33 Contact of Northshire Police: Mo Field
+      32 Opened by mistake | The correct case is NS-2.
+      33 Contact for Northshire Police: Mo Field
       34 No longer represents Northshire Police: Mo Field
       35 Moved to version 2 of the policy | Earlier entries still follow the previous version.
-      36 Agreed: Mo Field may open the case, until 1 April 2026 | Individual agreement by one member.
-      37 New version of a file: Return what you hold, Northshire Police | It replaces the one in \
+      36 Agreed: Mo Field can see the case, until 1 April 2026 | Individual agreement by one member.
+      37 New version of a file: Return what you hold, Northshire Police | It replaces the file in \
       entry 4.
-      38 Reminded: Return what you hold | Northshire Police.
+      38 Reminder sent: Return what you hold | Northshire Police.
       39 Requested: Return what you hold | Northshire Police to reply by 1 April 2026.
       40 Recommendation 1 | From: What happens next.
-      41 Action 1 agreed | Northshire Police, by 1 April 2026. It addresses recommendation 1.
+      41 Action 1 agreed | Northshire Police, due 1 April 2026. It addresses recommendation 1.
       42 Action 1 sent for sign-off
-      43 Action 1 changed | Northshire Council, by 1 April 2026.
-      44 Action 1 accepted
+      43 Action 1 changed | Northshire Council, due 1 April 2026.
+      44 Action 1 signed off
       45 Reminder sent for action 2, 10
-      46 Notice emailed: Return what you hold | To Mo Field. It counts as given once the \
-      mail has gone to all of them.
+      46 Notice emailed: Return what you hold | To Mo Field. The task is complete when the \
+      email has been sent to all recipients.
       47 Return what you hold | The notice in entry 46 was emailed to all recipients.
       48 Put on hold | Nothing in this record can be erased.
       49 Hold lifted

@@ -68,7 +68,7 @@ class ActOrReportTest {
               "“Return what you hold” comes first, and it has not been recorded.",
               "“What happens next” does not have that option. Select one of: “review”," + " Learning exercise, “nothing”.",
               "“Reasons” has no answer.",
-              "No question called “reason” is asked here. Did you mean “reasons”?",
+              "This form has no question called “reason”. Did you mean “reasons”?",
               "That entry is not an earlier, invalid report of the same decision.",
               "Review Panel: Not quorate: 2 of 3 required representatives are present." + " There is no representative from the police. To become quorate you need a" + " representative from the police.",
               "A decision of the Review Panel can only be recorded by the business unit or" + " a member who attended."),
@@ -96,7 +96,7 @@ class ActOrReportTest {
                   fact("plaices", new Value.Whole(3)));
 
       assertEquals(
-          List.of("This framework has no fact called “plaices”. Did you mean “places”?"),
+          List.of("The policy has no fact called “plaices”. Did you mean “places”?"),
           CaseScenario.messages(((Ruling.Refused) ruling).reasons()));
     }
 
@@ -329,7 +329,7 @@ class ActOrReportTest {
           CaseScenario.messages(refused));
       assertEquals(
           Optional.of(
-              "Choose 5 March 2026 or later. To go ahead anyway, enter a reason. It will" + " be saved in the history."),
+              "Enter 5 March 2026 or later. To go ahead anyway, enter a reason. It will be" + " saved in the history."),
           refused.get(0).remedy());
     }
 
@@ -411,13 +411,13 @@ class ActOrReportTest {
     @Test
     void of_the_wrong_type_is_refused_with_the_expected_type() {
       assertEquals(
-          List.of("“The child died” takes yes, no or not known"),
+          List.of("“The child died” must be yes, no or not known"),
           CaseScenario.messages(
               CaseScenario.referred()
                   .by(PeopleFixtures.CLERK)
                   .isRefused(fact("died", new Value.Text("on Monday")))));
       assertEquals(
-          List.of("“Kind of incident” takes one of: “injury”, “fire”"),
+          List.of("“Kind of incident” must be one of: “injury”, “fire”"),
           CaseScenario.messages(
               CaseScenario.referred()
                   .by(PeopleFixtures.CLERK)

@@ -164,7 +164,7 @@ class AgencyRepresentativeAccessTest {
   void the_contact_adds_and_removes_the_other_representatives() {
     assertFalse(hasAccess(SET, AIDE));
     CaseScenario named = SET.by(PeopleFixtures.CLERK).does(answers(AIDE, "icb"));
-    assertEquals(List.of("Answers for Northshire ICB"), accessReasons(named, AIDE));
+    assertEquals(List.of("Representative of Northshire ICB"), accessReasons(named, AIDE));
     assertFalse(
         hasAccess(named.by(PeopleFixtures.CLERK).does(new TakesPartNoLonger("icb", AIDE)), AIDE));
     assertEquals(
@@ -185,7 +185,7 @@ class AgencyRepresentativeAccessTest {
                 .isRefused(new TakesPartNoLonger("icb", PeopleFixtures.CLERK))));
     CaseScenario next = SET.by(PeopleFixtures.MANAGER).does(contact(AIDE, "icb"));
     assertEquals(List.of("Contact for Northshire ICB"), accessReasons(next, AIDE));
-    assertEquals(List.of("Answers for Northshire ICB"), accessReasons(next, PeopleFixtures.CLERK));
+    assertEquals(List.of("Representative of Northshire ICB"), accessReasons(next, PeopleFixtures.CLERK));
   }
 
   @Test

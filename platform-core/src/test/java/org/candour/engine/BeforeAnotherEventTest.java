@@ -145,7 +145,7 @@ class BeforeAnotherEventTest {
     void is_planned_by_its_owner_or_the_business_unit() {
       assertEquals(
           List.of(
-              "The date of “Publish the report” can only be set by the Director or by the" + " business unit."),
+              "The date of “Publish the report” can only be set by the Director or the" + " business unit."),
           CaseScenario.messages(
               story.by(PeopleFixtures.OFFICER).isRefused(planned("Wed 1 Apr 2026"))));
     }

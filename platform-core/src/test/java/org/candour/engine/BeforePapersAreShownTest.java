@@ -99,8 +99,7 @@ class BeforePapersAreShownTest {
       JournalEvent unknown = new DeclarationsMade(PeopleFixtures.OFFICER, Set.of("no-conflit"));
       assertEquals(
           List.of(
-              "This framework has no declaration called “no-conflit”. Did you mean"
-                  + " “no-conflict”?"),
+              "The policy has no declaration called “no-conflit”. Did you mean “no-conflict”?"),
           CaseScenario.messages(story.by(PeopleFixtures.OFFICER).isRefused(unknown)));
     }
   }
@@ -185,7 +184,7 @@ class BeforePapersAreShownTest {
       Reason why = seen(story, PeopleFixtures.CLERK).papers().get(0).against().get(0);
       assertEquals("NS-M-01", why.rule().orElseThrow().id().value());
       assertEquals(
-          "“Referral form” is for the Review Panel. The form is for the panel only.", why.says());
+          "“Referral form” can only be read by the Review Panel. The form is for the panel" + " only.", why.says());
     }
 
     @Test

@@ -66,7 +66,7 @@ class BlackoutDayRulesTest {
   void recur_annually_and_may_span_the_new_year() {
     assertEquals(1, story.by(PeopleFixtures.DIRECTOR).isRefused(planned("Sun 20 Dec 2026")).size());
     assertEquals(
-        Optional.of("Choose 3 January 2027 or later."),
+        Optional.of("Enter 3 January 2027 or later."),
         story.by(PeopleFixtures.DIRECTOR).isRefused(planned("Sat 2 Jan 2027")).get(0).remedy());
     assertTrue(
         story.by(PeopleFixtures.DIRECTOR).does(planned("Sun 3 Jan 2027")).last().effective());

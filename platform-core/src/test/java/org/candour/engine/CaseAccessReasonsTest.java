@@ -313,7 +313,7 @@ class CaseAccessReasonsTest {
     @Test
     void is_asked_with_a_reason_and_for_oneself() {
       assertEquals(
-          List.of("Give the reason why you ask."),
+          List.of("Enter why you need access."),
           messages(
               REFERRED
                   .by(PeopleFixtures.CLERK)

@@ -210,7 +210,7 @@ class CaseDeadlinesTest {
 
       assertEquals(Optional.of(day("Mon 23 Mar 2026")), due.day());
       assertTrue(due.says().startsWith("The earliest deadline applies. 23 March 2026: 15 working"));
-      assertTrue(due.says().contains("Also counted: 23 March 2026: 16 working days"));
+      assertTrue(due.says().contains("Also applies: 23 March 2026: 16 working days"));
     }
 
     @Test

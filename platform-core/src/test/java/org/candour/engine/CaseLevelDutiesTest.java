@@ -211,7 +211,7 @@ class CaseLevelDutiesTest {
       assertTrue(
           CaseScenario.messages(referred.by(PeopleFixtures.DIRECTOR).isRefused(done("death")))
               .get(0)
-              .contains("is not asked for in this case"));
+              .contains("does not apply to this case"));
     }
 
     @Test

@@ -105,7 +105,7 @@ class CaseVersionMigrationTest {
     @Test
     void unless_it_is_a_current_act_of_the_business_unit() {
       assertEquals(
-          List.of("The business unit says by which version of the policy a case goes."),
+          List.of("Only the business unit can move a case to another policy version."),
           CaseScenario.messages(story.by(PeopleFixtures.OFFICER).isRefused(SECOND)));
       assertEquals(
           List.of("A move to another policy version cannot be backdated."),

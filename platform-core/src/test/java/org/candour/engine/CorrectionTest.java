@@ -99,7 +99,7 @@ class CorrectionTest {
     @Test
     void must_have_the_type_of_the_fact() {
       assertEquals(
-          List.of("“Abuse or neglect is known or suspected” takes yes, no or not known"),
+          List.of("“Abuse or neglect is known or suspected” must be yes, no or not known"),
           CaseScenario.messages(
               story
                   .by(PeopleFixtures.MANAGER)
@@ -365,7 +365,7 @@ class CorrectionTest {
       CaseScenario done = story.by(PeopleFixtures.DIRECTOR).does(notified(yes()));
 
       assertEquals(
-          List.of("“Every agency was asked” is answered no. Every agency is asked first."),
+          List.of("“Every agency was asked” has the answer no. Every agency is asked first."),
           CaseScenario.messages(
               done.by(PeopleFixtures.DIRECTOR).isRefused(corrects(4, "checked", no()))));
       assertEquals(

@@ -110,10 +110,10 @@ class ErasureTest {
 
   @Test
   void only_if_they_exist() {
-    assertTrue(refused(erasure(99, "abuse", "")).startsWith("Entry 99 holds no answer"));
-    assertTrue(refused(erasure(FACTS, "nothing", "")).startsWith("Entry 2 holds no answer"));
+    assertTrue(refused(erasure(99, "abuse", "")).startsWith("Entry 99 has no answer"));
+    assertTrue(refused(erasure(FACTS, "nothing", "")).startsWith("Entry 2 has no answer"));
     assertTrue(refused(erasure(FACTS, "child", "")).contains("is not personal information"));
-    assertTrue(refused(new ValuesErased(List.of(), REASON)).startsWith("Choose at least one"));
+    assertTrue(refused(new ValuesErased(List.of(), REASON)).startsWith("Select at least one"));
   }
 
   @Test

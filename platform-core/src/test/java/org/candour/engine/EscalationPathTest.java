@@ -289,7 +289,7 @@ class EscalationPathTest {
   void the_offer_names_who_comes_next() {
     Offer offer = first.offer(Offer.Act.ESCALATE_DISAGREEMENT, "what-next").orElseThrow();
 
-    assertEquals("Escalate it to the Chief Executive", offer.label());
+    assertEquals("Escalate to the Chief Executive", offer.label());
     assertEquals("2", offer.options().get(0).id());
   }
 }

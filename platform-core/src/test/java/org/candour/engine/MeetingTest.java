@@ -253,7 +253,7 @@ class MeetingTest {
 
       assertEquals(
           List.of(
-              "This person is not a member of the Review Panel for this case: the" + " Northshire Schools seat for the Head of Safeguarding in Schools does not" + " apply to this case, because this condition is not met: the child was of" + " school age."),
+              "This person is not a member of the Review Panel for this case: the" + " Northshire Schools place for the Head of Safeguarding in Schools does not" + " apply to this case, because this condition is not met: the child was of" + " school age."),
           CaseScenario.messages(
               baby.by(PeopleFixtures.MANAGER).isRefused(arrives(PeopleFixtures.HEAD, MEMBER))));
     }
@@ -281,7 +281,7 @@ class MeetingTest {
           "The chair for this case is the Director of Children's Services.",
           full.item("school").chair());
       assertEquals(
-          "The chair for this case is the Detective Chief Inspector, since the child died.",
+          "The chair for this case is the Detective Chief Inspector, because the child died.",
           full.item("baby").chair());
     }
   }
@@ -295,7 +295,7 @@ class MeetingTest {
 
       assertEquals(
           List.of(
-              "This person is not a member of the Review Panel for this case: the" + " Northshire Police seat is for the Detective Chief Inspector."),
+              "This person is not a member of the Review Panel for this case: the" + " Northshire Police place is for the Detective Chief Inspector."),
           CaseScenario.messages(refused));
       assertEquals(Reason.Kind.RULE, refused.get(0).kind());
       assertEquals(Optional.of("person"), refused.get(0).field());
@@ -531,8 +531,8 @@ class MeetingTest {
 
       assertEquals(
           List.of(
-              "This framework has no agency called “fire”.",
-              "This framework has no seat called “for-ibc”. Did you mean “for-icb”?"),
+              "The policy has no agency called “fire”.",
+              "The policy has no seat called “for-ibc”. Did you mean “for-icb”?"),
           CaseScenario.messages(empty.by(PeopleFixtures.MANAGER).isRefused(nowhere)));
     }
 

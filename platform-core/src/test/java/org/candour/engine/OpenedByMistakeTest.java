@@ -122,8 +122,7 @@ class OpenedByMistakeTest {
     void nothing_more() {
       List<String> why =
           List.of(
-              "This case was closed on 3 March 2026 at 9am, because it was opened by mistake. The"
-                  + " case is NS-7.");
+              "This case was closed on 3 March 2026 at 9am, because it was opened by" + " mistake. The correct case is NS-7.");
       assertEquals(
           why,
           CaseScenario.messages(closed.by(PeopleFixtures.MANAGER).isRefused(fact("died", yes()))));

@@ -136,7 +136,7 @@ class PeopleOfAPartnershipTest {
     @Test
     void of_an_unknown_person_is_refused() {
       assertEquals(
-          List.of("This partnership knows nobody by that id."),
+          List.of("No person in this partnership has that ID."),
           begun().refused(post("d1", new PersonId("dan"), "council", "director")));
     }
 

@@ -315,12 +315,12 @@ class PermissionsByRoleTest {
     @Test
     void names_a_known_type_and_a_known_agency() {
       assertEquals(
-          List.of("This framework has no type of review called “rapids”. Did you mean “rapid”?"),
+          List.of("The policy has no type of review called “rapids”. Did you mean “rapid”?"),
           CaseScenario.messages(story.by(PeopleFixtures.CLERK).isRefused(opened("rapids", "icb"))));
       assertTrue(
           CaseScenario.messages(
                   story.by(PeopleFixtures.MANAGER).isRefused(opened("rapid", "polcie")))
-              .contains("This framework has no agency called “polcie”. Did you mean “police”?"));
+              .contains("The policy has no agency called “polcie”. Did you mean “police”?"));
     }
 
     @Test

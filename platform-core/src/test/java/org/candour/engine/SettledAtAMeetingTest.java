@@ -193,7 +193,7 @@ class SettledAtAMeetingTest {
     void not_at_a_meeting_of_those_who_disagreed() {
       assertEquals(
           List.of(
-              "This is not a meeting of the Board, which has the disagreement on “What" + " happens next”."),
+              "This is not a meeting of the Board, which must settle the disagreement on" + " “What happens next”."),
           CaseScenario.messages(
               up
                   .by(PeopleFixtures.MANAGER)

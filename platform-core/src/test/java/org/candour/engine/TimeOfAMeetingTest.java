@@ -168,7 +168,7 @@ class TimeOfAMeetingTest {
           CaseScenario.messages(
               decided.by(PeopleFixtures.MANAGER).isRefused(moved("Thu 12 Mar 2026 10:00"))));
       assertEquals(
-          List.of("A decision was recorded at this meeting, so it cannot be called off."),
+          List.of("A decision was recorded at this meeting, so it cannot be cancelled."),
           CaseScenario.messages(
               decided.by(PeopleFixtures.MANAGER).isRefused(cancelled("Nobody can come."))));
     }

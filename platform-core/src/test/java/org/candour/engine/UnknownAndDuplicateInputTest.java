@@ -49,14 +49,14 @@ class UnknownAndDuplicateInputTest {
     @Test
     void is_a_step_and_the_nearest_one_is_named() {
       assertEquals(
-          List.of("This framework has no step called “notices”. Did you mean “notice”?"),
+          List.of("The policy has no step called “notices”. Did you mean “notice”?"),
           messages(story.by(PeopleFixtures.DIRECTOR).isRefused(done("notices"))));
     }
 
     @Test
     void is_a_step_far_from_every_other_and_then_none_is_named() {
       assertEquals(
-          List.of("This framework has no step called “xyz”."),
+          List.of("The policy has no step called “xyz”."),
           messages(story.by(PeopleFixtures.DIRECTOR).isRefused(done("xyz"))));
     }
 
@@ -113,7 +113,7 @@ class UnknownAndDuplicateInputTest {
     @Test
     void is_a_fact_and_the_nearest_one_is_named() {
       assertEquals(
-          List.of("This framework has no fact called “dyed”. Did you mean “died”?"),
+          List.of("The policy has no fact called “dyed”. Did you mean “died”?"),
           messages(story.by(PeopleFixtures.CLERK).isRefused(fact("dyed", no()))));
     }
 
@@ -130,13 +130,13 @@ class UnknownAndDuplicateInputTest {
     @Test
     void is_an_agency_that_is_named_or_answers() {
       assertEquals(
-          List.of("This framework has no agency called “fire”."),
+          List.of("The policy has no agency called “fire”."),
           messages(
               story
                   .by(PeopleFixtures.MANAGER)
                   .isRefused(new AgencyEvent.AgenciesNamed("r1", Set.of("fire")))));
       assertEquals(
-          List.of("This framework has no agency called “fire”."),
+          List.of("The policy has no agency called “fire”."),
           messages(
               CaseScenario.referred()
                   .asked()
@@ -155,7 +155,7 @@ class UnknownAndDuplicateInputTest {
               Map.of("checked", yes(), "chequed", yes()));
 
       assertEquals(
-          List.of("No question called “chequed” is asked here. Did you mean “checked”?"),
+          List.of("This form has no question called “chequed”. Did you mean “checked”?"),
           messages(story.by(PeopleFixtures.DIRECTOR).isRefused(extra)));
     }
 
@@ -187,7 +187,7 @@ class UnknownAndDuplicateInputTest {
       List<Reason> refused = story.by(PeopleFixtures.DIRECTOR).isRefused(notified(no()));
 
       assertEquals(
-          List.of("“Every agency was asked” is answered no. Every agency is asked first."),
+          List.of("“Every agency was asked” has the answer no. Every agency is asked first."),
           messages(refused));
       assertEquals(Optional.of("Change your answer once this requirement is met."), refused.get(0).remedy());
     }
@@ -206,7 +206,7 @@ class UnknownAndDuplicateInputTest {
     @Test
     void is_any_agency_to_be_asked() {
       assertEquals(
-          List.of("Name at least one agency."),
+          List.of("Select at least one agency."),
           messages(
               story
                   .by(PeopleFixtures.MANAGER)

@@ -141,7 +141,7 @@ class WhoChairsTest {
 
       assertEquals(List.of(), decided.assessment().findings());
       assertTrue(
-          corrected.assessment().findings().get(0).reason().says().contains("Nobody is recorded"));
+          corrected.assessment().findings().get(0).reason().says().contains("No chair is recorded"));
     }
   }
 
@@ -185,7 +185,7 @@ class WhoChairsTest {
     void is_validated_item_by_item() {
       assertEquals(Optional.empty(), chaired.item("school").underChair());
       assertEquals(
-          "Review Panel: Director of Children's Services (Northshire Council) cannot" + " chair. The chair for this case is the Detective Chief Inspector, since the" + " child died.",
+          "Review Panel: Director of Children's Services (Northshire Council) cannot" + " chair. The chair for this case is the Detective Chief Inspector, because the" + " child died.",
           chaired.item("baby").underChair().orElseThrow().says());
       assertEquals(List.of(PeopleFixtures.DIRECTOR), chaired.item("school").mayChair());
       assertEquals(List.of(PeopleFixtures.INSPECTOR), chaired.item("baby").mayChair());

@@ -15,7 +15,7 @@ class RejectionLogTest {
   @Test
   void is_logged_immediately() {
     assertEquals(
-        Optional.of("A token that does not hold was turned away."), watch.line(Rejection.TOKEN));
+        Optional.of("An invalid token was rejected."), watch.line(Rejection.TOKEN));
   }
 
   @Test
@@ -27,8 +27,7 @@ class RejectionLogTest {
     now = now.plusSeconds(60);
     assertEquals(
         Optional.of(
-            "A form that is not known to be of an open page was turned away: 10 times since the"
-                + " last such line."),
+            "A form with an invalid or expired security token was rejected: 10 times since" + " this was last logged."),
         watch.line(Rejection.FORM));
     assertEquals(Optional.empty(), watch.line(Rejection.FORM));
   }
@@ -37,7 +36,7 @@ class RejectionLogTest {
   void is_logged_separately_for_each_kind() {
     watch.line(Rejection.FORM);
     assertEquals(
-        Optional.of("Something that was asked too often in a short time was turned away."),
+        Optional.of("A request over the rate limit was rejected."),
         watch.line(Rejection.FLOOD));
   }
 }

@@ -201,7 +201,7 @@ class AppointmentRulesTest {
       AppointmentValidationResult ruling = appoint(reviewer, declared("conflict", false));
       assertEquals(
           List.of(
-              "This person is not eligible for the post of Independent Reviewer: they have" + " a role with the statutory partners."),
+              "This person is not eligible for the role of Independent Reviewer: they have" + " a role with the statutory partners."),
           ruling.refused().stream().map(Reason::says).toList());
       assertEquals("SS-B-09", rule(ruling));
     }

@@ -59,8 +59,7 @@ class MeetingRulesTest {
           "At least half of the filled places for the statutory partners. At least a third" + " of the filled places for members other than the statutory partners.",
           financial.quorum().words());
       assertEquals(
-          "Members vote; needed: at least 75 of the weight in seats of the statutory partners and"
-              + " more than half of the people, of the membership.",
+          "Members vote; needed: at least 75 of the weighted vote in places for the" + " statutory partners and more than half of the members, of the membership.",
           financial.voting().words());
       assertEquals("SS-A-06", financial.votingRule().orElseThrow().id().value());
     }

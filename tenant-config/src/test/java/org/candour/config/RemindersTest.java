@@ -42,7 +42,7 @@ class RemindersTest {
   @Test
   void they_are_described_in_plain_english() {
     String words = PolicyMarkdownRenderer.of(PlainPolicy.of(read(withReminders(SAID))));
-    assertTrue(words.contains("5 working days before the last day"), words);
+    assertTrue(words.contains("5 working days before the due date"), words);
     assertTrue(
         words.contains(
             "3 working days after the due date; then the Director and the chair of the" + " Case Panel, if they belong to the agency responsible, are also notified"),
@@ -62,7 +62,7 @@ class RemindersTest {
         framework.reviews().get("appraisal").mails("notify").reminders().orElseThrow().reminders());
     assertTrue(
         PolicyMarkdownRenderer.of(PlainPolicy.of(framework))
-            .contains("1 working day before the last day"));
+            .contains("1 working day before the due date"));
   }
 
   @Nested

@@ -105,7 +105,7 @@ class TimeTest {
               shape(notified("at least: 7 working days\n        before: begin"), "notify");
 
       assertEquals(
-          new DeadlineAnchor.StepPlanned("begin", "the day planned for “Review begun”"),
+          new DeadlineAnchor.StepPlanned("begin", "the date planned for “Review begun”"),
           ahead.anchor());
       assertEquals("7 working days", ahead.gap().gap().words());
     }
@@ -154,7 +154,7 @@ class TimeTest {
     @Test
     void is_a_plan_only_where_it_says_so() {
       assertEquals(
-          new DeadlineAnchor.StepPlanned("meet", "the day planned for “What next”"),
+          new DeadlineAnchor.StepPlanned("meet", "the date planned for “What next”"),
           ((TimeLimitShape.Within) shape(begun("within: 1 week, of: planned meet"), "begin"))
               .anchor());
     }

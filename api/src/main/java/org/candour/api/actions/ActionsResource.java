@@ -42,7 +42,7 @@ public class ActionsResource {
       @QueryParam("page") @Nullable String page) {
     if (!WHICH.containsKey(which)) {
       throw InvalidRequestException.of(
-          "which", "“which” takes one of " + String.join(", ", WHICH.keySet()) + ".");
+          "which", "“which” must be one of " + String.join(", ", WHICH.keySet()) + ".");
     }
     return ActionsResponse.of(
         casework

@@ -32,8 +32,7 @@ import org.candour.http.MaxBodySize;
 public class AccessRequestsResource {
   private static final int MAX_BODY_BYTES = 64 * 1024;
   private static final String ACKNOWLEDGEMENT =
-      "If there is a case of this reference that does not open for you, the business unit has your"
-          + " request. It opens for you if it is granted; nothing else is said.";
+      "If a case with this reference exists and you cannot see it, your request has been" + " sent to the business unit. You will be able to open the case if they grant access.";
 
   @Inject ApiCallerResolver callers;
   @Inject Casework casework;

@@ -114,7 +114,7 @@ public final class CaseCommandParser {
   private static CaseCommand nameAgencies(JsonRequest form, Framework framework) {
     Set<String> agencies = form.texts("agencies");
     if (agencies.isEmpty()) {
-      form.addError("agencies", "is missing or empty.", "Name at least one agency.");
+      form.addError("agencies", "is missing or empty.", "Send at least one agency.");
     }
     return new AgencyCommand.NameAgencies(form.text("review"), agencies);
   }

@@ -78,7 +78,7 @@ public record CasePartsResponse(
       if (codes.isEmpty() || !KNOWN.keySet().containsAll(codes)) {
         throw InvalidRequestException.of(
             "only",
-            "“only” takes one or more of these, with commas between them: %s."
+            "“only” must be a comma-separated list of: %s."
                 .formatted(String.join(", ", KNOWN.keySet())));
       }
       return new Selection(codes.stream().map(KNOWN::get).collect(Collectors.toSet()));

@@ -90,11 +90,11 @@ public abstract class AbstractFilesResource {
       @Nullable String name, InputStream content, @Nullable String replaces, HttpHeaders headers) {
     if (name == null || name.isBlank()) {
       throw InvalidRequestException.of(
-          "name", "Say what the file is called, such as “?name=Report.pdf”.");
+          "name", "Send the file name, such as “?name=Report.pdf”.");
     }
     if (replaces != null && !replaces.matches("[1-9][0-9]{0,8}")) {
       throw InvalidRequestException.of(
-          "replaces", "“replaces” takes the “place” of the file to be replaced.");
+          "replaces", "“replaces” must be the “place” of the file to replace.");
     }
     return new IncomingFile(
         name,

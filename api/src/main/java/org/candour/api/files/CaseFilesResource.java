@@ -60,7 +60,7 @@ public class CaseFilesResource extends AbstractFilesResource {
     if (review == null || step == null) {
       throw InvalidRequestException.of(
           review == null ? "review" : "step",
-          "A file belongs to a step of a review: send both, or neither for the case as a whole.");
+          "Send both “review” and “step”, or neither to attach the file to the case as a" + " whole.");
     }
     return Optional.of(new ReviewStepKey(review, step));
   }

@@ -19,8 +19,7 @@ public class ApiRateLimitFilter extends RateLimitFilter {
     return new ProblemException(
         Problem.of(
             ProblemType.TOO_OFTEN,
-            "This was asked too often in a short time. Nothing was recorded. “Retry-After” says in"
-                + " how many seconds it may be asked again."),
+            "Rate limit exceeded. Nothing was recorded. Try again after the number of" + " seconds in “Retry-After”."),
         Map.of(HttpHeaders.RETRY_AFTER, Long.toString(seconds)));
   }
 }

@@ -25,7 +25,7 @@ public class ApiVersionFilter implements ContainerRequestFilter, ContainerRespon
     if (sent != null && !DATES.contains(sent)) {
       throw InvalidRequestException.of(
           HEADER,
-          "“%s” takes the date of a description of this interface: %s."
+          "“%s” must be the date of an API version: %s."
               .formatted(HEADER, String.join(", ", DATES)));
     }
   }

@@ -48,7 +48,7 @@ public class BodySizeLimitFilter implements ContainerRequestFilter {
     return new ProblemException(
         Problem.of(
             ProblemType.TOO_LARGE,
-            "This address takes at most " + formatSize(limit) + ". Nothing was recorded."),
+            "The request body must be no larger than " + formatSize(limit) + ". Nothing was recorded."),
         Map.of("Connection", "close"));
   }
 

@@ -75,8 +75,7 @@ public record CommandOptionsParser(HttpHeaders headers) {
     return new ProblemException(
         Problem.of(
             ProblemType.TAG_NEEDED,
-            "This rests on what you saw. Read it first and send its ETag as “If-Match”. Nothing"
-                + " was recorded."));
+            "This request needs an “If-Match” header. Get the resource first and send its" + " ETag. Nothing was recorded."));
   }
 
   private Optional<String> ifMatch() {
@@ -87,7 +86,7 @@ public record CommandOptionsParser(HttpHeaders headers) {
     Matcher tag = TAG.matcher(header);
     if (!tag.matches()) {
       throw InvalidRequestException.of(
-          "If-Match", "“If-Match” takes one ETag as it was answered, in quotation marks.");
+          "If-Match", "“If-Match” must be a single ETag, exactly as received, including the quotation" + " marks.");
     }
     return tag.group(1);
   }
@@ -97,7 +96,7 @@ public record CommandOptionsParser(HttpHeaders headers) {
     if (key.isPresent() && !IdempotencyKey.isValid(key.get())) {
       throw InvalidRequestException.of(
           "Idempotency-Key",
-          "“Idempotency-Key” takes 8 to 80 letters, digits or signs without spaces.");
+          "“Idempotency-Key” must be 8 to 80 characters, with no spaces.");
     }
     return key;
   }

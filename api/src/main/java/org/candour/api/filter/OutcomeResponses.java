@@ -90,8 +90,7 @@ public record OutcomeResponses<T>(Function<T, Object> body, Function<T, String> 
     return new ProblemException(
         Problem.of(
                 ProblemType.CHANGED,
-                "Somebody recorded something since you looked. Nothing of yours was recorded."
-                    + " “current” is how it stands now: look again, then send its ETag.")
+                "The resource has changed since you read it. Nothing was recorded. Check" + " its latest state in “current”, then try again with the new ETag.")
             .withCurrent(body.apply(now)),
         Map.of(HttpHeaders.ETAG, "\"" + tag.apply(now) + "\""));
   }
@@ -100,7 +99,6 @@ public record OutcomeResponses<T>(Function<T, Object> body, Function<T, String> 
     return new ProblemException(
         Problem.of(
             ProblemType.KEY_REUSED,
-            "You sent this key before, with another request. Nothing was recorded. Use a new key"
-                + " for a new request."));
+            "This key was already used for a different request. Nothing was recorded. Use" + " a new key for each new request."));
   }
 }

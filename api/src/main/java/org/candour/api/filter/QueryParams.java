@@ -25,7 +25,7 @@ public final class QueryParams {
 
   private static int positive(String name, String given) {
     if (!given.matches("[1-9][0-9]{0,5}")) {
-      throw InvalidRequestException.of(name, "“" + name + "” takes a whole number from 1.");
+      throw InvalidRequestException.of(name, "“" + name + "” must be a whole number, 1 or more.");
     }
     return Integer.parseInt(given);
   }
@@ -33,7 +33,7 @@ public final class QueryParams {
   /** Parses a non-negative integer, defaulting to 0. */
   public static long nonNegative(String name, @Nullable String given) {
     if (given != null && !given.matches("[0-9]{1,15}")) {
-      throw InvalidRequestException.of(name, "“" + name + "” takes a whole number from 0.");
+      throw InvalidRequestException.of(name, "“" + name + "” must be a whole number, 0 or more.");
     }
     return given == null ? 0 : Long.parseLong(given);
   }
@@ -50,13 +50,13 @@ public final class QueryParams {
                                 name,
                                 "“"
                                     + name
-                                    + "” takes the “mark” of an earlier answer as it was, or 0.")));
+                                    + "” must be the “mark” from an earlier response, or 0.")));
   }
 
   /** Parses {@code true} or {@code false}, defaulting to false. */
   public static boolean flag(String name, @Nullable String given) {
     if (given != null && !given.equals("true") && !given.equals("false")) {
-      throw InvalidRequestException.of(name, "“" + name + "” takes true or false.");
+      throw InvalidRequestException.of(name, "“" + name + "” must be true or false.");
     }
     return "true".equals(given);
   }
@@ -73,7 +73,7 @@ public final class QueryParams {
                                 name,
                                 "“"
                                     + name
-                                    + "” is not a day that exists. Send one such as 2026-01-14.")));
+                                    + "” must be a valid date, such as 2026-01-14.")));
   }
 
   /**
@@ -90,12 +90,12 @@ public final class QueryParams {
             () ->
                 InvalidRequestException.of(
                     name,
-                    "“" + name + "” is not a date or time that exists. " + JsonTimes.FORMAT_HINT));
+                    "“" + name + "” is not a valid date or time. " + JsonTimes.FORMAT_HINT));
   }
 
   private static Instant past(String name, EventTime when, Instant now) {
     if (when.start().isAfter(now)) {
-      throw InvalidRequestException.of(name, "“" + name + "” cannot lie in the future.");
+      throw InvalidRequestException.of(name, "“" + name + "” must not be in the future.");
     }
     return when.last().isAfter(now) ? now : when.last();
   }

@@ -57,7 +57,7 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
     if (candidates.isEmpty()) {
       form.addError(
           path,
-          "is not a fact or question of this framework.",
+          "is not a fact or question in this policy.",
           UnknownNameHint.of(id, fields.keySet()));
       return new Value.NotKnown();
     }
@@ -147,24 +147,23 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
     String label = "(" + field.label() + ") ";
     return label
         + switch (field.kind()) {
-          case YES_NO -> "takes true or false.";
-          case NUMBER -> "takes a whole number.";
+          case YES_NO -> "must be true or false.";
+          case NUMBER -> "must be a whole number.";
           case CHOICE ->
-              "takes one of: "
+              "must be one of: "
                   + String.join(", ", field.options().stream().map(o -> o.id()).toList())
                   + ".";
           case DAY ->
-              "takes a day that exists, such as 2026-01-14, or as much of it as is known: 2026-01"
-                  + " or 2026, "
+              "must be a valid date, such as 2026-01-14, or a partial date, such as" + " 2026-01 or 2026, "
                   + years();
           case MOMENT ->
-              "takes a day that exists, such as 2026-01-14, or a time with its offset, " + years();
+              "must be a valid date, such as 2026-01-14, or a time with its offset, " + years();
           case TEXT ->
-              "takes text of one line, of at most " + FieldKind.LONGEST_TEXT + " characters.";
+              "must be one line of no more than " + FieldKind.LONGEST_TEXT + " characters.";
           case NARRATIVE ->
-              "takes text of at most " + JsonRequest.MAX_NARRATIVE_LENGTH + " characters.";
+              "must be text of no more than " + JsonRequest.MAX_NARRATIVE_LENGTH + " characters.";
           case GROUP, CHRONOLOGY ->
-              "takes a list of entries, each with: "
+              "must be a list of entries, each with: "
                   + field.parts().stream()
                       .map(part -> part.field().id())
                       .collect(Collectors.joining(", "))

@@ -98,7 +98,7 @@ public final class JsonRequest {
     Optional<String> raw = text(name, MAX_ID_LENGTH);
     Optional<LocalDate> day = raw.flatMap(JsonTimes::day);
     if (raw.isPresent() && day.isEmpty()) {
-      addError(name, JsonTimes.errorMessage(raw.get(), "day"), "Send a day such as 2026-01-14.");
+      addError(name, JsonTimes.errorMessage(raw.get(), "day"), "Send a date such as 2026-01-14.");
     }
     return day;
   }
@@ -132,7 +132,7 @@ public final class JsonRequest {
     if (node.isIntegralNumber() && node.canConvertToLong() && node.longValue() > 0) {
       return Optional.of(node.longValue());
     }
-    addError(name, "must be a whole number from 1.", "Send the place of an entry, such as 7.");
+    addError(name, "must be a whole number, 1 or more.", "Send the “place” of an entry, such as 7.");
     return Optional.empty();
   }
 
@@ -148,7 +148,7 @@ public final class JsonRequest {
         sent.filter(n -> n.isIntegralNumber() && n.canConvertToInt() && n.intValue() > 0)
             .map(JsonNode::intValue);
     if (sent.isPresent() && number.isEmpty()) {
-      addError(name, "must be a whole number from 1.", "Send a number such as 2.");
+      addError(name, "must be a whole number, 1 or more.", "Send a number such as 2.");
     }
     return number;
   }
@@ -183,13 +183,13 @@ public final class JsonRequest {
     Set<String> texts = new LinkedHashSet<>();
     for (JsonNode node : list(name)) {
       if (texts.size() == MAX_LIST_SIZE) {
-        addError(name, "holds too many.", "Send at most " + MAX_LIST_SIZE + ".");
+        addError(name, "has too many items.", "Send at most " + MAX_LIST_SIZE + ".");
       } else if (!node.isTextual() || node.textValue().isBlank()) {
-        addError(name, "must hold texts only.", "Send a list such as [\"one\", \"two\"].");
+        addError(name, "must contain only strings.", "Send a list such as [\"one\", \"two\"].");
       } else if (node.textValue().length() > MAX_ID_LENGTH) {
-        addError(name, "holds one that is too long.", atMost(MAX_ID_LENGTH));
+        addError(name, "contains a string that is too long.", atMost(MAX_ID_LENGTH));
       } else if (!texts.add(node.textValue())) {
-        addError(name, "names “" + node.textValue() + "” twice.", "Name each once.");
+        addError(name, "contains “" + node.textValue() + "” twice.", "Remove the duplicate.");
       }
     }
     return texts;
@@ -204,7 +204,7 @@ public final class JsonRequest {
         read.add(reading.apply(form));
         form.reportUnknownFields();
       } else {
-        addError(name, "must hold objects only.", "Send a list of objects.");
+        addError(name, "must contain only objects.", "Send a list of objects.");
       }
     }
     return read;
@@ -263,7 +263,7 @@ public final class JsonRequest {
   private void reportUnknownFields() {
     for (String name : (Iterable<String>) sent::fieldNames) {
       if (!readFields.contains(name)) {
-        addError(name, "is not known here.", UnknownNameHint.of(name, readFields));
+        addError(name, "is not a recognised field.", UnknownNameHint.of(name, readFields));
       }
     }
   }

@@ -15,7 +15,7 @@ import org.candour.domain.time.OnDate;
 public final class JsonTimes {
   /** The format hint shown in error messages. */
   public static final String FORMAT_HINT =
-      "Send a day such as 2026-01-14, or a time with its offset such as 2026-01-14T09:15:00Z.";
+      "Send a date such as 2026-01-14, or a time with its offset such as 2026-01-14T09:15:00Z.";
 
   /** The allowed range of years, as text. */
   static final String YEARS = EventTime.FIRST_YEAR + " to " + EventTime.LAST_GIVEN;
@@ -66,8 +66,8 @@ public final class JsonTimes {
   /** Explains why the text was rejected as a date or time. */
   static String errorMessage(String text, String what) {
     return anyDay(text).isPresent() || anyInstant(text).isPresent()
-        ? "must lie in the years " + YEARS + "."
-        : "is not a " + what + " that exists.";
+        ? "must be in the years " + YEARS + "."
+        : "is not a valid " + what + ".";
   }
 
   /** Formats a date or instant in ISO 8601. */

@@ -55,7 +55,7 @@ final class StrictJsonParser {
     } catch (JsonProcessingException e) {
       throw new MalformedJsonException("The body is not valid JSON.", parser.currentLocation());
     } catch (CharConversionException e) {
-      throw new MalformedJsonException("The body is not text in UTF-8.", parser.currentLocation());
+      throw new MalformedJsonException("The body is not valid UTF-8.", parser.currentLocation());
     }
   }
 
@@ -71,7 +71,7 @@ final class StrictJsonParser {
     ObjectNode read = object();
     if (parser.nextToken() != null) {
       throw new MalformedJsonException(
-          "There is more after the JSON object.", parser.currentTokenLocation());
+          "The body has extra content after the JSON object.", parser.currentTokenLocation());
     }
     return read;
   }
@@ -82,7 +82,7 @@ final class StrictJsonParser {
       String name = requireStorable(parser.currentName());
       if (into.has(name)) {
         throw new MalformedJsonException(
-            "“" + name + "” is given twice.", parser.currentTokenLocation());
+            "“" + name + "” appears more than once.", parser.currentTokenLocation());
       }
       into.set(name, value(parser.nextToken()));
     }
@@ -120,7 +120,7 @@ final class StrictJsonParser {
     boolean halves = text.codePoints().anyMatch(c -> c == 0 || (c >= 0xD800 && c <= 0xDFFF));
     if (halves) {
       throw new MalformedJsonException(
-          "A text holds a character that cannot be kept.", parser.currentTokenLocation());
+          "A string contains a character that cannot be stored.", parser.currentTokenLocation());
     }
     return text;
   }

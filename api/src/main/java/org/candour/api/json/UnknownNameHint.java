@@ -19,10 +19,10 @@ final class UnknownNameHint {
 
   private static String named(List<String> known) {
     if (known.isEmpty()) {
-      return "Leave it out.";
+      return "Remove it.";
     }
     String listed = String.join(", ", known.stream().limit(MOST_NAMED).sorted().toList());
-    return (known.size() > MOST_NAMED ? "Among those known here are: " : "Known here: ")
+    return (known.size() > MOST_NAMED ? "Valid names include: " : "Valid names: ")
         + listed
         + ".";
   }

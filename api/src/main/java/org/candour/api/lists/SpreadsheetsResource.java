@@ -106,6 +106,6 @@ public class SpreadsheetsResource {
         .orElseThrow(
             () ->
                 InvalidRequestException.of(
-                    name, "“" + name + "” takes one of " + String.join(", ", all.keySet()) + "."));
+                    name, "“" + name + "” must be one of " + String.join(", ", all.keySet()) + "."));
   }
 }

@@ -57,7 +57,7 @@ public class PrivateNotesResource {
     Optional<LocalDate> by = form.optionalDay("by");
     boolean done = form.flag("done");
     if (!note.map(NoteService::isValidId).orElse(true)) {
-      form.addError("note", "is no id.", "Use at most 40 letters, digits and hyphens.");
+      form.addError("note", "is not a valid id.", "Use at most 40 letters, digits and hyphens.");
     }
     if (TextInput.length(text) > NoteService.MAX_LENGTH) {
       form.addError(

@@ -38,9 +38,9 @@ final class PackNoteRequestHandler {
 
   private static ProblemException refused() {
     Reason why =
-        Reason.integrity("part", "No note can be kept on this part.")
-            .withRemedy("Choose a part of the pack that is shown to you and is about a case.");
+        Reason.integrity("part", "You cannot add a note to this part of the pack.")
+            .withRemedy("Choose a part that you can see and that is about a case.");
     return new ProblemException(
-        Problem.of(ProblemType.REFUSED, "The note was not kept.", List.of(why)));
+        Problem.of(ProblemType.REFUSED, "The note was not saved.", List.of(why)));
   }
 }

@@ -99,7 +99,7 @@ public class DraftsResource {
     Optional<Integer> version = form.optionalSequenceNumber("version").map(Math::toIntExact);
     Optional<String> template = form.optionalText("template");
     if (version.isPresent() && template.isPresent()) {
-      form.addError("template", "cannot stand beside “version”.", "Send one of the two.");
+      form.addError("template", "cannot be sent with “version”.", "Send only one.");
     }
     Optional<Integer> bundled =
         form.optionalSequenceNumber("bundled")
@@ -224,14 +224,14 @@ public class DraftsResource {
         .ifPresent(
             other -> {
               throw InvalidRequestException.of(
-                  "", "What was sent is " + other.displayName() + ". " + other.suggestedFix());
+                  "", "The request body is " + other.displayName() + ". " + other.suggestedFix());
             });
     return SavedTextCleaner.decode(yaml, new ErrorCollector())
         .filter(text -> text.indexOf('\0') < 0)
         .orElseThrow(
             () ->
                 InvalidRequestException.of(
-                    "", "What was sent is not text. Save it as plain text."));
+                    "", "The request body is not text. Save it as plain text."));
   }
 
   private static int revision(String tag) {
@@ -243,7 +243,7 @@ public class DraftsResource {
 
   private static InvalidRequestException invalidIfMatch() {
     return InvalidRequestException.of(
-        "If-Match", "“If-Match” takes the ETag of the draft that your text was made from.");
+        "If-Match", "“If-Match” must be the ETag of the draft that your text is based on.");
   }
 
   private DraftView requireDraft(String draft) {

@@ -93,7 +93,7 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
         String.valueOf(not.getResponse().getHeaderString(HttpHeaders.ALLOW))
             .replaceAll(", *", ", ");
     return Problems.toResponse(
-            Problem.of(ProblemType.NOT_A_METHOD, "This address takes: " + allowed + "."))
+            Problem.of(ProblemType.NOT_A_METHOD, "Allowed methods: " + allowed + "."))
         .header(HttpHeaders.ALLOW, allowed)
         .build();
   }
@@ -104,8 +104,7 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
     return respondWith(
         Problem.of(
                 ProblemType.FAILED,
-                "Nothing was recorded unless a second look shows it. Try again; if it happens"
-                    + " again, tell whoever runs this service the incident number.")
+                "The request may not have been recorded. Check, then try again. If it" + " fails again, give the incident number to the service operator.")
             .withIncident(number));
   }
 

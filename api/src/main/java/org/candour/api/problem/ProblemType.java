@@ -10,95 +10,67 @@ public enum ProblemType {
   NOT_JSON(
       400,
       "The request could not be read",
-      "The body is not a JSON object as this interface takes it: it is empty, is not JSON, names a"
-          + " field twice, is nested too deeply, or is not text in UTF-8. The detail says at which"
-          + " line and column. Nothing was recorded."),
+      "The body is empty, is not a JSON object, repeats a field, is nested too deeply or" + " is not valid UTF-8. The detail gives the line and column. Nothing was recorded."),
   BAD_INPUT(
       400,
-      "Something in the request is not right",
-      "A field is missing, is not known, or cannot be what was sent; or a header or the address"
-          + " cannot be read. There is one reason for each field, with the field's name. Nothing"
-          + " was recorded."),
+      "The request is not valid",
+      "A field is missing, unrecognised or invalid, or a header or the URL cannot be read." + " The response gives one reason for each field. Nothing was recorded."),
   NOT_SIGNED_IN(
       401,
       "You are not signed in",
-      "Everything but this text and the description at /api/openapi needs a token of your"
-          + " organisation's sign-in, sent as “Authorization: Bearer ...”. A token is taken if it"
-          + " is signed by the issuer that this service trusts, is for this service, and has not"
-          + " expired."),
+      "Send an access token from your organisation's identity provider as “Authorization:" + " Bearer ...”. It must be signed by the issuer that this service trusts, be intended" + " for this service and not have expired. Only this page and /api/openapi are public."),
   NOT_YOURS(
       403,
-      "You may not do this",
-      "You are signed in, but nothing you hold in this partnership lets you do this. What you may"
-          + " do comes from your appointments there, never from your token. The refusal was"
-          + " recorded."),
+      "You do not have permission to do this",
+      "You are signed in, but none of your roles in this partnership allows this." + " Permissions come from your appointments, never from your token. The refusal was" + " logged."),
   NOT_FOUND(
       404,
-      "There is nothing here for you",
-      "Either there is nothing at this address, or it belongs to a partnership in which you hold"
-          + " nothing. The answer is the same, so that nobody learns what exists elsewhere."),
+      "Not found",
+      "The resource does not exist, or you do not have access to it. The response is the" + " same in both cases, so that it does not reveal what exists."),
   NOT_A_METHOD(
       405,
-      "That cannot be done at this address",
-      "The address exists but does not take this method. The header “Allow” lists those it takes."),
+      "Method not allowed",
+      "The resource does not support this method. The “Allow” header lists the methods" + " that it supports."),
   NOT_ACCEPTABLE(
       406,
-      "There is no answer in that format",
-      "The header “Accept” asks for a format in which there is no answer. Answers are"
-          + " application/json, problems application/problem+json."),
+      "The requested format is not available",
+      "The “Accept” header asks for an unsupported format. Responses are application/json," + " and errors are application/problem+json."),
   KEY_REUSED(
       409,
-      "The idempotency key was used for something else",
-      "An idempotency key stands for one request. The same person sent this key in this partnership"
-          + " for the same operation, with another body. Nothing was recorded. Sending the same"
-          + " request again under its key is safe and gives the same answer."),
+      "The idempotency key was used for a different request",
+      "An idempotency key identifies one request. You have already used this key in this" + " partnership for the same operation with a different body. Nothing was recorded. It" + " is safe to repeat an identical request with the same key: you get the same" + " response."),
   CHANGED(
       412,
-      "It has changed since you looked",
-      "The ETag sent as “If-Match” is not that of the present state: somebody recorded something"
-          + " since you looked. Nothing of yours was recorded. The problem holds the state as it is"
-          + " now."),
+      "The resource has changed",
+      "The ETag in “If-Match” is out of date because the resource has changed since you" + " read it. Nothing was recorded. The response includes the current state."),
   TOO_LARGE(
       413,
       "The request is too large",
-      "The body is larger than this address takes: 1 MB where a framework is tried, 64 or 256 kB"
-          + " where narratives are sent, 16 kB elsewhere. Nothing was recorded."),
+      "The body exceeds the limit for this endpoint: 1 MB for testing a framework, 64 or" + " 256 kB for requests with long text, and 16 kB for others. Nothing was recorded."),
   NOT_A_FORMAT(
       415,
-      "The request is in a format that is not taken",
-      "Bodies are JSON: send “Content-Type: application/json”. Frameworks and examples that are"
-          + " tried are YAML: send “Content-Type: application/yaml”."),
+      "The request format is not supported",
+      "Send JSON with “Content-Type: application/json”. To test a framework or its" + " examples, send YAML with “Content-Type: application/yaml”."),
   REFUSED(
       422,
       "Refused",
-      "The request was understood, and something stands against it. Every reason is listed, with"
-          + " the partnership's rule, where that rule stands in the partnership's own document, and"
-          + " what would mend it. Nothing was recorded but the refusal. What already happened"
-          + " elsewhere is sent with “basis”: “report”; a rule then marks it and does not refuse"
-          + " it."),
+      "The request is well formed but breaks a rule. The response lists every reason, with" + " the partnership's rule, its source and how to fix the problem. Only the refusal" + " was recorded. To record an event that has already happened, send “basis”:" + " “report”. It is then flagged instead of refused."),
   TAG_NEEDED(
       428,
-      "Say which version you saw",
-      "A decision, a vote, an endorsement, the settling of a disagreement and a correction rest on"
-          + " what you saw. Read the case or meeting first and send its ETag as “If-Match”. Nothing"
-          + " was recorded."),
+      "An If-Match header is required",
+      "Decisions, votes, endorsements, settlements and corrections must be based on the" + " latest state. Get the case or meeting first and send its ETag as “If-Match”." + " Nothing was recorded."),
   TOO_OFTEN(
       429,
-      "That was asked too often",
-      "Some things take a lot: trying frameworks, reading policies, referring, exporting. One"
-          + " person, and one address, may ask for them only so often. The header “Retry-After”"
-          + " says in how many seconds it may be asked again. Nothing was recorded."),
+      "Too many requests",
+      "Expensive operations, such as testing frameworks, reading policies, making" + " referrals and exporting, are rate limited for each user and IP address. Try again" + " after the number of seconds in the “Retry-After” header. Nothing was recorded."),
   AWAY(
       503,
-      "The records cannot be reached just now",
-      "The database does not answer, or too many wanted the same thing at once. The header"
-          + " “Retry-After” says in how many seconds to ask again. Whether anything was recorded is"
-          + " not known: what was sent with an idempotency key can be sent again, and is recorded"
-          + " once."),
+      "The service is temporarily unavailable",
+      "The database is unavailable or busy. Try again after the number of seconds in the" + " “Retry-After” header. The request may or may not have been recorded. If it had an" + " idempotency key, it is safe to send again and will be recorded only once."),
   FAILED(
       500,
-      "Something went wrong here",
-      "A fault of this service, not of your request. It was logged under the incident number.");
+      "There is a problem with the service",
+      "The error is in the service, not your request. It was logged with the incident number.");
 
   private final int status;
   private final String title;

@@ -12,16 +12,14 @@ public final class Problems {
   public static Problem notFound() {
     return Problem.of(
         ProblemType.NOT_FOUND,
-        "Either there is nothing at this address, or nothing you hold lets you see it. Check the"
-            + " address.");
+        "The resource does not exist, or you do not have access to it. Check the URL.");
   }
 
   /** The 401 problem for a missing or invalid token. */
   public static Problem notSignedIn() {
     return Problem.of(
         ProblemType.NOT_SIGNED_IN,
-        "Send a token of your organisation's sign-in as “Authorization: Bearer ...”. A token that"
-            + " was sent is missing a part, has expired or was not issued for this service.");
+        "Send an access token from your organisation's identity provider as" + " “Authorization: Bearer ...”. If you sent one, it is incomplete, has expired or" + " was not issued for this service.");
   }
 
   /** Maps the status of an error raised before a resource was reached. */
@@ -29,15 +27,14 @@ public final class Problems {
     return switch (status) {
       case 401 -> notSignedIn();
       case 404 -> notFound();
-      case 406 -> Problem.of(ProblemType.NOT_ACCEPTABLE, "Answers here are application/json.");
+      case 406 -> Problem.of(ProblemType.NOT_ACCEPTABLE, "This endpoint returns application/json.");
       case 415 ->
           Problem.of(
               ProblemType.NOT_A_FORMAT,
-              "Send JSON with “Content-Type: application/json”, and a framework or examples that"
-                  + " are tried as YAML with “Content-Type: application/yaml”.");
+              "Send JSON with “Content-Type: application/json”. To test a framework or its" + " examples, send YAML with “Content-Type: application/yaml”.");
       default ->
           status < 500
-              ? Problem.of(ProblemType.BAD_INPUT, "The address or a header cannot be read.")
+              ? Problem.of(ProblemType.BAD_INPUT, "The URL or a header cannot be read.")
               : Problem.of(ProblemType.FAILED, "Nothing was recorded. Try again later.");
     };
   }
@@ -50,14 +47,14 @@ public final class Problems {
     boolean onlyAuthority =
         !reasons.isEmpty() && reasons.stream().allMatch(r -> r.kind() == Reason.Kind.AUTHORITY);
     return onlyAuthority
-        ? Problem.of(ProblemType.NOT_YOURS, "Nothing you hold here lets you do this.", reasons)
+        ? Problem.of(ProblemType.NOT_YOURS, "None of your roles in this partnership allows this.", reasons)
         : Problem.of(ProblemType.REFUSED, count(reasons.size()), reasons);
   }
 
   private static String count(int reasons) {
     return reasons == 1
-        ? "There is one reason. Nothing was recorded but the refusal."
-        : "There are " + reasons + " reasons. Nothing was recorded but the refusal.";
+        ? "There is one reason. Only the refusal was recorded."
+        : "There are " + reasons + " reasons. Only the refusal was recorded.";
   }
 
   /** Builds the HTTP response for a problem. */

@@ -106,7 +106,7 @@ public class ErasureResource {
     Set<String> selected = Set.copyOf(List.of(items.split(",", -1)));
     if (!data.items().stream().map(StoredData.Item::id).toList().containsAll(selected)) {
       throw InvalidRequestException.of(
-          "items", "“items” takes ids from this list, separated by commas.");
+          "items", "“items” must be a comma-separated list of ids from this list.");
     }
     return StoredDataResponse.of(data, casework.erasure().preview(who, scope, selected));
   }

@@ -93,7 +93,7 @@ public final class ReturnCommandParser {
         seen.put(revision.getKey(), revision.getValue().intValue());
       } else {
         form.addError(
-            "seen", "must hold whole numbers.", "Send what you read, such as {\"id\": 1}.");
+            "seen", "must contain whole numbers.", "Send the values that you last read, such as {\"id\": 1}.");
       }
     }
     return seen;

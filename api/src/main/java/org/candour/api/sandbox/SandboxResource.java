@@ -106,8 +106,8 @@ public class SandboxResource {
   }
 
   private static Reason unknownPerson() {
-    return Reason.input("plays", "The sandbox has nobody of this id.")
-        .withRemedy("Choose from its “people”.");
+    return Reason.input("plays", "The sandbox has no person with this id.")
+        .withRemedy("Use an id from its “people”.");
   }
 
   /** Confirms that the sandbox was closed. */

@@ -18,7 +18,7 @@ public final class ReportingPeriodParser {
     LocalDate first =
         QueryParams.day("from", from).orElseGet(() -> InclusiveDateRange.yearTo(last).from());
     if (last.isBefore(first)) {
-      throw InvalidRequestException.of("to", "“to” comes before “from”.");
+      throw InvalidRequestException.of("to", "“to” must not be before “from”.");
     }
     return new InclusiveDateRange(first, last);
   }

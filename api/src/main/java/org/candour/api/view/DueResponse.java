@@ -61,9 +61,9 @@ public record DueResponse(
     return due.closed()
         .map(
             why ->
-                " No work is done on "
+                " "
                     + LondonTime.format(due.day().orElseThrow())
-                    + ": "
+                    + " is not a working day: "
                     + why
                     + ".")
         .orElse("");

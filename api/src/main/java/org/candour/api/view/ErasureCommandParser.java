@@ -21,7 +21,7 @@ public final class ErasureCommandParser {
                 new ErasureCommand.Erase.Answer(
                     jsonRequest.sequenceNumber("place"), jsonRequest.text("field")));
     if (values.isEmpty()) {
-      form.addError("values", "is missing or empty.", "Name at least one answer to erase.");
+      form.addError("values", "is missing or empty.", "Send at least one answer to erase.");
     }
     String reason = form.narrative("reason");
     form.oneOf("confirm", Map.of("cannot be undone", true), true);

@@ -6,8 +6,7 @@ public record HashChainCheckResponse(boolean holds, String says) {
     return new HashChainCheckResponse(
         holds,
         holds
-            ? "Every entry is as it was written, and none is missing between them."
-            : "The chain is broken: an entry was changed or is missing. Tell whoever runs this"
-                + " service.");
+            ? "No entries have been changed or removed."
+            : "The hash chain is broken: an entry has been changed or removed. Contact" + " the service operator.");
   }
 }

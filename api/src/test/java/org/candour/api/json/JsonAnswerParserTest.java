@@ -132,7 +132,7 @@ class JsonAnswerParserTest {
           assertThrows(
               InvalidRequestException.class, () -> read("{'household': " + wrong + "}"), wrong);
       assertTrue(
-          bad.reasons().get(0).says().contains("takes a list of entries, each with: name, born."),
+          bad.reasons().get(0).says().contains("must be a list of entries, each with: name, born."),
           bad.reasons().toString());
     }
   }

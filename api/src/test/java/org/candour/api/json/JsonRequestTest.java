@@ -45,8 +45,8 @@ class JsonRequestTest {
         List.of(
             "review: “review” must be text. Put it in quotation marks.",
             "step: “step” is missing. Send “step”.",
-            "happened: “happened” is not a date or time that exists. " + JsonTimes.FORMAT_HINT,
-            "stp: “stp” is not known here. Did you mean “step”?"),
+            "happened: “happened” is not a valid date or time. " + JsonTimes.FORMAT_HINT,
+            "stp: “stp” is not a recognised field. Did you mean “step”?"),
         errors(form));
   }
 
@@ -74,8 +74,8 @@ class JsonRequestTest {
     form.day("a");
     assertEquals(
         List.of(
-            "happened: “happened” must lie in the years 1900 to 2150. " + JsonTimes.FORMAT_HINT,
-            "until: “until” must lie in the years 1900 to 2150. Send a day such as 2026-01-14."),
+            "happened: “happened” must be in the years 1900 to 2150. " + JsonTimes.FORMAT_HINT,
+            "until: “until” must be in the years 1900 to 2150. Send a date such as 2026-01-14."),
         errors(form));
     assertEquals(Optional.empty(), JsonTimes.read("2999-12-31T23:00:00Z"));
     assertEquals(Optional.empty(), JsonTimes.instant("2151-06-01T00:00:00Z"));
@@ -132,7 +132,7 @@ class JsonRequestTest {
               .collect(Collectors.joining(",", "{'agencies': [", "]}"));
       JsonRequest form = form(many);
       form.texts("agencies");
-      assertEquals(List.of("agencies: “agencies” holds too many. Send at most 100."), errors(form));
+      assertEquals(List.of("agencies: “agencies” has too many items. Send at most 100."), errors(form));
     }
   }
 
@@ -151,7 +151,7 @@ class JsonRequestTest {
     assertEquals(
         List.of(
             "votes[1].person: “votes[1].person” is missing. Send “votes[1].person”.",
-            "votes[1].persn: “votes[1].persn” is not known here. Did you mean “person”?"),
+            "votes[1].persn: “votes[1].persn” is not a recognised field. Did you mean" + " “person”?"),
         errors(form));
   }
 
@@ -206,14 +206,12 @@ class JsonRequestTest {
       String unknown = " If it is not known, send {\"notKnown\": true}.";
       assertEquals(
           List.of(
-              "facts.brn: “facts.brn” is not a fact or question of this framework. Did you mean"
-                  + " “born”?",
-              "facts.known: “facts.known” (A label) takes true or false." + unknown,
-              "facts.kind: “facts.kind” (A label) takes one of: harm." + unknown,
-              "facts.born: “facts.born” (A label) takes a day that exists, such as 2026-01-14, or"
-                  + " as much of it as is known: 2026-01 or 2026, in the years 1900 to 2150."
+              "facts.brn: “facts.brn” is not a fact or question in this policy. Did you" + " mean “born”?",
+              "facts.known: “facts.known” (A label) must be true or false." + unknown,
+              "facts.kind: “facts.kind” (A label) must be one of: harm." + unknown,
+              "facts.born: “facts.born” (A label) must be a valid date, such as" + " 2026-01-14, or a partial date, such as 2026-01 or 2026, in the years 1900" + " to 2150."
                   + unknown,
-              "facts.many: “facts.many” (A label) takes a whole number." + unknown),
+              "facts.many: “facts.many” (A label) must be a whole number." + unknown),
           errors(form));
     }
 
@@ -235,7 +233,7 @@ class JsonRequestTest {
         known.parseAll(form, "facts");
         assertEquals(
             List.of(
-                "facts.name: “facts.name” (A label) must be one line of 200 characters or" + " fewer. If it is not known, send {\"notKnown\": true}."),
+                "facts.name: “facts.name” (A label) must be one line of no more than 200" + " characters. If it is not known, send {\"notKnown\": true}."),
             errors(form));
       }
       JsonRequest form = form("{'facts': {'name': '" + "x".repeat(200) + "'}}");

@@ -35,19 +35,19 @@ class StrictJsonParserTest {
     @Test
     void when_a_name_is_given_twice() {
       assertEquals(
-          "“step” is given twice. Line 1, column 13.", error("{\"step\": 1, \"step\": 2}"));
+          "“step” appears more than once. Line 1, column 13.", error("{\"step\": 1, \"step\": 2}"));
     }
 
     @Test
     void when_a_name_is_given_twice_further_down() {
       assertEquals(
-          "“b” is given twice. Line 1, column 21.",
+          "“b” appears more than once. Line 1, column 21.",
           error("{\"a\": {\"c\":[{\"b\":1, \"b\": 2}]}}"));
     }
 
     @Test
     void when_there_is_more_after_it() {
-      assertEquals("There is more after the JSON object. Line 1, column 4.", error("{} {}"));
+      assertEquals("The body has extra content after the JSON object. Line 1, column 4.", error("{} {}"));
     }
 
     @Test
@@ -74,14 +74,14 @@ class StrictJsonParserTest {
     @Test
     void when_a_string_has_an_unpaired_surrogate() {
       assertEquals(
-          "A text holds a character that cannot be kept. Line 1, column 7.",
+          "A string contains a character that cannot be stored. Line 1, column 7.",
           error("{\"a\": \"\\ud83d\"}"));
     }
 
     @Test
     void when_a_string_has_a_nul_character() {
       assertEquals(
-          "A text holds a character that cannot be kept. Line 1, column 7.",
+          "A string contains a character that cannot be stored. Line 1, column 7.",
           error("{\"a\": \"\\u0000\"}"));
     }
 

@@ -96,7 +96,7 @@ class PolicyApprovalTest {
     String taken = refused(office.sent(second, LocalDate.of(2027, 2, 1)));
     assertTrue(taken.contains("Two versions cannot start on the same date"), taken);
     String lacks = refused(office.sent(second, LocalDate.of(2027, 3, 1)));
-    assertTrue(lacks.contains("does not have its changes"), lacks);
+    assertTrue(lacks.contains("does not include the changes"), lacks);
 
     PolicyVersionCommand.WithdrawVersion withdraw =
         new PolicyVersionCommand.WithdrawVersion(first.version(), "Too soon.");
@@ -169,7 +169,7 @@ class PolicyApprovalTest {
     }
     VersionView waits = done(office.sent(draft, TOMORROW));
     String says = office.versions().noApproverAdvice(office.who(ANN), waits).orElseThrow();
-    assertTrue(says.contains("Appoint one more person to the business unit."), says);
+    assertTrue(says.contains("Add another person to the business unit to approve it."), says);
   }
 
   @Test

@@ -166,7 +166,7 @@ class VersionsAheadTest {
     VersionView schools = schools(office);
     DraftView draft = hospitals(office, schools.version());
     String early = refused(office.sent(draft, LocalDate.of(2027, 1, 4)));
-    assertTrue(early.contains("has the changes of version " + schools.version()), early);
+    assertTrue(early.contains("includes the changes in version " + schools.version()), early);
     DraftView urgent = hospitals(office, office.inForce());
     assertTrue(urgent.newer());
     done(office.sent(urgent, LocalDate.of(2027, 1, 4)));
@@ -202,7 +202,7 @@ class VersionsAheadTest {
         office.changed(BEN, office.begun(office.inForce()), "name: Hospitals", "name: Trusts");
     VersionView first = done(office.sent(bens, FEBRUARY));
     String self = refused(office.version(BEN, approval(first)));
-    assertTrue(self.contains("You wrote in this version"), self);
+    assertTrue(self.contains("a version that you helped to write"), self);
     done(
         office.version(
             CAT,

@@ -203,7 +203,7 @@ class ApiIT {
     team.post(at, "{'do': 'erase-record'}").expectStatus(400);
     String erase = "{'do': 'erase-record', 'confirm': 'cannot be undone'}";
     assertTrue(
-        team.post(at, erase).expectStatus(422).reasons().contains("not set by this framework"));
+        team.post(at, erase).expectStatus(422).reasons().contains("not set in the policy"));
   }
 
   @Test
@@ -243,7 +243,7 @@ class ApiIT {
         team.post(at, "{'address': 'https://169.254.169.254/'}")
             .expectStatus(422)
             .reasons()
-            .contains("inside the network"));
+            .contains("internal network"));
     assertTrue(
         team.post(at, "{'address': 'https://cases.example.org/', 'kinds': ['case-refered']}")
             .expectStatus(422)
@@ -421,7 +421,7 @@ class ApiIT {
     team.post(draft, "{'do': 'throw-away'}").expectStatus(422);
     team.post(draft, "{'do': 'set-aside'}").expectStatus(200);
     assertEquals(
-        "Nobody wrote in it.",
+        "It has no changes.",
         team.get(MK + "/drafts", "Drafts").body().at("/drafts/0/left").asText());
     team.post(draft, "{'do': 'throw-away'}").expectStatus(200);
     team.get(draft).expectStatus(404);
@@ -611,8 +611,7 @@ class ApiIT {
             .expectStatus(200)
             .header(header));
     assertEquals(
-        "Candour-Description: “Candour-Description” takes the date of a description of this"
-            + " interface: 2026-12-18, 2026-12-23, 2026-12-25, 2026-12-26.\n",
+        "Candour-Description: “Candour-Description” must be the date of an API version:" + " 2026-12-18, 2026-12-23, 2026-12-25, 2026-12-26.\n",
         team.send(team.request(MK + "/cases").header(header, "2026-12-19").GET())
             .expectStatus(400)
             .reasons());
@@ -753,7 +752,7 @@ class ApiIT {
     for (JsonNode logEntry : first.path("readings")) {
       refused = logEntry.path("refused").asBoolean() ? logEntry : refused;
     }
-    assertEquals("Somebody who holds nothing here", refused.path("name").asText());
+    assertEquals("A user with no role in this partnership", refused.path("name").asText());
     assertFalse(refused.has("capacity"), refused::toString);
     assertFalse(first.toString().contains("angela"), first::toString);
   }
@@ -786,7 +785,7 @@ class ApiIT {
             .path("detail")
             .asText());
     assertEquals(
-        "“do” is given twice. Line 1, column 16.",
+        "“do” appears more than once. Line 1, column 16.",
         team.post(at, "{'do': 'a'   , 'do': 'b'}")
             .expectStatus(400)
             .body()
@@ -812,9 +811,9 @@ class ApiIT {
     assertTrue(reasons.contains("review: “review” is missing."), reasons);
     assertTrue(reasons.contains("step: “step” must be text."), reasons);
     assertTrue(
-        reasons.contains("happened: “happened” is not a date or time that exists."), reasons);
+        reasons.contains("happened: “happened” is not a valid date or time."), reasons);
     assertTrue(reasons.contains("basis: “basis” cannot be “rapport”."), reasons);
-    assertTrue(reasons.contains("reviw: “reviw” is not known here."), reasons);
+    assertTrue(reasons.contains("reviw: “reviw” is not a recognised field."), reasons);
     team.post(at, "{'do': 'dance', 'x': 1}").expectStatus(400);
   }
 
@@ -869,7 +868,7 @@ class ApiIT {
         team.post(at, "{'do': 'do-step', 'review': 'review-7', 'step': 'begin'}")
             .expectStatus(422)
             .reasons()
-            .contains("no such review"));
+            .contains("review is not part of this case"));
     assertTrue(
         team.post(at, "{'do': 'do-step', 'review': 'review-1', 'step': 'dance'}")
             .expectStatus(422)
@@ -897,7 +896,7 @@ class ApiIT {
             + tomorrow
             + "'}";
     assertTrue(
-        team.post(at, body).expectStatus(422).reasons().contains("cannot lie in the future"));
+        team.post(at, body).expectStatus(422).reasons().contains("must not be in the future"));
   }
 
   @Test
@@ -1498,7 +1497,7 @@ class ApiIT {
                     + today()
                     + "'}")
             .expectStatus(403);
-    assertTrue(self.reasons().contains("Nobody appoints themself"), self::reasons);
+    assertTrue(self.reasons().contains("You cannot give yourself a role"), self::reasons);
     JsonNode own = appointmentsOf(dudley.get(DUDLEY + "/people", "People").body(), "angela-dunn");
     TestApiClient.ApiResponse last =
         people(

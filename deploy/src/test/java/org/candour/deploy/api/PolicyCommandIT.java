@@ -89,7 +89,7 @@ class PolicyCommandIT {
     String day = "2098-05-01";
     policy(
         1,
-        "This text says the same as version 4. Change a sentence of it first.",
+        "This text is the same as version 4. Make a change first.",
         "propose",
         same,
         "--from",

@@ -146,7 +146,7 @@ class AuditTrailIT {
             assertTrue(found.contains("matches the arrivals recorded"), found);
             String summary = DemoStoreFixture.file(proof.get(), "summary.txt");
             for (String says :
-                List.of("Decided: ", "Present: ", "Votes: ", "Facts as known then", "Rule ")) {
+                List.of("Decided: ", "Present: ", "Votes: ", "Case details at the time", "Rule ")) {
               assertTrue(summary.contains(says), says + " in\n" + summary);
             }
           }

@@ -210,7 +210,7 @@ class AccessIT extends BrowserTest {
     for (String text :
         new String[] {
           "Karen Shaw requested access to the case",
-          "Karen Shaw may open the case",
+          "Karen Shaw was granted access to the case",
           "Access ended: Karen Shaw"
         }) {
       v.assertShows(text);

@@ -32,18 +32,18 @@ class GoingBackIT extends BrowserTest {
     v.open("/calendar/close");
     v.date("from", monday());
     v.answer("name", "Staff training");
-    v.press("See which dates move");
-    v.assertShows("Nothing has been closed yet.");
-    page.locator("nav a:has-text('Closed days')").click();
+    v.press("Check the effect on deadlines");
+    v.assertShows("Nothing has changed yet.");
+    page.locator("nav a:has-text('Non-working days')").click();
     page.goBack();
-    v.assertShows("Nothing has been closed yet.");
-    v.press("Change it");
+    v.assertShows("Nothing has changed yet.");
+    v.press("Change the details");
     assertEquals("Staff training", page.locator("#name").inputValue());
-    v.press("See which dates move");
+    v.press("Check the effect on deadlines");
     v.press("Close ");
-    v.assertShows("Closed from today on");
+    v.assertShows("Upcoming non-working days");
     page.goBack();
-    v.assertShows("You see which dates move before any of them does.");
+    v.assertShows("You can check the effect on deadlines before you confirm.");
     assertEquals("", page.locator("#name").inputValue(), "it was done");
   }
 

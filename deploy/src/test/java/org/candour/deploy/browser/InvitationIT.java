@@ -104,7 +104,7 @@ class InvitationIT extends BrowserTest {
     Page jos = pageOf(service.baseUrl());
     BrowserUser jo = new BrowserUser(jos, "mk-together");
     assertEquals(410, jos.navigate(first).status());
-    jo.assertShows("There is a newer link");
+    jo.assertShows("This link has been replaced");
     jos.navigate(link);
     jo.assertShows("This link is for Jo Hartley.");
     assertAccessible(jos);
@@ -122,15 +122,15 @@ class InvitationIT extends BrowserTest {
     Page another = pageOf(service.baseUrl());
     another.navigate(link);
     signsIn(another, "Fiona Grant");
-    new BrowserUser(another, "").assertShows("it works once");
+    new BrowserUser(another, "").assertShows("can only be used once");
     assertEquals(404, another.navigate("/p/mk-together/work").status());
     grace.open("/people");
     grace.assertShows("Somebody else tried the link of Jo Hartley");
     assertAccessible(graces);
     screenshot(graces, "tried");
     grace.open("/refusals");
-    grace.assertShows("Come in by an invitation");
-    Locator row = graces.locator("tr:has-text('Come in by an invitation')");
-    assertTrue(row.first().innerText().contains("Somebody who holds nothing here"));
+    grace.assertShows("Accept an invitation");
+    Locator row = graces.locator("tr:has-text('Accept an invitation')");
+    assertTrue(row.first().innerText().contains("A user with no role in this partnership"));
   }
 }

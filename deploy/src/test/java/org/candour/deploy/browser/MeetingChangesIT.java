@@ -77,7 +77,7 @@ class MeetingChangesIT extends BrowserTest {
 
     page.navigate(meeting + "/call-off");
     v.press("Call the meeting off");
-    v.assertShows("Say why the meeting is not held");
+    v.assertShows("Enter a reason for cancelling the meeting");
     assertAccessible(page);
     v.answer("reason", "Nobody can come.");
     screenshot(page, "meeting-call-off");
@@ -103,13 +103,13 @@ class MeetingChangesIT extends BrowserTest {
     v.answer("note", "challenge");
     v.answer("text", "Why was housing not asked?");
     v.press("Record the note");
-    v.assertShows("The partnership has not answered it yet.");
+    v.assertShows("Awaiting the partnership’s response.");
     v.signInAs("Grace Adeyemi");
     page.navigate(meeting);
     v.assertShows("Why was housing not asked?");
     assertAccessible(page);
     screenshot(page, "meeting-challenged");
     page.getByText("Answer the challenge").first().click();
-    v.assertShows("What does the partnership answer?");
+    v.assertShows("Partnership’s response");
   }
 }

@@ -41,7 +41,7 @@ class NewPartnershipIT extends BrowserTest {
         fields.incrementAndGet();
       }
     }
-    robin.press("Open the partnership");
+    robin.press("Create the partnership");
     return robin.page().locator("#link").innerText();
   }
 
@@ -62,7 +62,7 @@ class NewPartnershipIT extends BrowserTest {
     }
     String name = "Ashmere " + UUID.randomUUID().toString().substring(0, 8);
     BrowserUser robin = operator(robins);
-    robin.assertShows("You see nothing of their cases or their people");
+    robin.assertShows("You cannot see their cases or people");
     assertAccessible(robins);
     String link = opened(robin, name, fields);
     assertAccessible(robins);
@@ -91,14 +91,14 @@ class NewPartnershipIT extends BrowserTest {
     System.out.println(
         String.format(
             Locale.UK,
-            "From “Open a partnership” to its first referral: %d pages, %d fields, %.0f seconds",
+            "From “Create a partnership” to its first referral: %d pages, %d fields, %.0f" + " seconds",
             pages.get(),
             fields.get(),
             (System.nanoTime() - begin) / 1e9));
 
     Page again = page();
     assertEquals(410, again.navigate(link).status());
-    assertTrue(again.title().startsWith("This link has been used"), again.title());
+    assertTrue(again.title().startsWith("This link has already been used"), again.title());
     String aCase = jos.url().replaceAll("\\?.*", "");
     assertEquals(404, robins.navigate(aCase).status(), "an operator opens no case");
     assertEquals(404, robins.navigate(aCase.replaceAll("/cases/.*", "/work")).status());
@@ -133,7 +133,7 @@ class NewPartnershipIT extends BrowserTest {
     jo.signInAs("Jo Hartley");
     jos.navigate(link);
     jo.press("I am Jo Hartley");
-    for (String button : new String[] {"Close the partnership", "Open it again"}) {
+    for (String button : new String[] {"Close the partnership", "Reopen the partnership"}) {
       robin.page().navigate("/operator/partnerships");
       robin.page().locator("tr:has-text('" + name + "') a").click();
       assertAccessible(robin.page());

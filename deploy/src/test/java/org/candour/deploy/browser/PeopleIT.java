@@ -162,14 +162,14 @@ class PeopleIT extends BrowserTest {
     page.locator("a:has-text('Erase an answer of entry'):has-text('Invented Departed')").click();
     v.assertShows("Name recorded: Invented Departed");
     v.press("Continue");
-    v.assertShows("Choose at least one answer to erase");
+    v.assertShows("Select at least one answer to erase");
     page.locator("#value").check();
     v.answer("reason", "Asked for by the person and granted.");
     v.press("Continue");
-    v.assertShows("Erase for good?");
+    v.assertShows("Permanently erase this data?");
     screenshot(page, "people-erase");
     v.press("Erase the answers");
-    v.assertShows("Confirm that the answers are to be erased for good");
+    v.assertShows("Confirm that you understand this cannot be undone");
     page.locator("#sure").check();
     v.press("Erase the answers");
     v.assertShows("The answers have been permanently erased");

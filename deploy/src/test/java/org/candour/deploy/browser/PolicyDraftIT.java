@@ -52,7 +52,7 @@ class PolicyDraftIT extends BrowserTest {
     v.date("from", from);
     checkPage(looks, page, "draft-send");
     v.press("Send for approval");
-    v.assertShows("Waits for approval");
+    v.assertShows("Awaiting approval");
     assertFalse(page.content().contains("I approve it"), "not by whoever wrote it");
 
     v.signInAs("Ben Yardley");
@@ -61,7 +61,7 @@ class PolicyDraftIT extends BrowserTest {
     checkPage(looks, page, "proposal");
     v.answer("answer", "approve");
     v.press("Send your answer");
-    v.assertShows("Approved, not in force yet");
+    v.assertShows("Approved, not yet in force");
     checkPage(looks, page, "versions");
 
     page.locator("a:has-text('Withdraw')").first().click();

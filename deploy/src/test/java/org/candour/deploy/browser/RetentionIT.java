@@ -60,7 +60,7 @@ class RetentionIT extends BrowserTest {
     v.open("/people/person?who=tom-ferris");
     page.locator("a:has-text('How long this is kept')").click();
     v.answer("reason", "A tribunal has asked for it.");
-    v.press("Put it on hold");
+    v.press("Place a legal hold");
     v.assertShows("This person’s record has been under a legal hold since");
     assertAccessible(page);
     screenshot(page, "retention-person");
@@ -69,8 +69,8 @@ class RetentionIT extends BrowserTest {
     v.open("/retention");
     page.locator("main dt a:has-text('Tom Ferris')").click();
     v.answer("reason", "It is over.");
-    v.press("Lift the hold");
-    v.assertShows("Put it on hold");
+    v.press("Lift the legal hold");
+    v.assertShows("Place a legal hold");
   }
 
   @Test
@@ -79,7 +79,7 @@ class RetentionIT extends BrowserTest {
     BrowserUser real = new BrowserUser(page, "dudley");
     real.signInAs("Angela Dunn");
     real.open("/retention");
-    real.assertShows("not set by this framework");
+    real.assertShows("not set in the policy");
 
     BrowserUser v = new BrowserUser(page, sandbox(page, real));
     String aCase =
@@ -88,10 +88,10 @@ class RetentionIT extends BrowserTest {
     v.answer("reason", "Sent twice.");
     v.press("Continue");
     v.press("Close the case");
-    page.locator("a:has-text('How long it is kept')").click();
-    v.assertShows("It is kept until");
+    page.locator("a:has-text('Retention period')").click();
+    v.assertShows("It must be kept until");
     v.answer("reason", "The coroner has asked for it.");
-    v.press("Put it on hold");
+    v.press("Place a legal hold");
     v.assertShows("The coroner has asked for it.");
     for (int week = 0; week < 5; week++) {
       v.open("/sandbox");
@@ -99,14 +99,14 @@ class RetentionIT extends BrowserTest {
     }
 
     v.open("/cases");
-    page.locator("a:has-text('Records past their time')").click();
-    v.assertShows("On hold since");
+    page.locator("a:has-text('Retention and legal holds')").click();
+    v.assertShows("Legal hold since");
     page.locator("main dt a").click();
     v.assertShows("so it cannot be erased");
     assertAccessible(page);
     screenshot(page, "retention-held");
     v.answer("reason", "The inquest is over.");
-    v.press("Lift the hold");
+    v.press("Lift the legal hold");
     v.open("/retention");
     v.assertShows("1 month after the case ended on");
     assertAccessible(page);
@@ -114,14 +114,14 @@ class RetentionIT extends BrowserTest {
 
     page.locator("main dt a").click();
     screenshot(page, "retention-record");
-    v.press("Continue to erase it");
+    v.press("Continue to erase");
     v.press("Erase the record");
-    v.assertShows("Confirm that this cannot be undone");
+    v.assertShows("Confirm that you understand this cannot be undone");
     assertAccessible(page);
     screenshot(page, "retention-check");
     page.locator("#sure").check(new Locator.CheckOptions().setForce(true));
     v.press("Erase the record");
-    v.assertShows("There is nothing to erase");
+    v.assertShows("No records are due for disposal");
     page.navigate(aCase);
     v.assertShows("The personal data in this case was erased on");
     assertFalse(page.content().contains("Reopen this case"));

@@ -40,7 +40,7 @@ class ScrutinyIT extends BrowserTest {
     BrowserUser v = new BrowserUser(page, "mk-together");
     v.signInAs("Imran Qureshi");
     assertEquals(200, page.navigate("/scrutiny").status());
-    v.assertShows("Numbers from 1 to 4 are not shown");
+    v.assertShows("Figures that could identify a group of 1 to 4 cases are hidden");
     checkPage(page, "compare", narrow);
     v.open("/scrutiny");
     checkPage(page, "reviews", narrow);
@@ -53,16 +53,16 @@ class ScrutinyIT extends BrowserTest {
     checkPage(page, "notes", narrow);
     v.press("Record the note");
     assertTrue(page.title().startsWith("Error: "), page.title());
-    v.assertShows("Choose what kind of note it is");
+    v.assertShows("Select the type of note");
     checkPage(page, "notes-errors", narrow);
     v.answer("note", "challenge");
     v.answer("text", "Why was housing not asked?");
     v.press("Record the note");
-    v.assertShows("The partnership has not answered it yet.");
+    v.assertShows("Awaiting the partnership’s response.");
     checkPage(page, "notes-challenge", narrow);
     v.signInAs("Grace Adeyemi");
     page.navigate(aCase + "/scrutiny");
-    v.assertShows("What does the partnership answer?");
+    v.assertShows("Partnership’s response");
     checkPage(page, "notes-to-answer", narrow);
   }
 
@@ -80,15 +80,15 @@ class ScrutinyIT extends BrowserTest {
     BrowserUser v = new BrowserUser(page, "mk-together");
     v.signInAs("Imran Qureshi");
     v.open("/scrutiny");
-    page.locator("nav a:has-text('Samples for audits')").click();
-    v.assertShows("Draw a sample");
+    page.locator("nav a:has-text('Audit samples')").click();
+    v.assertShows("Choose a sample");
     assertTrue(page.locator("#seed").inputValue().matches("[0-9]{8}"));
     checkPage(page, "samples", narrow);
     v.answer("size", "0");
     v.answer("seed", "Ann Carter");
-    v.press("Draw the sample");
+    v.press("Choose the sample");
     assertTrue(page.title().startsWith("Error: "), page.title());
-    v.assertShows("How many cases must be a whole number from 1 to 50");
+    v.assertShows("The number of cases must be a whole number from 1 to 50");
     assertEquals("Ann Carter", page.locator("#seed").inputValue());
     checkPage(page, "samples-errors", narrow);
     v.answer("size", "2");
@@ -98,7 +98,7 @@ class ScrutinyIT extends BrowserTest {
     v.assertShows("The sample has been chosen and recorded.");
     v.assertShows("Sample of 2 cases");
     v.assertShows("it is the same 2 of");
-    page.locator("summary:has-text('Check it by hand')").click();
+    page.locator("summary:has-text('How to verify this sample')").click();
     checkPage(page, "sample", narrow);
     String sample = page.url().replaceAll("\\?.*", "");
     List<String> drawn = page.locator(CASES).allInnerTexts();
@@ -115,7 +115,7 @@ class ScrutinyIT extends BrowserTest {
     assertEquals(200, page.navigate(sample).status());
     assertEquals(drawn, page.locator(CASES).allInnerTexts());
     assertNotEquals(
-        "No note yet", page.locator("tbody td a").first().innerText().split(" in", -1)[0]);
+        "No notes", page.locator("tbody td a").first().innerText().split(" in", -1)[0]);
     v.open("/people/history");
     v.assertShows("chosen for an audit");
     v.signInAs("Susan Bright");
@@ -131,15 +131,15 @@ class ScrutinyIT extends BrowserTest {
     v.open("/scrutiny/samples");
     v.answer("size", "50");
     page.locator("[name='from-year']").fill("2020");
-    v.press("Draw the sample");
-    v.assertShows("which is more than there were");
+    v.press("Choose the sample");
+    v.assertShows("which is more than were available");
     String sample = page.url().replaceAll("\\?.*", "");
     List<String> drawn = page.locator(CASES).allInnerTexts();
     page.navigate(page.locator(CASES).first().getAttribute("href") + "/conflict");
     v.press("Declare it and close the case to me");
     assertEquals(200, page.navigate(sample).status());
-    v.assertShows("Not shown to you");
-    v.assertShows("they could tell of one that is not");
+    v.assertShows("Not available to you");
+    v.assertShows("they could reveal a case that you cannot see");
     assertEquals(drawn.subList(1, drawn.size()), page.locator(CASES).allInnerTexts());
     screenshot(page, "scrutiny-sample-changed");
   }

@@ -254,7 +254,7 @@ class EdgeIT extends AbstractHttpTestCase {
     RawHttpUser team = businessUnit();
     String at = refer(team, "A test.");
     team.get(at + "/facts");
-    assertSays(422, "takes yes, no or not known", team.post(at + "/facts", "fact-died", "perhaps"));
+    assertSays(422, "must be yes, no or not known", team.post(at + "/facts", "fact-died", "perhaps"));
     assertSays(
         422,
         "Choose whether you do it now or report it",
@@ -330,8 +330,8 @@ class EdgeIT extends AbstractHttpTestCase {
     assertEquals(
         401, raw("GET /api/partnerships HTTP/1.1\nAuthorization: Bearer " + sent).status());
     String log = log();
-    assertTrue(log.contains("A form that is not known to be of an open page was turned away"), log);
-    assertTrue(log.contains("A token that does not hold was turned away"), log);
+    assertTrue(log.contains("A form with an invalid or expired security token was rejected"), log);
+    assertTrue(log.contains("An invalid token was rejected"), log);
     assertTrue(!log.contains(sent), log);
   }
 

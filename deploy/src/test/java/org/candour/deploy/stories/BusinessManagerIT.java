@@ -148,7 +148,7 @@ class BusinessManagerIT extends AbstractUserStory {
     String pack = read(grace.downloads("Download as a PDF"));
     assertTrue(pack.contains("OFFICIAL-SENSITIVE"), pack);
     assertTrue(pack.contains("An infant has injuries that nobody can explain."), pack);
-    assertTrue(pack.contains("What does your agency know?"), pack);
+    assertTrue(pack.contains("What information does your agency hold?"), pack);
   }
 
   private void holdsTheMeeting(StoryUser grace, String meeting) {

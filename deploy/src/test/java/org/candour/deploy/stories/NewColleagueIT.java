@@ -33,7 +33,7 @@ class NewColleagueIT extends AbstractUserStory {
     unit.goesTo("People");
     unit.reads("Somebody else tried the link of " + JO);
     unit.opens("/p/" + PARTNERSHIP + "/refusals");
-    unit.reads("Come in by an invitation", "Somebody who holds nothing here");
+    unit.reads("Accept an invitation", "A user with no role in this partnership");
   }
 
   private void invites(StoryUser unit) {
@@ -64,7 +64,7 @@ class NewColleagueIT extends AbstractUserStory {
 
   private void acceptsTheInvitation(StoryUser jo, String first, String link) {
     assertEquals(410, jo.page().navigate(first).status());
-    jo.reads("There is a newer link");
+    jo.reads("This link has been replaced");
     jo.opens(link);
     jo.reads("This link is for " + JO);
     jo.follows("Sign in");
@@ -96,6 +96,6 @@ class NewColleagueIT extends AbstractUserStory {
     other.opens(link);
     other.follows("Sign in");
     other.presses("Fiona Grant");
-    other.reads("it works once");
+    other.reads("can only be used once");
   }
 }

@@ -72,7 +72,7 @@ class PanelMemberIT extends AbstractUserStory {
     susan.follows("Pack for this meeting");
     susan.follows("The pack");
     susan.waitsFor("Contents");
-    susan.reads("What does your agency know?", "Invented words.");
+    susan.reads("What information does your agency hold?", "Invented words.");
     job("");
     susan.expands("Your own note");
     susan.page().locator("textarea[name='note']:visible").first().fill("Ask who was on call.");

@@ -68,13 +68,13 @@ class ScrutineerIT extends AbstractUserStory {
     imran.answers("note", "challenge");
     imran.answers("text", "Why was housing not asked?");
     imran.presses("Record the note");
-    imran.reads("The partnership has not answered it yet.");
+    imran.reads("Awaiting the partnership’s response.");
   }
 
   private static void isAnswered(BrowserUser grace, String aCase) {
     grace.page().navigate(aCase + "/scrutiny");
     grace.page().locator("textarea").first().fill("The family owns their home.");
-    grace.press("Record the answer");
+    grace.press("Record the response");
     grace.assertShows("The family owns their home.");
   }
 

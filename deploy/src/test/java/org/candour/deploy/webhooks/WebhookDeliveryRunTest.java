@@ -183,7 +183,7 @@ class WebhookDeliveryRunTest {
       runJob(own, later.plusSeconds(120), WebhookConfig.ssrfGuard(""));
       assertEquals(CASES + 2, server.received().size(), "nothing goes where it is allowed no more");
       WebhooksView left = service(own, later, ALLOWING).view(WHO).orElseThrow();
-      assertTrue(left.notTold().get(0).why().contains("own network"), left::toString);
+      assertTrue(left.notTold().get(0).why().contains("internal network"), left::toString);
       assertEquals(1, service(own, later, ALLOWING).failed(WHO));
     }
   }

@@ -68,7 +68,7 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
     if (reason.isBlank()) {
       return queries.read(who, RequestContext::caller).isEmpty()
           ? new Outcome.NotFound<>("partnership")
-          : new Outcome.Refused<>(List.of(Reason.input("reason", "Give the reason why you ask.")));
+          : new Outcome.Refused<>(List.of(Reason.input("reason", "Enter why you need access.")));
     }
     return runner.write(
         who,

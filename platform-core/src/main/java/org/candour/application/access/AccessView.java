@@ -108,7 +108,7 @@ public record AccessView(
   public record StandsIn(String person, String name, LocalDate until) {
     /** Returns the text shown after the absent person's name. */
     public String label() {
-      return "away until " + LondonTime.format(until) + ", " + name + " covers";
+      return "away until " + LondonTime.format(until) + ", " + name + " is covering";
     }
   }
 

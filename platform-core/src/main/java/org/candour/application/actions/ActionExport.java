@@ -16,13 +16,13 @@ public record ActionExport(List<ActionView> actions, LocalDate today)
           SpreadsheetColumn.text("Type of review", 24),
           SpreadsheetColumn.text("Recommendation", 45),
           SpreadsheetColumn.text("Action", 9),
-          SpreadsheetColumn.text("What is to be done", 45),
+          SpreadsheetColumn.text("Action to be taken", 45),
           SpreadsheetColumn.text("Owner", 28),
-          SpreadsheetColumn.day("Last day"),
-          SpreadsheetColumn.text("How it stands", 20),
+          SpreadsheetColumn.day("Due date"),
+          SpreadsheetColumn.text("Status", 20),
           SpreadsheetColumn.text("Overdue", 10),
-          SpreadsheetColumn.text("What was done, and what changed", 60),
-          SpreadsheetColumn.day("Said on"),
+          SpreadsheetColumn.text("Progress and impact", 60),
+          SpreadsheetColumn.day("Last updated"),
           SpreadsheetColumn.text("Evidence", 40));
 
   @Override

@@ -23,7 +23,7 @@ public record ActionSearchCriteria(String agency, String type, ProgressFilter wh
   public enum ProgressFilter {
     OPEN("Open"),
     OVERDUE("Overdue"),
-    WAITING("Waiting to be accepted"),
+    WAITING("Awaiting sign-off"),
     CLOSED("Closed"),
     ALL("All");
 

@@ -64,20 +64,20 @@ public class InvitationLinkService {
     OPEN("", ""),
     /** The link has already been used. */
     USED(
-        "Somebody has come in by this link, and it works once.",
-        "If that was you, sign in as you did then. If not, tell whoever sent it to you at once."),
+        "This link can only be used once, and it has already been used.",
+        "If you used it, sign in with the same account. If not, tell the person who" + " invited you straight away."),
     /** The signed-in user has already used the link. */
-    IN("You have come in by this link.", "Go to your work."),
+    IN("You have already accepted this invitation.", "Go to your home page to get started."),
     /** The link has expired. */
-    ENDED("The link could be used for 7 days.", "Ask whoever sent it to you for a new one."),
+    ENDED("Invitation links expire after 7 days.", "Ask the person who invited you to send a new one."),
     /** A newer link has replaced it. */
     REPLACED(
-        "Another link was sent to you since, and this one works no more.",
-        "Use the link in the newest message."),
+        "This link no longer works because you have been sent a newer one.",
+        "Use the link in your most recent invitation."),
     /** The invitation was withdrawn. */
     WITHDRAWN(
         "The partnership has withdrawn this invitation.",
-        "If you think that is wrong, ask whoever sent it to you."),
+        "If you think this is a mistake, contact the person who invited you."),
     /** The signed-in account has used it and is waiting for the business unit. */
     WAITING(
         "The business unit needs to confirm your account, because it is not verified for the email"
@@ -93,13 +93,12 @@ public class InvitationLinkService {
     REFUSED("", ""),
     /** The link does not exist or has been superseded. */
     UNKNOWN(
-        "Part of the link may be missing, or a newer one was made since.",
-        "Copy the whole link from the newest message, or ask whoever sent it to you for a new"
-            + " one."),
+        "Part of the link may be missing, or it may have been replaced.",
+        "Copy the whole link from your most recent invitation, or ask the person who" + " invited you for a new one."),
     /** The signed-in user is a service operator, who may hold no role in a partnership. */
     OPERATOR(
-        "You run this service, so you hold nothing in any partnership.",
-        "Send the link to the person it was made for. It still works.");
+        "Service operators cannot have a role in a partnership.",
+        "Send the link to the person who was invited. It still works.");
 
     private final String message;
     private final String remedy;

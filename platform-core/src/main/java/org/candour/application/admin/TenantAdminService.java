@@ -97,10 +97,9 @@ public record TenantAdminService(
               .anyMatch(
                   storedPartnership -> storedPartnership.name().equalsIgnoreCase(request.name()))) {
             all.add(
-                Reason.input("name", "There is a partnership of this name already")
+                Reason.input("name", "A partnership with this name already exists")
                     .withRemedy(
-                        "Choose another name. If you have just opened it, the list of partnerships"
-                            + " makes its link anew."));
+                        "Enter a different name. If you have just created it, you can get" + " a new link from the list of partnerships."));
           }
           return all.isEmpty()
               ? new Outcome.Done<>(provision(tx, request, others, now))
@@ -200,10 +199,10 @@ public record TenantAdminService(
     List<Reason> errors = new ArrayList<>();
     validateName(wanted.name(), "name", "Enter the name of the partnership", errors);
     if (!texts.regions().containsKey(wanted.region())) {
-      errors.add(Reason.input("region", "Select the region whose bank holidays count"));
+      errors.add(Reason.input("region", "Select a region for bank holidays"));
     }
     if (templates().stream().noneMatch(t -> t.id().equals(wanted.template()))) {
-      errors.add(Reason.input("template", "Select what its policy begins with"));
+      errors.add(Reason.input("template", "Select a policy template"));
     }
     validateName(
         wanted.first().name(), "person", "Enter the name of the first administrator", errors);
@@ -218,9 +217,9 @@ public record TenantAdminService(
       errors.add(Reason.input(field, missing));
     } else if (name.length() > MAX_NAME_LENGTH
         || name.codePoints().anyMatch(Character::isISOControl)) {
-      errors.add(Reason.input(field, "The name must be one line of at most 120 characters"));
+      errors.add(Reason.input(field, "The name must be one line of 120 characters or fewer"));
     } else if (name.codePoints().noneMatch(Character::isLetter)) {
-      errors.add(Reason.input(field, "The name must have letters in it"));
+      errors.add(Reason.input(field, "The name must include at least one letter"));
     }
   }
 
@@ -228,10 +227,10 @@ public record TenantAdminService(
     List<Reason> errors = new ArrayList<>();
     if (!first.agency().isEmpty() && !framework.agencies().containsKey(first.agency())) {
       errors.add(
-          Reason.input("agency", "Select another agency: this template does not have that one"));
+          Reason.input("agency", "Select an agency that is in the template"));
     }
     if (Optional.ofNullable(framework.posts().get(first.post())).filter(Post::runs).isEmpty()) {
-      errors.add(Reason.input("post", "Select the post by which they run the partnership"));
+      errors.add(Reason.input("post", "Select the administrator’s role"));
     }
     return errors;
   }

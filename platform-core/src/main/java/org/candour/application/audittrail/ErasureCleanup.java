@@ -31,7 +31,7 @@ import org.candour.engine.retention.RetentionStatus;
  */
 public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
   private static final Map<String, Value> CASE_ERASED =
-      Map.of(RetentionEvent.REASON, new Value.Text("It was about a case that has been erased."));
+      Map.of(RetentionEvent.REASON, new Value.Text("It related to a case that has been erased."));
 
   /** Does whatever is outstanding in a partnership or sandbox. */
   public void run(PartnershipId partnership) {

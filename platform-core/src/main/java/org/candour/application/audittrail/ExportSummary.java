@@ -46,7 +46,7 @@ public record ExportSummary(
         decision.isPresent()
             ? "Proof of a decision in case " + view.reference()
             : "Case " + view.reference());
-    lines.add("Made on " + LondonTime.format(now) + " for somebody who may see it.");
+    lines.add("Created on " + LondonTime.format(now) + " for an authorised user.");
     lines.add("");
     decision.ifPresentOrElse(d -> new DecisionSection(d, lines).write(), () -> history(lines));
     return String.join("\n", lines) + "\n";
@@ -67,7 +67,7 @@ public record ExportSummary(
               + LondonTime.format(entry.stamp().recorded())
               + " by "
               + entry.stamp().by().capacity()
-              + (entry.effective() ? "" : " (without effect)"));
+              + (entry.effective() ? "" : " (not valid)"));
       formattedEntry.says().forEach(says -> lines.add("   " + says));
       answers(formattedEntry, lines);
       marks(entry, lines);
@@ -86,7 +86,7 @@ public record ExportSummary(
         .filter(by -> by.person().equals(person) && !by.capacity().isEmpty())
         .map(Actor::capacity)
         .findFirst()
-        .orElse("Somebody");
+        .orElse("Unknown user");
   }
 
   private void answers(FormattedEntry formattedEntry, List<String> lines) {
@@ -152,16 +152,16 @@ public record ExportSummary(
               + entry.stamp().by().capacity()
               + ", as entry "
               + entry.place());
-      lines.add("Effect: " + (entry.effective() ? "it has effect" : "without effect"));
+      lines.add("Status: " + (entry.effective() ? "valid" : "not valid"));
       lines.add(
-          "Judged by: version "
+          "Checked against: version "
               + entry.stamp().framework()
-              + " of the framework and version "
+              + " of the policy and version "
               + entry.stamp().calendar()
               + " of the calendar");
-      section("Answers given with it");
+      section("Answers recorded with the decision");
       answers(words.of(entry), lines);
-      section("What the rules said, as recorded with it");
+      section("Flags recorded with the decision");
       marks(entry, lines);
       criteria();
       sitting();
@@ -175,9 +175,9 @@ public record ExportSummary(
     }
 
     private void criteria() {
-      section("Rules that were tried, with their answers");
+      section("Review criteria and results");
       if (entry.verdict().criteria().isEmpty()) {
-        lines.add("   None: the option rests on no test.");
+        lines.add("   None: this option has no criteria.");
       }
       new TreeMap<>(entry.verdict().criteria())
           .forEach(
@@ -205,17 +205,17 @@ public record ExportSummary(
           entry.what() instanceof DecisionMade made ? made.sitting() : Optional.empty();
       sitting.ifPresent(
           otherSitting -> {
-            section("The meeting it rests on (" + otherSitting.body() + ")");
+            section("Meeting (" + otherSitting.body() + ")");
             for (Attendee attendee : otherSitting.present()) {
               boolean chairs = otherSitting.chair().filter(attendee.person()::equals).isPresent();
               lines.add(
                   "   Present: "
                       + attendee.shownAs()
                       + attendee.agency().map(a -> ", for " + a).orElse("")
-                      + attendee.seat().map(s -> ", in the seat " + s).orElse(", in no seat")
+                      + attendee.seat().map(s -> ", as member " + s).orElse(", not a member")
                       + (chairs ? ", in the chair" : ""));
             }
-            lines.add("   Stood aside because of an interest: " + otherSitting.withdrawn());
+            lines.add("   Withdrew because of a conflict of interest: " + otherSitting.withdrawn());
             votes(otherSitting);
           });
     }
@@ -224,7 +224,7 @@ public record ExportSummary(
       lines.add(
           "   Votes: "
               + (sitting.votes().isEmpty()
-                  ? "none was taken"
+                  ? "none taken"
                   : CaseEntryFormatter.votes(sitting.votes())));
       sitting.votes().stream()
           .filter(v -> v.ballot() == Ballot.NO)
@@ -236,12 +236,12 @@ public record ExportSummary(
           .filter(a -> a.person().equals(vote.person()))
           .map(Attendee::shownAs)
           .findFirst()
-          .orElse("somebody who is not listed as present");
+          .orElse("a person not recorded as present");
     }
 
     /** Lists the facts, marking those that have since been erased. */
     private void facts() {
-      section("Facts as known then");
+      section("Case details at the time");
       new TreeMap<>(known.values())
           .forEach(
               (id, value) -> {
@@ -252,9 +252,9 @@ public record ExportSummary(
 
     private void endorsements() {
       List<JournalEntry> later = shown.stream().filter(e -> e.place() > entry.place()).toList();
-      section("What was answered to it later");
+      section("Later responses");
       if (later.isEmpty()) {
-        lines.add("   Nothing that is recorded.");
+        lines.add("   None recorded.");
       }
       for (JournalEntry journalEntry : later) {
         lines.add(

@@ -23,7 +23,7 @@ import org.candour.domain.time.LondonTime;
  * predate the chain.
  */
 record RefusalLogQuery(RequestContext request) {
-  private static final String UNKNOWN_USER = "Somebody who holds nothing here";
+  private static final String UNKNOWN_USER = "A user with no role in this partnership";
 
   /** Returns page {@code number} (from 1), newest first. */
   ListRows.Page<RefusedCommandView> page(int number) {

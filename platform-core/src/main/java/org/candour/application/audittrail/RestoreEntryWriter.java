@@ -43,7 +43,7 @@ import org.candour.engine.retention.RetentionStatus;
  */
 record RestoreEntryWriter(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now) {
   private static final String REPEATED_ERASURE_REASON =
-      "This had been erased. The database was then restored from a backup in which it still was.";
+      "Erased again after the database was restored from a backup that still contained it.";
 
   /**
    * Records the restore and any lost history in the partnership's journal, unless already recorded.

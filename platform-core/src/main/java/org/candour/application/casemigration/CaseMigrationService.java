@@ -78,7 +78,7 @@ public record CaseMigrationService(
   private static void validate(RequestContext request, int version) {
     if (!request.caller().runs()) {
       throw refused(
-          Reason.authority("The business unit says by which version of the policy a case goes.")
+          Reason.authority("Only the business unit can move a case to another policy version.")
               .withRemedy("Ask the business unit."));
     }
     if (request.data().history().version(version).isEmpty()) {
@@ -88,7 +88,7 @@ public record CaseMigrationService(
       throw refused(
           Reason.integrity("version", "Version " + version + " is not in force today.")
               .withRemedy(
-                  "Cases go by the version in force: move them on the day it takes effect."));
+                  "Move the cases on or after the date it takes effect."));
     }
     if (request
         .tx()
@@ -96,8 +96,8 @@ public record CaseMigrationService(
         .oldestPending(request.partnership())
         .isPresent()) {
       throw refused(
-          Reason.integrity("version", "Other cases are being moved just now.")
-              .withRemedy("Wait until that has ended, or stop it."));
+          Reason.integrity("version", "Other cases are being moved.")
+              .withRemedy("Wait for that move to finish, or stop it."));
     }
   }
 
@@ -124,10 +124,10 @@ public record CaseMigrationService(
                     refused(
                         Reason.integrity(
                                 "version",
-                                "Nobody has looked at what version "
+                                "The effect of version "
                                     + command.version()
-                                    + " changes for the running cases.")
-                            .withRemedy("Try it on the running cases first.")));
+                                    + " on live cases has not been checked.")
+                            .withRemedy("Test it on the live cases first.")));
     Predicate<String> opens = AccessibleCaseFilter.of(request);
     Map<String, String> eligible =
         found.movable().entrySet().stream()
@@ -138,11 +138,11 @@ public record CaseMigrationService(
     if (!eligible.values().containsAll(command.cases())) {
       // do not say which: that would reveal whether an inaccessible case exists
       throw refused(
-          Reason.input("cases", "Not all of these are cases that can go by this version.")
-              .withRemedy("Choose from the cases that the trial shows, or try the version again."));
+          Reason.input("cases", "Some of these cases cannot move to this version.")
+              .withRemedy("Select cases from the test results, or run the test again."));
     }
     if (eligible.isEmpty()) {
-      throw refused(Reason.integrity("cases", "No case can go by this version now."));
+      throw refused(Reason.integrity("cases", "No cases can move to this version at the moment."));
     }
     return eligible;
   }
@@ -310,9 +310,9 @@ public record CaseMigrationService(
     }
     if (outcome instanceof Outcome.NotFound<String> missing) {
       return switch (missing.what()) {
-        case "case" -> "It does not open for whoever wanted to move it.";
-        case "partnership" -> "Whoever wanted to move it holds nothing here any more.";
-        case "framework" -> "That version is not there any more.";
+        case "case" -> "The person who started the move cannot see this case.";
+        case "partnership" -> "The person who started the move no longer has a role in the partnership.";
+        case "framework" -> "That version is no longer available.";
         default -> "";
       };
     }

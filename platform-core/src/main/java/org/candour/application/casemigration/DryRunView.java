@@ -71,13 +71,13 @@ public record DryRunView(
       return switch (kind) {
         case SOONER -> quotedStep + "is due " + moved("earlier");
         case LATER -> quotedStep + "is due " + moved("later");
-        case DATED -> quotedStep + "has a last day";
-        case UNDATED -> quotedStep + "has no last day any more";
-        case OWED_BY_OTHERS -> quotedStep + "is for " + owes;
-        case COMES -> quotedStep + "is asked for";
-        case GOES -> quotedStep + "is no longer asked for";
-        case AGAIN -> quotedStep + "was done, and has to be done again";
-        case DONE_AND_GONE -> quotedStep + "was done, and is not asked for. It stays in the record";
+        case DATED -> quotedStep + "now has a due date";
+        case UNDATED -> quotedStep + "no longer has a due date";
+        case OWED_BY_OTHERS -> quotedStep + "is now assigned to " + owes;
+        case COMES -> quotedStep + "is now required";
+        case GOES -> quotedStep + "is no longer required";
+        case AGAIN -> quotedStep + "was completed but must be done again";
+        case DONE_AND_GONE -> quotedStep + "was completed but is no longer required. It stays in the history";
       };
     }
 

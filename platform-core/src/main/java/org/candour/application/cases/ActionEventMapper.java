@@ -87,7 +87,7 @@ record ActionEventMapper(CommandContext change, PartnershipData.Journal journal)
     if (all.isEmpty()) {
       throw new RollbackException(
           new Outcome.Refused<>(
-              List.of(Reason.input("actions", "Write a recommendation or an action."))));
+              List.of(Reason.input("actions", "Enter a recommendation or an action."))));
     }
     return all;
   }

@@ -83,7 +83,7 @@ record AgencyRequestEventMapper(
       throw new RollbackException(
           new Outcome.Refused<>(
               List.of(
-                  Reason.input("agencies", "Choose at least one agency that is not asked yet."))));
+                  Reason.input("agencies", "Select at least one agency that has not already been asked."))));
     }
     return all;
   }

@@ -43,16 +43,16 @@ record NoticeEventMapper(CommandContext change, CaseRow row) {
 
   private static void refuseAlreadySent(NoticeView noticeView) {
     refuse(
-        Reason.integrity("step", "“" + noticeView.name() + "” was sent, and is on its way.")
-            .withRemedy("What did not go out is on the page “Mail”."));
+        Reason.integrity("step", "“" + noticeView.name() + "” is already being sent.")
+            .withRemedy("Check the email log for any that were not delivered."));
   }
 
   private static void refuseUnreachable(NoticeView noticeView) {
     refuse(
         Reason.integrity(
                 "step",
-                "No mail from here reaches " + Sentence.or(noticeView.manualRecipients()) + ".")
-            .withRemedy("Add a work email address, or tell them yourself and record it."));
+                "There is no email address for " + Sentence.or(noticeView.manualRecipients()) + ".")
+            .withRemedy("Add a work email address, or notify them yourself and record that you" + " have done so."));
   }
 
   private static void refuse(Reason reason) {

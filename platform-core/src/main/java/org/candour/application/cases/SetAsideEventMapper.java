@@ -34,12 +34,12 @@ record SetAsideEventMapper(CommandContext change) {
             .orElseThrow(
                 () ->
                     refused(
-                        Reason.integrity("instead", "No such case is open to you here.")
-                            .withRemedy("Check the reference, or leave it out.")));
+                        Reason.integrity("instead", "You do not have access to a case with that reference.")
+                            .withRemedy("Check the reference, or leave it blank.")));
     if (other.assessment().mistake().isPresent()) {
       throw refused(
-          Reason.integrity("instead", "That case was opened by mistake too.")
-              .withRemedy("Give the reference of the case that goes on."));
+          Reason.integrity("instead", "That case was also opened by mistake.")
+              .withRemedy("Enter the reference of the correct case."));
     }
     return other.row().reference();
   }

@@ -13,16 +13,16 @@ public sealed interface AccessCommand extends Command {
   PersonId person();
 
   @Stored("GiveAccess")
-  @CommandLabel("Open a case to somebody")
+  @CommandLabel("Grant access to a case")
   record GiveAccess(PersonId person, LocalDate until) implements AccessCommand {}
 
   @Stored("RefuseAccess")
-  @CommandLabel("Refuse somebody’s request to open a case")
+  @CommandLabel("Refuse an access request")
   record RefuseAccess(PersonId person, String reason) implements AccessCommand {}
 
   /** Revokes access that was granted. */
   @Stored("EndAccess")
-  @CommandLabel("Close a case to somebody")
+  @CommandLabel("End access to a case")
   record EndAccess(PersonId person, String reason) implements AccessCommand {}
 
   /**
@@ -31,7 +31,7 @@ public sealed interface AccessCommand extends Command {
    * @param until the last day of access, if access is to be granted
    */
   @Stored("AgreeOnAccess")
-  @CommandLabel("Agree to what a body answers to a request")
+  @CommandLabel("Agree a group’s decision on an access request")
   record AgreeOnAccess(
       PersonId person, AnswerAgreed.Reply act, Optional<LocalDate> until, String reason)
       implements AccessCommand {
@@ -60,11 +60,11 @@ public sealed interface AccessCommand extends Command {
 
   /** Names a person as an agency's representative in the case, and optionally as its contact. */
   @Stored("TakePart")
-  @CommandLabel("Name who answers for an agency in a case")
+  @CommandLabel("Add an agency representative to a case")
   record TakePart(PersonId person, String agency, boolean contact) implements AccessCommand {}
 
   @Stored("EndPart")
-  @CommandLabel("End that somebody answers for an agency in a case")
+  @CommandLabel("Remove an agency representative from a case")
   record EndPart(PersonId person, String agency) implements AccessCommand {}
 
   /** Declares that a person has a conflict of interest in the case. */

@@ -6,6 +6,6 @@ import org.candour.domain.storage.Stored;
 public sealed interface AccessRequestCommand extends Command {
   /** Requests access to the case with the given reference, which need not exist. */
   @Stored("AskAccess")
-  @CommandLabel("Ask to open a case")
+  @CommandLabel("Request access to a case")
   record AskAccess(String reference, String reason) implements AccessRequestCommand {}
 }

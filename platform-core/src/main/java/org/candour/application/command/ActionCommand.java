@@ -48,12 +48,12 @@ public sealed interface ActionCommand extends CaseCommand {
 
   /** Reminds the owners of the given actions. */
   @Stored("RemindActions")
-  @CommandLabel("Remind whoever owes an action")
+  @CommandLabel("Send a reminder about an action")
   record RemindActions(Set<String> actions) implements ActionCommand {}
 
   /** Accepts an action's report, or reopens the action and states what remains to be done. */
   @Stored("AnswerAction")
-  @CommandLabel("Accept an action, or open it again")
+  @CommandLabel("Sign off or reopen an action")
   record AnswerAction(String action, boolean accepts, Optional<String> text)
       implements ActionCommand {}
 }

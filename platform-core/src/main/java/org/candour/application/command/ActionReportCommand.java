@@ -7,7 +7,7 @@ import org.candour.domain.storage.Stored;
 public sealed interface ActionReportCommand extends Command {
   /** Reports progress on an action. The owner does not need access to the case. */
   @Stored("ReportAction")
-  @CommandLabel("Say how far an action has come")
+  @CommandLabel("Update progress on an action")
   record ReportAction(String action, ActionReported.Progress progress, String text)
       implements ActionReportCommand {}
 }

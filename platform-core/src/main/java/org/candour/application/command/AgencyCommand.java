@@ -10,7 +10,7 @@ import org.candour.domain.tenancy.PersonId;
 /** A command that asks agencies for the information they hold. */
 public sealed interface AgencyCommand extends CaseCommand {
   @Stored("NameAgencies")
-  @CommandLabel("Name the agencies of a review")
+  @CommandLabel("Add agencies to a review")
   record NameAgencies(String review, Set<String> agencies) implements AgencyCommand {}
 
   /**
@@ -22,7 +22,7 @@ public sealed interface AgencyCommand extends CaseCommand {
    * @param days agency-specific deadlines; the command options give the reason
    */
   @Stored("AskAgencies")
-  @CommandLabel("Ask agencies for what they know")
+  @CommandLabel("Request agency returns")
   record AskAgencies(
       String review,
       String step,

@@ -11,28 +11,28 @@ import org.candour.domain.tenancy.PersonId;
 /** A command on one agenda item. */
 public sealed interface AgendaCommand extends MeetingCommand {
   @Stored("ListItem")
-  @CommandLabel("Put a case on the agenda of a meeting")
+  @CommandLabel("Add a case to an agenda")
   record ListItem(String reference, String review, String step) implements AgendaCommand {}
 
   /** Declares an interest in an item, which is also a conflict of interest in its case. */
   @Stored("DeclareInterest")
-  @CommandLabel("Declare an interest in an item of a meeting")
+  @CommandLabel("Declare an interest in an agenda item")
   record DeclareInterest(String item, PersonId person) implements AgendaCommand {}
 
   /** Invites a person to one item. The invitation gives access to that item only. */
   @Stored("Invite")
-  @CommandLabel("Invite somebody to an item of a meeting")
+  @CommandLabel("Invite a person to an agenda item")
   record Invite(String item, PersonId person) implements AgendaCommand {}
 
   @Stored("EndInvitation")
-  @CommandLabel("Take back an invitation to an item of a meeting")
+  @CommandLabel("Withdraw an invitation to an agenda item")
   record EndInvitation(String item, PersonId person) implements AgendaCommand {}
 
   /**
    * Records the body's decision on an item. An empty list of votes means that no ballot was taken.
    */
   @Stored("DecideItem")
-  @CommandLabel("Record what a meeting decided")
+  @CommandLabel("Record a meeting’s decision")
   record DecideItem(
       String item,
       String option,
@@ -48,7 +48,7 @@ public sealed interface AgendaCommand extends MeetingCommand {
 
   /** Records that the body cannot agree on an item, which starts the escalation path. */
   @Stored("DisagreeOnItem")
-  @CommandLabel("Record that a meeting did not agree")
+  @CommandLabel("Record a disagreement at a meeting")
   record DisagreeOnItem(String item, String reason, List<Vote> votes) implements AgendaCommand {
     @Override
     public boolean requiresVersionCheck() {

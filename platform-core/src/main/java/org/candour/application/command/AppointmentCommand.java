@@ -17,7 +17,7 @@ public sealed interface AppointmentCommand extends PeopleCommand {
    * @param until the last day, inclusive
    */
   @Stored("Appoint")
-  @CommandLabel("Appoint somebody")
+  @CommandLabel("Give a person a role")
   record Appoint(
       PersonId person,
       String agency,

@@ -13,12 +13,12 @@ public sealed interface CalendarCommand extends Command {
    * @param name the reason, visible to all users
    */
   @Stored("CloseDays")
-  @CommandLabel("Close days of the office")
+  @CommandLabel("Add non-working days")
   record CloseDays(LocalDate from, LocalDate until, String name) implements CalendarCommand {}
 
   /** Reopens closed days, identified by the entry's sequence number. */
   @Stored("OpenDays")
-  @CommandLabel("Take back that days were closed")
+  @CommandLabel("Remove non-working days")
   record OpenDays(long place, String reason) implements CalendarCommand {}
 
   /**
@@ -26,7 +26,7 @@ public sealed interface CalendarCommand extends Command {
    * request. The closure is identified by its sequence number.
    */
   @Stored("AnswerDays")
-  @CommandLabel("Answer as the second person about closed days")
+  @CommandLabel("Approve or reject a change to non-working days")
   record AnswerDays(long place, boolean agrees, Optional<String> reason)
       implements CalendarCommand {}
 }

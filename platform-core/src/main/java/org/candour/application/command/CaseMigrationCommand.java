@@ -11,7 +11,7 @@ public sealed interface CaseMigrationCommand extends Command {
    * @param cases the case references; empty means all eligible cases
    */
   @Stored("MoveCases")
-  @CommandLabel("Let running cases go by a version of the policy")
+  @CommandLabel("Move live cases to a policy version")
   record MoveCases(int version, List<String> cases) implements CaseMigrationCommand {
     public MoveCases {
       cases = List.copyOf(cases);

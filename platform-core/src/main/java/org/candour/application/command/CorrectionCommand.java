@@ -22,7 +22,7 @@ public sealed interface CorrectionCommand extends CaseCommand {
 
   /** States whether the meeting record in the entry with the given sequence number is correct. */
   @Stored("AnswerRecord")
-  @CommandLabel("Answer what was recorded of them")
+  @CommandLabel("Confirm or dispute a meeting record")
   record AnswerRecord(long place, RecordAnswered.Answer answer, Optional<String> text)
       implements CorrectionCommand {}
 }

@@ -21,7 +21,7 @@ public sealed interface DecisionCommand extends CaseCommand {
   }
 
   @Stored("Endorse")
-  @CommandLabel("Answer a decision that was put to them")
+  @CommandLabel("Respond to a decision")
   record Endorse(String review, String step, String outcome, Map<String, Value> answers)
       implements DecisionCommand {
     @Override
@@ -41,7 +41,7 @@ public sealed interface DecisionCommand extends CaseCommand {
 
   /** Escalates a disagreement to the given level. */
   @Stored("EscalateDisagreement")
-  @CommandLabel("Take a disagreement further")
+  @CommandLabel("Escalate a disagreement")
   record EscalateDisagreement(String review, String step, int rung, String reason)
       implements DecisionCommand {
     @Override
@@ -68,7 +68,7 @@ public sealed interface DecisionCommand extends CaseCommand {
    * @param answers the answers that the body gives with the act
    */
   @Stored("Agree")
-  @CommandLabel("Agree to what a body is to say")
+  @CommandLabel("Give agreement as a member of a group")
   record Agree(
       String review,
       String step,

@@ -7,11 +7,11 @@ import org.candour.domain.storage.Stored;
 public sealed interface DutyCommand extends Command {
   /** Records that a duty outside any review was done. */
   @Stored("DoDuty")
-  @CommandLabel("Record that a duty of a body was done")
+  @CommandLabel("Complete a recurring task")
   record DoDuty(String duty, Optional<String> note) implements DutyCommand {}
 
   /** Withdraws a duty's completion, identified by the entry's sequence number. */
   @Stored("TakeBackDuty")
-  @CommandLabel("Take back that a duty of a body was done")
+  @CommandLabel("Withdraw a completed recurring task")
   record TakeBackDuty(String duty, long place) implements DutyCommand {}
 }

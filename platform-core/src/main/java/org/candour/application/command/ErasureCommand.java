@@ -13,7 +13,7 @@ public sealed interface ErasureCommand extends Command {
    * duties) or the partnership's people.
    */
   @Stored("Erase")
-  @CommandLabel("Erase an answer for good")
+  @CommandLabel("Permanently erase an answer")
   record Erase(List<Answer> values, String reason)
       implements ErasureCommand, CaseCommand, MeetingCommand, PeopleCommand {
     /** Identifies one answer in an entry. */

@@ -17,7 +17,7 @@ public sealed interface InvitationCommand extends PeopleCommand {
    *     sent
    */
   @Stored("InvitePerson")
-  @CommandLabel("Invite somebody to the partnership")
+  @CommandLabel("Invite a person to the partnership")
   record InvitePerson(
       String name,
       String address,
@@ -32,7 +32,7 @@ public sealed interface InvitationCommand extends PeopleCommand {
 
   /** Issues a new link for a pending invitation, which invalidates the previous one. */
   @Stored("InviteAgain")
-  @CommandLabel("Send an invitation again")
+  @CommandLabel("Resend an invitation")
   record InviteAgain(PersonId person, boolean handOver) implements InvitationCommand {}
 
   /** Withdraws a pending invitation. */

@@ -7,6 +7,6 @@ import org.candour.domain.tenancy.PersonId;
 public sealed interface JoinCommand extends Command {
   /** Accepts an invitation as the signed-in user. */
   @Stored("ComeIn")
-  @CommandLabel("Come in by an invitation")
+  @CommandLabel("Accept an invitation")
   record ComeIn(PersonId invited) implements JoinCommand {}
 }

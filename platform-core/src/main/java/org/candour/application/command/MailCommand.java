@@ -6,11 +6,11 @@ import org.candour.domain.storage.Stored;
 public sealed interface MailCommand extends Command {
   /** Chooses between a daily digest and individual emails. */
   @Stored("ChooseMail")
-  @CommandLabel("Choose how they are told by mail")
+  @CommandLabel("Change email preferences")
   record ChooseMail(boolean daily) implements MailCommand {}
 
   /** Retries a failed email, identified by its id. */
   @Stored("SendAgain")
-  @CommandLabel("Send a mail again")
+  @CommandLabel("Resend an email")
   record SendAgain(String mail) implements MailCommand {}
 }

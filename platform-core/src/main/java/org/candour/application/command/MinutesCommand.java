@@ -12,7 +12,7 @@ public sealed interface MinutesCommand extends Command {
    * @param seen the version tag of that part when it was read
    */
   @Stored("WriteMinutes")
-  @CommandLabel("Write in the minutes of a meeting")
+  @CommandLabel("Edit minutes")
   record WriteMinutes(String part, String text, String seen) implements MinutesCommand {}
 
   /**
@@ -21,7 +21,7 @@ public sealed interface MinutesCommand extends Command {
    * @param chair the recipient; if empty, the person who chaired
    */
   @Stored("SendMinutes")
-  @CommandLabel("Send minutes to be confirmed")
+  @CommandLabel("Send minutes for confirmation")
   record SendMinutes(Optional<PersonId> chair) implements MinutesCommand {}
 
   /**
@@ -30,6 +30,6 @@ public sealed interface MinutesCommand extends Command {
    * @param place the sequence number of the entry that sent the version the user read
    */
   @Stored("AnswerMinutes")
-  @CommandLabel("Confirm minutes, or send them back")
+  @CommandLabel("Confirm or return minutes")
   record AnswerMinutes(long place, boolean confirms, String reason) implements MinutesCommand {}
 }

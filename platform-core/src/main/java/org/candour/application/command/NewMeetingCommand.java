@@ -8,7 +8,7 @@ import org.candour.domain.time.EventTime;
 public sealed interface NewMeetingCommand extends Command {
   /** Calls a meeting of a body. */
   @Stored("CallMeeting")
-  @CommandLabel("Call a meeting")
+  @CommandLabel("Book a meeting")
   record CallMeeting(String body, EventTime startsAt, MeetingMode mode)
       implements NewMeetingCommand {}
 }

@@ -14,7 +14,7 @@ public sealed interface PersonCommand extends PeopleCommand {
    *     it unchanged
    */
   @Stored("NamePerson")
-  @CommandLabel("Name a person")
+  @CommandLabel("Record a person’s name")
   record NamePerson(PersonId person, String name, Optional<String> address)
       implements PersonCommand {
     /** Creates the command without changing the email address. */
@@ -28,7 +28,7 @@ public sealed interface PersonCommand extends PeopleCommand {
    * and the business unit anyone's.
    */
   @Stored("SayHowToReach")
-  @CommandLabel("Say how somebody is reached")
+  @CommandLabel("Update contact details")
   record SayHowToReach(PersonId person, Optional<String> telephone, Optional<CoverPeriod> cover)
       implements PersonCommand {}
 }

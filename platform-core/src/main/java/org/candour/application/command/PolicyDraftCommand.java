@@ -13,13 +13,13 @@ public sealed interface PolicyDraftCommand extends Command {
    * @param text a text to start from instead, such as a template
    */
   @Stored("BeginDraft")
-  @CommandLabel("Begin a draft of the policy")
+  @CommandLabel("Start a policy draft")
   record BeginDraft(Optional<Integer> version, Optional<String> text)
       implements PolicyDraftCommand {}
 
   /** Starts a draft from a bundled template. It becomes the only open draft. */
   @Stored("BeginWithTemplate")
-  @CommandLabel("Begin a draft of the policy with a template")
+  @CommandLabel("Start a policy draft from a template")
   record BeginWithTemplate(String template) implements PolicyDraftCommand {}
 
   /**
@@ -28,7 +28,7 @@ public sealed interface PolicyDraftCommand extends Command {
    * @param version the bundled version that was offered
    */
   @Stored("BeginWithBundledVersion")
-  @CommandLabel("Begin a draft of the policy with an update")
+  @CommandLabel("Start a policy draft from an update")
   record BeginWithBundledVersion(int version) implements PolicyDraftCommand {}
 
   /**
@@ -37,13 +37,13 @@ public sealed interface PolicyDraftCommand extends Command {
    * @param seen the revision on which the text is based
    */
   @Stored("ReviseDraft")
-  @CommandLabel("Change a draft of the policy")
+  @CommandLabel("Edit a policy draft")
   record ReviseDraft(String draft, int seen, String text, String examples)
       implements PolicyDraftCommand {}
 
   /** Reverts the changes of one revision of a draft, and nothing else. */
   @Stored("UndoRevision")
-  @CommandLabel("Undo a change of a draft")
+  @CommandLabel("Undo a change to a draft")
   record UndoRevision(String draft, int revision) implements PolicyDraftCommand {}
 
   /**
@@ -52,7 +52,7 @@ public sealed interface PolicyDraftCommand extends Command {
    * @param upTo the newest revision that the user had seen
    */
   @Stored("UndoUpTo")
-  @CommandLabel("Undo a change of a draft, and what was changed there since")
+  @CommandLabel("Undo a change to a draft and later changes to the same section")
   record UndoUpTo(String draft, int revision, int upTo) implements PolicyDraftCommand {}
 
   /** Sets a draft aside so that another can be started. */
@@ -66,7 +66,7 @@ public sealed interface PolicyDraftCommand extends Command {
    * @param drafts the newest revision of each draft when the user decided; 0 if it was not viewed
    */
   @Stored("ThrowAwayDrafts")
-  @CommandLabel("Throw away drafts that were set aside")
+  @CommandLabel("Delete drafts that were set aside")
   record ThrowAwayDrafts(Map<String, Integer> drafts) implements PolicyDraftCommand {
     public ThrowAwayDrafts {
       drafts = Map.copyOf(drafts);
@@ -75,7 +75,7 @@ public sealed interface PolicyDraftCommand extends Command {
 
   /** Resumes a draft that was set aside. */
   @Stored("TakeUpDraft")
-  @CommandLabel("Go on with a draft that was set aside")
+  @CommandLabel("Resume a draft")
   record TakeUpDraft(String draft) implements PolicyDraftCommand {}
 
   /**

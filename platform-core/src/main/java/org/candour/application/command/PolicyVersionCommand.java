@@ -25,7 +25,7 @@ public sealed interface PolicyVersionCommand extends Command {
    * @param undoes whether the text may revert changes made by later versions
    */
   @Stored("ProposeText")
-  @CommandLabel("Send a text of the policy for approval")
+  @CommandLabel("Send policy text for approval")
   record ProposeText(
       String text, Optional<String> examples, LocalDate from, String summary, boolean undoes)
       implements PolicyVersionCommand {}
@@ -51,6 +51,6 @@ public sealed interface PolicyVersionCommand extends Command {
 
   /** Confirms the current version's interpretation of a rule whose source is unclear. */
   @Stored("ConfirmReading")
-  @CommandLabel("Confirm a reading of the policy")
+  @CommandLabel("Confirm a policy interpretation")
   record ConfirmReading(String rule) implements PolicyVersionCommand {}
 }

@@ -14,11 +14,11 @@ public sealed interface ProgressCommand extends CaseCommand {
    * been sent.
    */
   @Stored("SendNotice")
-  @CommandLabel("Send a notice by mail")
+  @CommandLabel("Email a notice")
   record SendNotice(String review, String step) implements ProgressCommand {}
 
   @Stored("DoStep")
-  @CommandLabel("Record that a step was done")
+  @CommandLabel("Complete a task")
   record DoStep(
       String review,
       String step,
@@ -29,12 +29,12 @@ public sealed interface ProgressCommand extends CaseCommand {
 
   /** Sets the planned date of a step. */
   @Stored("PlanDay")
-  @CommandLabel("Set a day for a step")
+  @CommandLabel("Set a date for a task")
   record PlanDay(String review, String step, EventTime on) implements ProgressCommand {}
 
   /** Extends the time limit set by the given rule. */
   @Stored("Extend")
-  @CommandLabel("Give more time")
+  @CommandLabel("Extend a deadline")
   record Extend(String review, String step, String rule, LocalDate until, String reason)
       implements ProgressCommand {
     @Override

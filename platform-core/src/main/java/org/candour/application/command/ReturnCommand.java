@@ -21,7 +21,7 @@ public sealed interface ReturnCommand extends Command {
    * @param seen the version of each answer when it was read; absent if the question had no answer
    */
   @Stored("SaveReturn")
-  @CommandLabel("Save the answer of an agency")
+  @CommandLabel("Save a return")
   record SaveReturn(
       String review,
       String step,
@@ -38,7 +38,7 @@ public sealed interface ReturnCommand extends Command {
    * @param seen the version of each saved answer when it was read
    */
   @Stored("SendReturn")
-  @CommandLabel("Send the answer of an agency")
+  @CommandLabel("Send a return")
   record SendReturn(
       String review,
       String step,
@@ -55,7 +55,7 @@ public sealed interface ReturnCommand extends Command {
    * @param seen the version of each saved answer when it was read
    */
   @Stored("AskForWord")
-  @CommandLabel("Ask a manager to agree to an answer")
+  @CommandLabel("Ask a manager to approve a return")
   record AskForWord(
       String review,
       String step,
@@ -67,12 +67,12 @@ public sealed interface ReturnCommand extends Command {
 
   /** Hands a return back to its author with a reason. */
   @Stored("HandBackReturn")
-  @CommandLabel("Hand an answer back")
+  @CommandLabel("Send a return back for changes")
   record HandBackReturn(String review, String step, String agency, String reason)
       implements ReturnCommand {}
 
   /** Withdraws a return that the deciding body has not yet read. */
   @Stored("TakeBackReturn")
-  @CommandLabel("Take back the answer of an agency")
+  @CommandLabel("Withdraw a return")
   record TakeBackReturn(String review, String step, String agency) implements ReturnCommand {}
 }

@@ -9,13 +9,13 @@ import org.candour.domain.storage.Stored;
 public sealed interface ReviewCommand extends CaseCommand {
   /** Opens another review in a case and records any new facts. */
   @Stored("OpenReview")
-  @CommandLabel("Open another review of a case")
+  @CommandLabel("Open another review in a case")
   record OpenReview(
       String type, String agency, Map<String, Value> facts, Map<String, Value> answers)
       implements ReviewCommand {}
 
   @Stored("RecordFacts")
-  @CommandLabel("Record facts of a case")
+  @CommandLabel("Update case details")
   record RecordFacts(Map<String, Value> facts) implements ReviewCommand {}
 
   /**

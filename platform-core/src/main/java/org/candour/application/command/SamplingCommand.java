@@ -13,6 +13,6 @@ public sealed interface SamplingCommand extends Command {
    * @param seed the seed that determines the selection
    */
   @Stored("DrawSample")
-  @CommandLabel("Draw a sample for an audit")
+  @CommandLabel("Choose an audit sample")
   record DrawSample(SamplingFrame frame, int size, String seed) implements SamplingCommand {}
 }

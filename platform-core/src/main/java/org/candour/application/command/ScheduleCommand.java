@@ -9,17 +9,17 @@ import org.candour.domain.time.EventTime;
 public sealed interface ScheduleCommand extends MeetingCommand {
   /** Reschedules the meeting. */
   @Stored("MoveMeeting")
-  @CommandLabel("Move a meeting")
+  @CommandLabel("Reschedule a meeting")
   record MoveMeeting(EventTime startsAt) implements ScheduleCommand {}
 
   /** Cancels the meeting. */
   @Stored("CallOffMeeting")
-  @CommandLabel("Call off a meeting")
+  @CommandLabel("Cancel a meeting")
   record CallOffMeeting(String reason) implements ScheduleCommand {}
 
   /** Sets the URL for joining the meeting online. An empty link removes it. */
   @Stored("LinkMeeting")
-  @CommandLabel("Say how to join a meeting online")
+  @CommandLabel("Add a joining link to a meeting")
   record LinkMeeting(String link) implements ScheduleCommand {}
 
   /**
@@ -28,7 +28,7 @@ public sealed interface ScheduleCommand extends MeetingCommand {
    * @param deputy the person attending instead
    */
   @Stored("AnswerInvitation")
-  @CommandLabel("Say who comes to a meeting")
+  @CommandLabel("Reply to a meeting invitation")
   record AnswerInvitation(PersonId person, boolean comes, Optional<PersonId> deputy)
       implements ScheduleCommand {}
 }

@@ -7,11 +7,11 @@ import org.candour.domain.storage.Stored;
 public sealed interface ScrutinyCommand extends CaseCommand {
   /** Records a scrutineer's note on a case. */
   @Stored("NoteScrutiny")
-  @CommandLabel("Add a note of the scrutineer")
+  @CommandLabel("Add a scrutiny note")
   record NoteScrutiny(Note note, String text) implements ScrutinyCommand {}
 
   /** Responds to the scrutineer's challenge with the given sequence number. */
   @Stored("AnswerChallenge")
-  @CommandLabel("Answer a note of the scrutineer")
+  @CommandLabel("Respond to a scrutineer’s challenge")
   record AnswerChallenge(long place, String text) implements ScrutinyCommand {}
 }

@@ -11,7 +11,7 @@ public sealed interface WebhookCommand extends Command {
    * @param kinds the codes of the change kinds; empty means all
    */
   @Stored("TellProgram")
-  @CommandLabel("Have another program told of changes")
+  @CommandLabel("Add an integration")
   record TellProgram(String address, Set<String> kinds) implements WebhookCommand {
     /** Omits the URL, which may contain credentials. */
     @Override
@@ -22,15 +22,15 @@ public sealed interface WebhookCommand extends Command {
 
   /** Rotates a webhook's secret. The old secret remains valid for one day. */
   @Stored("RenewCallbackSecret")
-  @CommandLabel("Give another program a new secret")
+  @CommandLabel("Create a new secret for an integration")
   record RenewCallbackSecret(String callback) implements WebhookCommand {}
 
   @Stored("TellProgramNoMore")
-  @CommandLabel("Stop telling another program of changes")
+  @CommandLabel("Remove an integration")
   record TellProgramNoMore(String callback) implements WebhookCommand {}
 
   /** Retries a failed webhook message, identified by its id. */
   @Stored("TellProgramAgain")
-  @CommandLabel("Tell another program of a change again")
+  @CommandLabel("Resend a notification to an integration")
   record TellProgramAgain(String change) implements WebhookCommand {}
 }

@@ -25,11 +25,11 @@ record ReviewStatisticsWorkbook(List<ReviewFigures> all, Optional<ScrutinyConcer
     implements SpreadsheetWriter.Content {
   private static final List<SpreadsheetColumn> FIGURES =
       List.of(
-          SpreadsheetColumn.text("Kind of review", 40),
-          SpreadsheetColumn.text("Figure", 50),
+          SpreadsheetColumn.text("Type of review", 40),
+          SpreadsheetColumn.text("Measure", 50),
           SpreadsheetColumn.number("Reviews"),
-          SpreadsheetColumn.number("Days, the middle review"),
-          SpreadsheetColumn.number("Days, within which four in five were there"));
+          SpreadsheetColumn.number("Median days"),
+          SpreadsheetColumn.number("Days taken by 80% of reviews"));
 
   @Override
   public void writeTo(SpreadsheetWriter book) throws IOException {
@@ -67,7 +67,7 @@ record ReviewStatisticsWorkbook(List<ReviewFigures> all, Optional<ScrutinyConcer
         new ArrayList<>(
             List.of(
                 SpreadsheetColumn.text("Case", 16),
-                SpreadsheetColumn.text("Kind of review", 40),
+                SpreadsheetColumn.text("Type of review", 40),
                 SpreadsheetColumn.day("Referral received")));
     Arrays.stream(Stage.values())
         .map(

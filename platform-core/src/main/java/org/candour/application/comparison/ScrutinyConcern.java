@@ -6,13 +6,13 @@ import org.candour.engine.scrutiny.ReviewFigures;
 
 /** A warning sign that a scrutineer looks for in a review. */
 public enum ScrutinyConcern {
-  LATE("late", "Time limits met late or passed"),
-  OVERDUE("overdue", "Time limits overdue now"),
-  INQUORATE("inquorate", "Decisions of meetings that were not quorate"),
-  DISSENT("dissent", "Votes against, and disagreements"),
-  OVERRIDDEN("overridden", "Rules set aside with a reason"),
-  EXTENDED("extended", "Time limits extended"),
-  UNANSWERED("unanswered", "Challenges not answered yet");
+  LATE("late", "Deadlines missed"),
+  OVERDUE("overdue", "Deadlines currently overdue"),
+  INQUORATE("inquorate", "Decisions at inquorate meetings"),
+  DISSENT("dissent", "Dissent and disagreements"),
+  OVERRIDDEN("overridden", "Departures from procedure"),
+  EXTENDED("extended", "Deadlines extended"),
+  UNANSWERED("unanswered", "Challenges awaiting a response");
 
   private final String code;
   private final String label;

@@ -138,8 +138,8 @@ record ItemEraser(CommandContext change, ErasureScope scope) {
                   "record",
                   "The "
                       + (meetingHeld ? "meeting" : "case")
-                      + " is on hold, so its draft minutes cannot be erased.")
-              .withRemedy("Lift the hold first, if it is no longer needed.");
+                      + " is under a legal hold, so its draft minutes cannot be erased.")
+              .withRemedy("If the legal hold is no longer needed, lift it first.");
       throw new RollbackException(new Outcome.Refused<>(List.of(held)));
     }
   }

@@ -37,7 +37,7 @@ record AppointmentBackfill(PartnershipJournal work) {
               new EntryFlag(
                   EntryFlag.Kind.NOTE,
                   Optional.empty(),
-                  "Taken over from before this journal was kept.")),
+                  "Imported from earlier records.")),
           Map.of());
 
   /** Writes the entries. Returns false if a journal already exists or there is nothing to write. */

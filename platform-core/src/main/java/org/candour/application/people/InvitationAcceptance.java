@@ -198,7 +198,7 @@ public record InvitationAcceptance(CommandRunner runner) {
     if (link.standing() == LinkStatus.REPLACED || link.standing() == LinkStatus.DECLINED) {
       throw new RollbackException(
           new Outcome.Refused<>(
-              List.of(Reason.integrity("link", "A newer link was made since this one."))));
+              List.of(Reason.integrity("link", "This link has been replaced by a newer one."))));
     }
     if (link.standing() == LinkStatus.WAITING) {
       return link;

@@ -30,8 +30,8 @@ import org.candour.engine.people.Roster;
 /** Commands and queries on a partnership's people and appointments. */
 public record PeopleService(CommandRunner runner, QueryRunner queries) {
   private static final Reason SANDBOX_INVITATION_REFUSED =
-      Reason.integrity("person", "Nobody is invited into a sandbox: its people are invented.")
-          .withRemedy("Invite them to the partnership itself.");
+      Reason.integrity("person", "You cannot invite people to the practice area. Its users are fictional.")
+          .withRemedy("Invite them to the live partnership.");
 
   /**
    * Returns the people and their appointments, with the seats on the given day or today. Empty if

@@ -34,7 +34,7 @@ record DraftCommandHandler(DraftQueries desk) {
   DraftView execute(PolicyDraftCommand command) {
     if (!desk.request().caller().runs()) {
       throw refused(
-          Reason.authority("The policy is changed by the business unit.")
+          Reason.authority("Only the business unit can change the policy.")
               .withRemedy("Tell the business unit what you would change."));
     }
     if (command instanceof PolicyDraftCommand.BeginDraft beginDraft) {
@@ -80,7 +80,7 @@ record DraftCommandHandler(DraftQueries desk) {
                 () ->
                     refused(
                         Reason.integrity("version", "There is no version " + version + ".")
-                            .withRemedy("Choose one of the published versions.")));
+                            .withRemedy("Select a published version.")));
     int base = desk.madeFrom(version).orElseGet(() -> Math.max(version, desk.inForce()));
     return begin(
         beginDraft.text().map(own -> new PolicyText(own, "")).orElse(from),
@@ -96,17 +96,17 @@ record DraftCommandHandler(DraftQueries desk) {
             .orElseThrow(
                 () ->
                     refused(
-                        Reason.integrity("template", "There is no such template.")
-                            .withRemedy("Choose one of those that come with the service.")));
+                        Reason.integrity("template", "That template could not be found.")
+                            .withRemedy("Select a template from the list.")));
     return begin(
-        template.policy(), desk.inForce(), "Begun with the template “" + template.name() + "”");
+        template.policy(), desk.inForce(), "Started from the template “" + template.name() + "”");
   }
 
   /** The update is the draft's second revision, so that the draft lists what it changed. */
   private DraftView beginWithUpdate(int bundledVersion) {
     Reason notOffered =
         Reason.integrity(
-                "bundled", "Update " + bundledVersion + " is not on offer for your policy.")
+                "bundled", "Update " + bundledVersion + " is not available for your policy.")
             .withRemedy("Check which update is available, if any.");
     OutdatedPolicy outdated = OutdatedPolicy.of(desk).orElseThrow(() -> refused(notOffered));
     BundledUpdate update =
@@ -149,8 +149,8 @@ record DraftCommandHandler(DraftQueries desk) {
         .ifPresent(
             open -> {
               throw refused(
-                  Reason.integrity("draft", "A draft is being written already.")
-                      .withRemedy("Go on with it, or set it aside first."));
+                  Reason.integrity("draft", "There is already a draft in progress.")
+                      .withRemedy("Continue with that draft, or set it aside first."));
             });
   }
 
@@ -163,7 +163,7 @@ record DraftCommandHandler(DraftQueries desk) {
             .orElseThrow(
                 () ->
                     refused(
-                        Reason.integrity("seen", "This draft has no such revision.")
+                        Reason.integrity("seen", "That revision of the draft could not be found.")
                             .withRemedy("Open the draft again and make your change there.")));
     PolicyText newest = desk.newest(draft);
     return save(
@@ -179,8 +179,8 @@ record DraftCommandHandler(DraftQueries desk) {
     Optional<PolicyText> before = desk.text(draft.id(), undoRevision.revision() - 1);
     if (after.isEmpty() || before.isEmpty()) {
       throw refused(
-          Reason.integrity("revision", "There is no such change to undo.")
-              .withRemedy("Choose one of the changes of this draft."));
+          Reason.integrity("revision", "That change could not be found.")
+              .withRemedy("Select a change from this draft’s history."));
     }
     // a restored rule keeps its published number, unless another rule in the draft has taken it
     PolicyText newest = desk.newest(draft);
@@ -220,15 +220,15 @@ record DraftCommandHandler(DraftQueries desk) {
     }
     if (drafts.stream().anyMatch(draftRow -> draftRow.state() != State.ASIDE)) {
       throw refused(
-          Reason.integrity("draft", "Only a draft that was set aside can be thrown away.")
-              .withRemedy("Set it aside first. What was sent for approval stays."));
+          Reason.integrity("draft", "You can only delete a draft that has been set aside.")
+              .withRemedy("Set it aside first. Drafts that were sent for approval cannot be deleted."));
     }
     for (DraftRow draftRow : drafts) {
       int seen = throwAwayDrafts.drafts().getOrDefault(draftRow.id(), 0);
       if (seen != 0 && seen != draftRow.revision()) {
         throw refused(
-            Reason.integrity("draft", "Somebody has written in a draft since you looked at it.")
-                .withRemedy("Look at what is in them now."));
+            Reason.integrity("draft", "A draft has been edited since you opened this page.")
+                .withRemedy("Check the drafts again before you delete them."));
       }
     }
     DraftView last = desk.view(drafts.get(drafts.size() - 1));
@@ -240,8 +240,8 @@ record DraftCommandHandler(DraftQueries desk) {
     DraftRow draft = requireDraft(takeUpDraft.draft());
     if (draft.state() != State.ASIDE) {
       throw refused(
-          Reason.integrity("draft", "This draft was not set aside.")
-              .withRemedy("Open the draft that is being written."));
+          Reason.integrity("draft", "This draft has not been set aside.")
+              .withRemedy("Open the current draft."));
     }
     requireNoOpenDraft();
     return changeState(State.OPEN, draft);
@@ -340,11 +340,11 @@ record DraftCommandHandler(DraftQueries desk) {
     DraftRow draft = requireDraft(id);
     if (draft.state() != State.OPEN) {
       throw refused(
-          Reason.integrity("draft", "This draft is not being written now.")
+          Reason.integrity("draft", "This is not the current draft.")
               .withRemedy(
                   draft.state() == State.ASIDE
-                      ? "Take it up again first."
-                      : "Open the draft that is being written, or begin one."));
+                      ? "Resume it first."
+                      : "Open the current draft, or start a new one."));
     }
     return draft;
   }
@@ -352,7 +352,7 @@ record DraftCommandHandler(DraftQueries desk) {
   private static void checkSize(PolicyText text) {
     if (text.text().length() > MAX_LENGTH || text.examples().length() > MAX_LENGTH) {
       throw refused(
-          Reason.input("text", "A policy may have a million letters, and this has more.")
+          Reason.input("text", "The policy must be 1 million characters or fewer.")
               .withRemedy("Check that it is the right file."));
     }
   }

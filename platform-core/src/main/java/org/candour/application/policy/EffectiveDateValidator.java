@@ -30,25 +30,24 @@ record EffectiveDateValidator(DraftQueries desk) {
   private static Reason lacks(Framework before) {
     return Reason.integrity(
             "from",
-            "Until then version "
+            "This draft does not include the changes in version "
                 + before.version()
-                + " holds, from "
+                + ", which takes effect before it, on "
                 + LondonTime.format(before.inForceFrom())
-                + ", and this draft does not have its changes.")
-        .withRemedy("Bring the draft up to date first, or choose another day.");
+                + ".")
+        .withRemedy("Bring the draft up to date first, or enter a different date.");
   }
 
   private static Reason early(Framework later, Framework before) {
     return Reason.integrity(
             "from",
-            "This draft has the changes of version "
+            "This draft includes the changes in version "
                 + later.version()
                 + ", which takes effect on "
                 + LondonTime.format(later.inForceFrom())
                 + ".")
         .withRemedy(
-            "Choose a later day. If yours cannot wait, set this draft aside and begin one with"
-                + " version "
+            "Enter a later date. If your change is urgent, set this draft aside and start" + " a new one from version "
                 + before.version()
                 + ".");
   }

@@ -50,13 +50,10 @@ public record PolicyApprovers(RequestContext request) {
   public static String noApproverMessage(Framework current) {
     List<String> posts = current.approving().stream().map(current.register()::postName).toList();
     return posts.isEmpty()
-        ? "Nobody is left who can approve it: everybody of the business unit wrote in it. Appoint"
-            + " one more person to the business unit. They can approve it from then on. If you"
-            + " cannot, ask your scrutineer to see to it."
-        : "Nobody is left who can approve it: your policy leaves that to the "
+        ? "No one can approve this version because everyone in the business unit has" + " edited it. Add another person to the business unit to approve it. If you" + " cannot, ask your scrutineer for help."
+        : "No one can approve this version. Your policy requires approval by the "
             + Sentence.or(posts)
-            + ", and nobody holds that post who did not write in it. Appoint somebody to it. They"
-            + " can approve it from then on.";
+            + ", and there is no one in that role who has not edited it. Give the role" + " to another person so that they can approve it.";
   }
 
   /** Returns the names of the eligible approvers. */

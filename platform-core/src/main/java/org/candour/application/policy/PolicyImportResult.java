@@ -76,7 +76,7 @@ public record PolicyImportResult(
   List<Reason> reasons() {
     List<String> says =
         undoes.isEmpty()
-            ? List.of("A later version and this text changed the same part.")
+            ? List.of("Your text and a later version both change the same section.")
             : undoes.stream().map(PolicyImportResult::describe).toList();
     return says.stream()
         .limit(MAX_REASONS)
@@ -84,8 +84,7 @@ public record PolicyImportResult(
             message ->
                 Reason.integrity("undoes", message)
                     .withRemedy(
-                        "Take it into your text. If that was made from an earlier version, let its"
-                            + " “version” say which. Or say that you mean to undo it."))
+                        "Add the change to your text, or confirm that you want to undo it." + " If your text is based on an earlier version, set its “version”" + " to that number."))
         .toList();
   }
 
@@ -93,16 +92,16 @@ public record PolicyImportResult(
     return changedSentence.chapter()
         + ": "
         + (changedSentence.was().isEmpty()
-            ? "a later version took this out, and your text has it again: “"
+            ? "a later version removed this, but your text includes it: “"
                 + changedSentence.is()
                 + "”."
             : changedSentence.is().isEmpty()
-                ? "a later version added this, and your text does not have it: “"
+                ? "a later version added this, but your text does not include it: “"
                     + changedSentence.was()
                     + "”."
                 : "a later version says “"
                     + changedSentence.was()
-                    + "”, and your text “"
+                    + "”, but your text says “"
                     + changedSentence.is()
                     + "”.");
   }

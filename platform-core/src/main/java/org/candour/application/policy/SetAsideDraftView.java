@@ -53,17 +53,17 @@ public record SetAsideDraftView(
   private static String left(
       DraftQueries desk, DraftRow draft, List<RevisionRow> saves, List<StoredFramework> versions) {
     if (saves.size() == 1) {
-      return "Nobody wrote in it.";
+      return "It has no changes.";
     }
     Optional<Integer> same = identicalVersion(desk, desk.newest(draft), versions);
     if (same.isPresent()) {
-      return "It says the same as version " + same.get() + ".";
+      return "It is the same as version " + same.get() + ".";
     }
     Duration taken = Duration.between(saves.get(0).at(), saves.get(saves.size() - 1).at());
     boolean sent =
         saves.stream().anyMatch(revisionRow -> revisionRow.kind() == RevisionRow.Kind.SENT);
     return taken.compareTo(AUTOMATED_THRESHOLD) <= 0 && !sent
-        ? "A program wrote it at once, and nobody has written in it since."
+        ? "It was created automatically and has not been edited since."
         : "";
   }
 

@@ -152,13 +152,13 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
             .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("draft")));
     if (draft.revision() != sendDraft.seen()) {
       throw refused(
-          Reason.integrity("seen", "The draft was changed while you looked at it.")
-              .withRemedy("Look at what has changed, and send it again."));
+          Reason.integrity("seen", "The draft has changed since you opened this page.")
+              .withRemedy("Review the changes, then send it again."));
     }
     if (desk.changesNothing(draft)) {
       throw refused(
-          Reason.integrity("draft", "This draft says the same as version " + desk.base(draft) + ".")
-              .withRemedy("Change a sentence of it first. If you need no change, set it aside."));
+          Reason.integrity("draft", "This draft is the same as version " + desk.base(draft) + ".")
+              .withRemedy("Make a change first, or set the draft aside if you do not need it."));
     }
     return submit(draft, sendDraft.from(), sendDraft.summary());
   }
@@ -167,7 +167,7 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
   private int propose(PolicyVersionCommand.ProposeText proposeText) {
     if (!desk.request().caller().runs()) {
       throw refused(
-          Reason.authority("The policy is changed by the business unit.")
+          Reason.authority("Only the business unit can change the policy.")
               .withRemedy("Ask the business unit to do it."));
     }
     requireValid(proposeText.text());
@@ -184,8 +184,8 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
             .createFromExternalText(files.before(proposeText.from()), older.policy());
     if (desk.changesNothing(draft)) {
       throw refused(
-          Reason.integrity("text", "This text says the same as version " + draft.basedOn() + ".")
-              .withRemedy("Change a sentence of it first."));
+          Reason.integrity("text", "This text is the same as version " + draft.basedOn() + ".")
+              .withRemedy("Make a change first."));
     }
     return submit(draft, proposeText.from(), ownSummary(draft, proposeText.summary()));
   }
@@ -208,7 +208,7 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
             .distinct()
             .toList();
     return chapters.isEmpty()
-        ? "No sentence is changed."
+        ? "No changes to the wording."
         : "Changes in " + Sentence.and(chapters) + ".";
   }
 

@@ -27,8 +27,8 @@ import org.candour.domain.time.LondonTime;
  */
 public record VersionService(CommandRunner runner, QueryRunner queries) {
   private static final Reason OVERTAKEN =
-      Reason.integrity("text", "Another version was published while your text was checked.")
-          .withRemedy("Send it again: it is then checked with what that version changed.");
+      Reason.integrity("text", "Another version was published while your text was being checked.")
+          .withRemedy("Send it again to check it against that version.");
 
   /** Returns all versions, newest first. */
   public List<VersionView> all(TenantUser who) {

@@ -46,9 +46,9 @@ public record VersionView(
 
   /** The status of a version. */
   public enum Status {
-    WAITS("Waits for approval"),
-    RETURNED("Returned to be changed"),
-    SCHEDULED("Approved, not in force yet"),
+    WAITS("Awaiting approval"),
+    RETURNED("Returned for changes"),
+    SCHEDULED("Approved, not yet in force"),
     IN_FORCE("In force"),
     REPLACED("No longer in force"),
     WITHDRAWN("Withdrawn");

@@ -23,7 +23,7 @@ import org.candour.domain.tenancy.PartnershipId;
 public record AccessLog(PartnershipId p, Store.Tx tx, Instant now) {
   private static final int MAX_CAPACITY_LENGTH = 400;
   private static final int MAX_PART_LENGTH = 200;
-  private static final String UNKNOWN_USER = "Somebody who holds nothing here";
+  private static final String UNKNOWN_USER = "A user with no role in this partnership";
 
   /** Logs an access to a case. */
   public void logAccess(Caller caller, ReadKind what, String caseId) {

@@ -29,7 +29,7 @@ public final class CapacityFormatter {
 
   public static String of(
       PersonId person, PartnershipData data, Framework framework, LocalDate day) {
-    return all(person, data, framework, day).stream().findFirst().orElse("no post");
+    return all(person, data, framework, day).stream().findFirst().orElse("no role");
   }
 
   private static Stream<String> post(Appointment held, Framework framework) {

@@ -64,7 +64,7 @@ public record CommandContext(RequestContext request, CommandOptions terms) {
   }
 
   public Proposal proposal(List<JournalEvent> what) {
-    Actor actor = new Actor(person(), caller().capacities().stream().findFirst().orElse("no post"));
+    Actor actor = new Actor(person(), caller().capacities().stream().findFirst().orElse("no role"));
     return new Proposal(
         what.stream().map(this::withReason).toList(),
         happened(),
@@ -92,8 +92,8 @@ public record CommandContext(RequestContext request, CommandOptions terms) {
       throw new RollbackException(
           new Outcome.Refused<>(
               List.of(
-                  Reason.integrity("person", "This partnership knows nobody by that id.")
-                      .withRemedy("Check the id, or have them added to the partnership first."))));
+                  Reason.integrity("person", "No person in this partnership has that ID.")
+                      .withRemedy("Check the ID, or ask the business unit to add them first."))));
     }
   }
 

@@ -64,10 +64,10 @@ public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, I
               first ->
                   Reason.of(
                           first.rule(),
-                          "Before you take part in this case you have to declare: “"
+                          "You must make this declaration before you take part in the case: “"
                               + first.name()
                               + "”.")
-                      .withRemedy("Declare it on the page of the case."))
+                      .withRemedy("Make the declaration on the case page."))
           .toList();
     }
   }

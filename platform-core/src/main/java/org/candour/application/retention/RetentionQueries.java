@@ -48,7 +48,7 @@ import org.candour.engine.validation.Ruling;
 record RetentionQueries(RequestContext request) {
   /** The fixed reason recorded for an erasure at the end of the retention period. */
   private static final Map<String, Value> EXPIRY_REASON =
-      Map.of(RetentionEvent.REASON, new Value.Text("It was past the time for which it is kept."));
+      Map.of(RetentionEvent.REASON, new Value.Text("The retention period has ended."));
 
   RetentionRules retention() {
     return request.caller().framework().retention();
@@ -85,7 +85,7 @@ record RetentionQueries(RequestContext request) {
 
   Row row(RetainedRecordId.Person of, RetentionStatus retentionStatus) {
     String name = request.data().names().getOrDefault(of.person().value(), "somebody");
-    return Row.of(of, "What is known of " + name, retentionStatus);
+    return Row.of(of, "Details of " + name, retentionStatus);
   }
 
   /** Builds a meeting's title. A body that no longer exists is shown under its last name. */
@@ -154,10 +154,10 @@ record RetentionQueries(RequestContext request) {
                 hold ->
                     Reason.integrity(
                             "record",
-                            "The minutes of a meeting that is on hold have notes about this case: "
+                            "Notes about this case are in the minutes of a meeting under a legal hold: "
                                 + title(of.body(), meeting)
                                 + ".")
-                        .withRemedy("Lift that hold first, if it is no longer needed."));
+                        .withRemedy("If that legal hold is no longer needed, lift it first."));
     return values.isEmpty()
         ? Optional.empty()
         : Optional.of(new CaseNotes(of.body(), new ValuesErased(values, EXPIRY_REASON), held));
@@ -255,7 +255,7 @@ record RetentionQueries(RequestContext request) {
 
   private RetentionView.Hold hold(JournalEntry entry) {
     return new RetentionView.Hold(
-        request.data().names().getOrDefault(entry.stamp().by().person().value(), "Somebody"),
+        request.data().names().getOrDefault(entry.stamp().by().person().value(), "Unknown user"),
         entry
             .what()
             .answers()

@@ -168,7 +168,7 @@ public record AuditSampler(RequestContext request) {
         request
             .data()
             .names()
-            .getOrDefault(by.person().value(), "Somebody who is no longer known here"),
+            .getOrDefault(by.person().value(), "A former user"),
         by.capacity(),
         entry.stamp().recorded(),
         frame(sampleDrawn),

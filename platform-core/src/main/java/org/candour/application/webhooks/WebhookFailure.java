@@ -36,21 +36,18 @@ public record WebhookFailure(String code, boolean last, boolean lasting) {
   static String message(String code) {
     Matcher answered = ANSWERED.matcher(code);
     if (answered.matches()) {
-      return "The program was there and did not take the message (answer "
+      return "The receiving system rejected the notification (HTTP status "
           + answered.group(1)
-          + "). If that lasts, tell whoever runs the program.";
+          + "). If this continues, contact its administrator.";
     }
     return switch (code) {
       case "inside" ->
-          "Its address leads into this service’s own network, where nothing is sent. Whoever runs"
-              + " the service can allow it.";
+          "The address is on this service’s internal network, which is blocked. The" + " service operator can allow it.";
       case SEALED ->
-          "Its address cannot be read: this service has another key than when it was set. Stop it,"
-              + " and set it again.";
+          "The address cannot be decrypted because the service’s key has changed. Remove" + " the integration and add it again.";
       case "restored" ->
-          "It was waiting when the backup was made that this service was restored from, so it may"
-              + " have been told since.";
-      default -> "It could not be reached. If that lasts, tell whoever runs the program.";
+          "This notification was queued when the service was restored from a backup, so it" + " may already have been delivered.";
+      default -> "The receiving system could not be reached. If this continues, contact its" + " administrator.";
     };
   }
 }

@@ -97,7 +97,7 @@ public class WebhookService {
         change -> {
           if (!change.caller().runs()) {
             throw refused(
-                Reason.authority("Whether another program is told is up to the business unit.")
+                Reason.authority("Only the business unit can manage integrations.")
                     .withRemedy("Ask the business unit to do it."));
           }
           Optional<NewSecret> made = apply(change, command);
@@ -132,8 +132,8 @@ public class WebhookService {
         .repository(OutboxRepository.class)
         .requeue(change.partnership(), id, change.now())) {
       throw refused(
-          Reason.integrity("change", "This does not wait to be sent again.")
-              .withRemedy("Look at the list: it may be on its way already."));
+          Reason.integrity("change", "This notification cannot be resent.")
+              .withRemedy("Check the list. It may already be queued."));
     }
     return Optional.empty();
   }
@@ -143,15 +143,15 @@ public class WebhookService {
     address.validate().ifPresent(WebhookService::refuse);
     if (SandboxId.isSandbox(change.partnership())) {
       refuse(
-          Reason.integrity(WebhookUrlValidator.FIELD, "Nothing leaves a sandbox.")
-              .withRemedy("Set it in the partnership itself."));
+          Reason.integrity(WebhookUrlValidator.FIELD, "Integrations are not available in the practice area.")
+              .withRemedy("Add it in the live partnership."));
     }
     if (change.tx().repository(WebhookRepository.class).all(change.partnership()).size()
         >= MAX_WEBHOOKS) {
       refuse(
           Reason.integrity(
-                  WebhookUrlValidator.FIELD, "At most " + MAX_WEBHOOKS + " programs are told.")
-              .withRemedy("End one that is not needed any more."));
+                  WebhookUrlValidator.FIELD, "You can have up to " + MAX_WEBHOOKS + " integrations.")
+              .withRemedy("Remove one that you no longer need."));
     }
     String id = Ids.next(change.now());
     WebhookSecret secret = WebhookSecret.generate();
@@ -196,10 +196,10 @@ public class WebhookService {
         .ifPresent(
             kind ->
                 refuse(
-                    Reason.input("kinds", "There is no kind of change called “" + kind + "”.")
+                    Reason.input("kinds", "There is no type of change called “" + kind + "”.")
                         .withRemedy(
                             SpellingSuggester.didYouMean(kind, known)
-                                .orElse("Known are: " + String.join(", ", known) + "."))));
+                                .orElse("Use one of: " + String.join(", ", known) + "."))));
     return asked.isEmpty() ? known : asked;
   }
 

@@ -37,19 +37,18 @@ record WebhookUrlValidator(String typed, SsrfGuard network) {
     Optional<URI> address = parse().filter(uri -> uri.toASCIIString().length() <= MAX_LENGTH);
     if (address.isEmpty() || !hasAllowedScheme(address.get())) {
       return invalid(
-          "Enter an address that begins with https://",
-          "Copy it from the program that is to be told.");
+          "Enter an address that starts with https://",
+          "Copy it from the receiving system.");
     }
     if (address.get().getRawUserInfo() != null) {
       return invalid(
-          "An address with a name and password in it cannot be used.",
-          "Leave them out: the program knows this service by its signature.");
+          "The address must not include a username or password.",
+          "Remove them. The receiving system can check each notification’s signature instead.");
     }
     return network.refusesName(address.get().getHost())
         ? invalid(
-            "This address is inside the network of this service, where nothing is sent.",
-            "Choose one that is reached from anywhere, or ask whoever runs this service to allow"
-                + " it.")
+            "The address must not be on this service’s internal network.",
+            "Enter a public address, or ask the service operator to allow this one.")
         : Optional.empty();
   }
 

@@ -93,6 +93,6 @@ record WebhookViewBuilder(RequestContext request) {
         .filter(changeKind -> changeKind.code().equals(kind))
         .map(ChangeKind::description)
         .findFirst()
-        .orElse("The first message, which says that it is told from now on");
+        .orElse("Confirmation that the integration was added");
   }
 }

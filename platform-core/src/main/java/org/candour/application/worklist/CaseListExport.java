@@ -31,7 +31,7 @@ record CaseListExport(QueryRunner queries, TenantUser who, String text, List<Str
           SpreadsheetColumn.text("Type of review", 40),
           SpreadsheetColumn.text("Status", 14),
           SpreadsheetColumn.day("Received"),
-          SpreadsheetColumn.day("Next last day"),
+          SpreadsheetColumn.day("Next due date"),
           SpreadsheetColumn.text("Overdue", 10));
 
   @Override

@@ -21,14 +21,14 @@ record DeadlineExport(QueryRunner queries, TenantUser who, ListRows.WorkFilter w
     implements SpreadsheetWriter.Content {
   private static final List<SpreadsheetColumn> COLUMNS =
       List.of(
-          SpreadsheetColumn.text("What is due", 45),
-          SpreadsheetColumn.text("Case, or body", 28),
+          SpreadsheetColumn.text("Task", 45),
+          SpreadsheetColumn.text("Case or group", 28),
           SpreadsheetColumn.text("Initials", 10),
-          SpreadsheetColumn.day("Last day"),
-          SpreadsheetColumn.text("How it stands", 30),
+          SpreadsheetColumn.day("Due date"),
+          SpreadsheetColumn.text("Status", 30),
           SpreadsheetColumn.text("Overdue", 10),
-          SpreadsheetColumn.text("Who owes it", 36),
-          SpreadsheetColumn.text("Nobody to do it", 36),
+          SpreadsheetColumn.text("Assigned to", 36),
+          SpreadsheetColumn.text("Unassigned", 36),
           SpreadsheetColumn.text("Rule", 14));
 
   @Override

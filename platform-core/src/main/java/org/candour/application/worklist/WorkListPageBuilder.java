@@ -79,8 +79,8 @@ record WorkListPageBuilder(
     Instant end = LondonTime.endOf(item.row().by());
     return row(
             item.reference(),
-            waits ? "Look at what was reported: " + what : what,
-            "Action after a review",
+            waits ? "Review the update: " + what : what,
+            "Action from a review",
             end,
             !waits && !now.isBefore(end),
             new Task(Task.Kind.ACTION, Optional.empty(), item.row().action(), initials))
@@ -103,7 +103,7 @@ record WorkListPageBuilder(
     return row(
         task.reference(),
         task.note().name(),
-        "A task that you set yourself",
+        "Your own task",
         end,
         !now.isBefore(end),
         new Task(Task.Kind.OWN, Optional.empty(), task.note().id(), initials));

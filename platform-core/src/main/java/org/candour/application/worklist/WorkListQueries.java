@@ -320,7 +320,7 @@ public record WorkListQueries(RequestContext request) {
         Optional.ofNullable(request.caller().framework().reviews().get(row.kind()))
             .map(ReviewType::name)
             .orElse(
-                row.kind().equals(JournalWriter.NO_REVIEW) ? "No review has begun" : row.kind());
+                row.kind().equals(JournalWriter.NO_REVIEW) ? "No review started" : row.kind());
     return new ListRows.CaseRow(
         row.reference(),
         "Case " + row.reference(),

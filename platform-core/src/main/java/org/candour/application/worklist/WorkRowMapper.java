@@ -91,13 +91,13 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
     return new ListRows.WorkRow(
             item.caseReference().orElse(""),
             item.caseReference().map(r -> "Case " + r).orElse(""),
-            referral ? "Look at a referral that began nothing" : "Look at a decision again",
+            referral ? "Check a referral that did not start a review" : "Review a decision",
             item.row().rule(),
             "The business unit",
             item.row().dueAt(),
             referral && !request.now().isBefore(item.row().dueAt()),
             mine.contains(item.row().owes()))
-        .withStatus(Optional.of("To be looked at"));
+        .withStatus(Optional.of("Needs attention"));
   }
 
   /** Describes the lateness in the unit of the missed time limit. */

@@ -22,7 +22,7 @@ public record Days(int count) implements Limit {
 
   @Override
   public String explain(DeadlineCalculation reckoning) {
-    return count == 0 ? "the same day" : Limit.super.explain(reckoning);
+    return count == 0 ? "the day itself" : Limit.super.explain(reckoning);
   }
 
   @Override

@@ -31,7 +31,7 @@ public record InclusiveLimit(Limit of) implements Limit {
 
   @Override
   public String words() {
-    return of.words() + " including the first day";
+    return of.words() + " with the first day";
   }
 
   @Override

@@ -82,7 +82,7 @@ public record LimitExcludingMonths(Limit of, Set<Month> months) implements Limit
   }
 
   private String skippedMonthsText() {
-    return " excluding "
+    return " leaving out "
         + ListPhrase.of(
             new TreeSet<>(months)
                 .stream().map(month -> month.getDisplayName(TextStyle.FULL, Locale.UK)).toList());

@@ -144,7 +144,7 @@ class ActionsOverAllCasesTest {
         "what it says is read from the case");
     done(all.reports("teacher", "action-1", Progress.DONE));
     assertEquals(
-        "Look at what was reported: Ring the police on the same day.",
+        "Review the update: Ring the police on the same day.",
         all.listed("manager").get(0).stepName());
   }
 

@@ -218,7 +218,7 @@ class RefusalLogQueryTest {
       for (String person : List.of("ann", "sue")) {
         RefusedCommandView view = page(asked, person, 1).orElseThrow().rows().get(0);
         assertEquals("ben", view.name());
-        assertEquals("Give more time", view.wanted());
+        assertEquals("Extend a deadline", view.wanted());
         assertEquals(Optional.of(asked.reference()), view.reference());
         assertEquals("NS-H-04", view.rules().get(0).id());
       }
@@ -255,7 +255,7 @@ class RefusalLogQueryTest {
       assertEquals(28, first.total());
       List<RefusedCommandView> rest = page(asked, "ann", 2).orElseThrow().rows();
       assertEquals(
-          List.of("ben", "Somebody who holds nothing here", "Somebody who holds nothing here"),
+          List.of("ben", "A user with no role in this partnership", "A user with no role in this partnership"),
           rest.stream().map(RefusedCommandView::name).toList());
       assertEquals(List.of(), page(asked, "ann", 3).orElseThrow().rows());
       assertEquals(Optional.empty(), rest.get(1).reference());

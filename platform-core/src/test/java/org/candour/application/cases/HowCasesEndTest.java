@@ -154,7 +154,7 @@ class HowCasesEndTest {
     String lost = refer(db, who, report, Map.of());
     assertEquals("open", row(db, who, lost).status());
     assertEquals(
-        List.of("Look at a referral that began nothing"),
+        List.of("Check a referral that did not start a review"),
         due(db, who, lost).stream().map(ListRows.WorkRow::stepName).toList());
     assertTrue(due(db, who, lost).get(0).mine());
     CaseCommand anew =

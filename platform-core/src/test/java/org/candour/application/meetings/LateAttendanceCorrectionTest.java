@@ -45,8 +45,7 @@ class LateAttendanceCorrectionTest {
             .attentionItems()
             .get(0)
             .startsWith(
-                "This decision stands as it was made, but on what is known now it would not have"
-                    + " been valid. Review Panel: Not quorate: 2 of 3"),
+                "This decision remains in effect, but it would not have been valid on the" + " information now recorded. Review Panel: Not quorate: 2 of 3"),
         () -> decided.attentionItems().toString());
   }
 

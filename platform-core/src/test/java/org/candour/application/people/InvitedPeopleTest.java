@@ -260,7 +260,7 @@ class InvitedPeopleTest {
       assertEquals(Map.of(BEN, NOW), place.view().tried());
       RefusedCommandView seen =
           place.casework().record().refusals(place.ann(), 1).orElseThrow().rows().get(0);
-      assertEquals("Come in by an invitation", seen.wanted());
+      assertEquals("Accept an invitation", seen.wanted());
     }
 
     @Test
@@ -350,7 +350,7 @@ class InvitedPeopleTest {
       Fixture later = place.after(Duration.ofDays(9));
       assertThat(later.linkStatus(BEN, link)).isEqualTo(InvitationAcceptance.LinkStatus.WAITING);
       assertThat(refused(later.acceptInvitation(EVE, verified(STRANGER), link)))
-          .contains("has ended");
+          .contains("has expired");
 
       done(later.does(new InvitationCommand.ConfirmAccount(request)));
 
@@ -703,7 +703,7 @@ class InvitedPeopleTest {
     done(place.acceptInvitation(BEN, place.invited(WORKS)));
     Map.of(
             new CoverPeriod(BEN, TODAY, TODAY), "a different person to provide cover",
-            new CoverPeriod(EVE, TODAY, TODAY), "who holds something",
+            new CoverPeriod(EVE, TODAY, TODAY), "who has a role",
             new CoverPeriod(ANN, TODAY, TODAY.minusDays(1)), "the same as or after the start date",
             new CoverPeriod(ANN, TODAY.minusDays(9), TODAY.minusDays(1)), "today or in the future")
         .forEach(

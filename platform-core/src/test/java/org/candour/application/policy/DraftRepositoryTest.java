@@ -162,9 +162,9 @@ class DraftRepositoryTest {
     assertEquals(
         List.of(
             "",
-            "A program wrote it at once, and nobody has written in it since.",
-            "It says the same as version 1.",
-            "Nobody wrote in it."),
+            "It was created automatically and has not been edited since.",
+            "It is the same as version 1.",
+            "It has no changes."),
         casework(db).drafts().aside(ann).stream().map(SetAsideDraftView::left).sorted().toList());
   }
 

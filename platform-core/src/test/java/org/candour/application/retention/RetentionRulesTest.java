@@ -539,7 +539,7 @@ class RetentionRulesTest {
     done(unit.does(meeting, new RetentionCommand.PlaceHold("An inquiry.")));
     assertTrue(
         refused(unit.does(meeting, ERASE)).get(0).startsWith("The meeting has been under a legal hold"));
-    assertTrue(refused(unit.does(otherCase, ERASE)).get(0).contains("have notes about this case"));
+    assertTrue(refused(unit.does(otherCase, ERASE)).get(0).contains("Notes about this case"));
     done(unit.does(meeting, new RetentionCommand.LiftHold("The inquiry is over.")));
 
     done(unit.does(meeting, ERASE));

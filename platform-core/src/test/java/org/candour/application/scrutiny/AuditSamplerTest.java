@@ -510,7 +510,7 @@ class AuditSamplerTest {
     at.refer();
     SamplingFrame before =
         new SamplingFrame(TODAY.minusYears(2), TODAY.minusYears(1), Optional.empty());
-    assertTrue(refused(at.draws("sue", before, 4, "1")).get(0).startsWith("There is nothing to"));
+    assertTrue(refused(at.draws("sue", before, 4, "1")).get(0).startsWith("There are no cases to"));
     SamplingFrame other = new SamplingFrame(YEAR.from(), YEAR.to(), Optional.of("another kind"));
     assertTrue(
         refused(at.draws("sue", other, 4, "1")).get(0).contains("of the kind “another kind”"));

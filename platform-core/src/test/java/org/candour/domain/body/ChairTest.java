@@ -85,7 +85,7 @@ class ChairTest {
       assertTrue(chair.allows(holding("council", "director")));
       assertEquals(
           Optional.of(
-              "The head cannot chair. The chair for this case is the Service Director," + " since a serious case review is likely."),
+              "The head cannot chair. The chair for this case is the Service Director," + " because a serious case review is likely."),
           chair.refusal(holding("council", "head")));
     }
 

@@ -94,7 +94,7 @@ class MeetingProgrammeTest {
       ExpectedOccurrence due =
           expected(FOUR_A_YEAR, Optional.empty(), "2026-11-01", "2026-04-14", "2027-01-12").get(0);
       assertEquals(
-          "1 of 4 meetings held, 1 set, from 1 April 2026 to 31 March 2027. 2 more to" + " schedule by 31 March 2027.",
+          "1 of 4 meetings held, 1 scheduled, from 1 April 2026 to 31 March 2027. 2 more" + " to schedule by 31 March 2027.",
           due.says());
       assertTrue(due.open());
     }

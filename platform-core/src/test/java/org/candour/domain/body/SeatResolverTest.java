@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Milton Keynes: the review panel's council seat depends on the case (MK-A-11)")
+@DisplayName("Milton Keynes: the review panel's council place depends on the case (MK-A-11)")
 class SeatResolverTest {
   private static final LocalDate DAY = LocalDate.of(2026, 1, 14);
   private final ReviewPanelFixture panel = new ReviewPanelFixture();
@@ -51,7 +51,7 @@ class SeatResolverTest {
     @Test
     void a_colleague_from_the_council_is_told_whose_seat_it_is() {
       assertEquals(
-          "A Colleague is not a member of the Case Review Panel for this case: the council" + " seat is for the Director of Adult Services, since the subject is an adult.",
+          "A Colleague is not a member of the Case Review Panel for this case: the council" + " place is for the Director of Adult Services, because the subject is an adult.",
           panel
               .seating()
               .of(ReviewPanelFixture.person("colleague"), "A Colleague", DAY, facts)
@@ -72,9 +72,8 @@ class SeatResolverTest {
     void the_director_of_adult_services_alone_does_not_and_is_told_why() {
       assertEquals(
           List.of(
-              "the council seat is for the Director of Children's Services, since the subject is a"
-                  + " child",
-              "the council seat for the Director of Adult Services does not apply to this" + " case, because this condition is not met: the subject is an adult"),
+              "the council place is for the Director of Children's Services, because the" + " subject is a child",
+              "the council place for the Director of Adult Services does not apply to this" + " case, because this condition is not met: the subject is an adult"),
           seating("adults-director", facts).whyNot());
     }
   }
@@ -92,7 +91,7 @@ class SeatResolverTest {
     @Test
     void neither_director_is_seated_and_the_reason_says_what_is_not_known() {
       assertEquals(
-          "childrens-director is not a member of the Case Review Panel for this case: the" + " council seat depends on information that has not been recorded: the subject is" + " a child; the council seat depends on information that has not been recorded:" + " the subject is an adult.",
+          "childrens-director is not a member of the Case Review Panel for this case: the" + " council place depends on information that has not been recorded: the subject" + " is a child; the council place depends on information that has not been" + " recorded: the subject is an adult.",
           seating("childrens-director", Facts.none()).says());
     }
 
@@ -122,14 +121,14 @@ class SeatResolverTest {
     @Test
     void does_not_take_a_seat_that_allows_none() {
       assertEquals(
-          "police-deputy is not a member of the Case Review Panel for this case: the" + " Police seat cannot be filled by a deputy.",
+          "police-deputy is not a member of the Case Review Panel for this case: the" + " Police place cannot be filled by a deputy.",
           seating("police-deputy", facts).says());
     }
 
     @Test
     void from_another_agency_does_not_take_the_seat() {
       assertEquals(
-          "outside-deputy is not a member of the Case Review Panel for this case: the ICB" + " seat can only be filled by that agency’s own staff.",
+          "outside-deputy is not a member of the Case Review Panel for this case: the ICB" + " place can only be filled by that agency’s own staff.",
           seating("outside-deputy", facts).says());
     }
   }

@@ -130,7 +130,7 @@ class FieldTest {
               "born", new Value.NotKnown(),
               "kin", new Value.Choice("cousin"));
       assertEquals(
-          "“Who lives there?”, entry 1: “Relationship” takes one of: Mother, Other",
+          "“Who lives there?”, entry 1: “Relationship” must be one of: Mother, Other",
           describe(HOUSEHOLD, rows(odd)));
     }
 

@@ -102,7 +102,7 @@ class ShareOfFilledTest {
     void is_not_met_while_seat_occupancy_is_unknown() {
       QuorumVerdict verdict = evaluate(quorum, 5, 7, SeatOccupancy.notKnown());
       assertFalse(verdict.allows());
-      assertTrue(verdict.says().contains("It is not known how many seats are filled."));
+      assertTrue(verdict.says().contains("It is not known how many places are filled."));
     }
   }
 }

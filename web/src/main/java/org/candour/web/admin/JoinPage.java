@@ -22,8 +22,7 @@ public record JoinPage(
     boolean open,
     boolean signedIn) {
   private static final String ACCOUNT_BINDING_NOTICE =
-      "The account that you sign in with will be yours in this partnership. The link then works no"
-          + " more.";
+      "The account that you sign in with will become your account for this partnership." + " You can only use this link once.";
 
   private static final String NEEDS_CONFIRMATION =
       "The account you are signed in with is not verified for the email address that was invited."
@@ -55,7 +54,7 @@ public record JoinPage(
   private static String describeInvitee(InvitationDetails invited) {
     return "This link is for "
         + invited.name()
-        + (invited.first() ? ", who runs the partnership from now on." : ".");
+        + (invited.first() ? ", the partnership’s first administrator." : ".");
   }
 
   private static String joinReasons(
@@ -68,12 +67,12 @@ public record JoinPage(
 
   private static String title(InvitationDetails invited) {
     return switch (invited.standing()) {
-      case OPEN -> (invited.first() ? "Run " : "Join ") + invited.partnership();
-      case USED -> "This link has been used";
-      case IN -> "You have come in already";
-      case ENDED -> "This link has ended";
-      case REPLACED -> "There is a newer link";
-      case WITHDRAWN -> "You are not invited any more";
+      case OPEN -> (invited.first() ? "Set up " : "Join ") + invited.partnership();
+      case USED -> "This link has already been used";
+      case IN -> "Your account is ready";
+      case ENDED -> "This link has expired";
+      case REPLACED -> "This link has been replaced";
+      case WITHDRAWN -> "This invitation has been withdrawn";
       case WAITING -> "Your account is awaiting confirmation";
       case DECLINED -> "Your account was not confirmed";
       case REFUSED, OPERATOR -> "You cannot use this link";

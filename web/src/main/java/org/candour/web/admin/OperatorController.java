@@ -43,7 +43,7 @@ public class OperatorController {
   /** The operator's start URL. */
   public static final String ADDRESS = "/operator/partnerships";
 
-  private static final String TITLE = "Partnerships on this service";
+  private static final String TITLE = "Partnerships";
 
   @Inject OperatorAccessService operating;
   @Inject PageResponses pages;
@@ -81,7 +81,7 @@ public class OperatorController {
     return pages.show(
         status,
         "admin/open.vm",
-        subpage("Open a partnership").failing(!reasons.isEmpty()),
+        subpage("Create a partnership").failing(!reasons.isEmpty()),
         form.page(reasons));
   }
 
@@ -104,7 +104,7 @@ public class OperatorController {
   private Response link(IssuedInvitationLink link, HttpServletRequest request) {
     return pages.show(
         "admin/link.vm",
-        subpage("A link for " + link.name()),
+        subpage("Invitation link for " + link.name()),
         InvitationLinkPage.of(link, request));
   }
 
@@ -115,7 +115,7 @@ public class OperatorController {
     boolean closed = tenantSummary.closed().isPresent();
     return pages.show(
         "admin/closing.vm",
-        subpage((closed ? "Open again: " : "Close: ") + tenantSummary.name()),
+        subpage((closed ? "Reopen " : "Close ") + tenantSummary.name()),
         new ClosePartnershipPage(id, tenantSummary.name(), closed));
   }
 

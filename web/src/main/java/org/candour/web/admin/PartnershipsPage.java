@@ -27,19 +27,19 @@ public record PartnershipsPage(List<Row> rows) {
         tenantSummary.name(),
         day(tenantSummary.opened()),
         tenantSummary.closed().map(PartnershipsPage::day).orElse(""),
-        tenantSummary.link().map(link -> administrator(link, now)).orElse("Named by the settings"),
+        tenantSummary.link().map(link -> administrator(link, now)).orElse("Set in the service configuration"),
         tenantSummary.closed().isEmpty()
             && tenantSummary.link().filter(l -> l.taken().isEmpty()).isPresent());
   }
 
   private static String administrator(TenantSummary.Link link, Instant now) {
     return link.taken()
-        .map(taken -> "Came in on " + day(taken))
+        .map(taken -> "Accepted on " + day(taken))
         .orElseGet(
             () ->
                 now.isBefore(link.until())
-                    ? "Has not come in yet. The link ends on " + day(link.until())
-                    : "Has not come in, and the link has ended");
+                    ? "Invited. The link expires on " + day(link.until())
+                    : "Invitation expired");
   }
 
   static String day(Instant at) {

@@ -11,7 +11,7 @@ import org.candour.web.common.Urls;
 
 /** URLs, page layouts and date formatting for the closed-day pages. */
 final class CalendarUrls {
-  static final String TITLE = "Closed days";
+  static final String TITLE = "Non-working days";
 
   private CalendarUrls() {}
 

@@ -36,7 +36,7 @@ import org.candour.web.meetings.AffectedMeetings;
 @Controller
 @RequestScoped
 public class CloseDaysController {
-  private static final String TITLE = "Close a day or a period";
+  private static final String TITLE = "Add non-working days";
 
   @Inject Casework casework;
   @Inject PageCallerResolver callers;

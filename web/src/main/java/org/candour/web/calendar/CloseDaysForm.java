@@ -29,15 +29,15 @@ record CloseDaysForm(Caller caller, FormData said) {
   List<FieldError> errors() {
     List<FieldError> wrong = new ArrayList<>();
     DateInput from = DateInput.read(FROM, said);
-    from.wrong().ifPresent(w -> wrong.add(FieldError.input(FROM, "The day " + w)));
+    from.wrong().ifPresent(w -> wrong.add(FieldError.input(FROM, "The start date " + w)));
     if (from.when().isEmpty() && from.wrong().isEmpty()) {
-      wrong.add(FieldError.input(FROM, "Enter the day, or the first day"));
+      wrong.add(FieldError.input(FROM, "Enter the start date"));
     }
     DateInput.read(UNTIL, said)
         .wrong()
-        .ifPresent(w -> wrong.add(FieldError.input(UNTIL, "The last day " + w)));
+        .ifPresent(w -> wrong.add(FieldError.input(UNTIL, "The end date " + w)));
     if (said.text(NAME).isEmpty()) {
-      wrong.add(FieldError.input(NAME, "Say why it is closed"));
+      wrong.add(FieldError.input(NAME, "Enter a reason for the closure"));
     }
     return wrong;
   }

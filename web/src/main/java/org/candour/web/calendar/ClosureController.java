@@ -69,7 +69,7 @@ public class ClosureController {
     List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength(REASON, formData));
     boolean answers = closure.asked().isPresent();
     if (answers && !formData.is(ANSWER, "yes") && !formData.is(ANSWER, "no")) {
-      wrong.add(FieldError.input(ANSWER, "Choose whether you agree"));
+      wrong.add(FieldError.input(ANSWER, "Select yes if you approve this change"));
     }
     if (!wrong.isEmpty()) {
       return show(422, caller, formData, wrong);
@@ -129,7 +129,7 @@ public class ClosureController {
         status,
         "calendar/closure.vm",
         CalendarUrls.below(
-                caller, closure.asked().isPresent() ? "Do you agree?" : "Open these days again")
+                caller, closure.asked().isPresent() ? "Approve a change to non-working days" : "Remove non-working days")
             .failing(!wrong.isEmpty()),
         ClosurePage.of(closure, view, foretold, caller, formData, wrong));
   }

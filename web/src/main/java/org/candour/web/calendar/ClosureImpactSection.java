@@ -50,7 +50,7 @@ public record ClosureImpactSection(
       String to,
       String rule) {
     Row staying(boolean law) {
-      String why = law ? "Stays: the law sets it" : "Stays: national guidance sets it";
+      String why = law ? "Unchanged: set by law" : "Unchanged: set by national guidance";
       return new Row(reference, href, step, owes, from, why, rule);
     }
   }
@@ -72,19 +72,19 @@ public record ClosureImpactSection(
         foretold,
         caller,
         "late",
-        "Overdue at once",
+        "Will become overdue",
         "",
         law.negate(),
         Change.BECOMES_OVERDUE);
     addGroup(
-        groups, foretold, caller, "moved", "Due on another day", "", law.negate(), Change.MOVES);
+        groups, foretold, caller, "moved", "New due date", "", law.negate(), Change.MOVES);
     addGroup(
         groups,
         foretold,
         caller,
         "law",
-        "Limits that a law sets",
-        "Whether your closed days move these is for the partnership to confirm. Here they do.",
+        "Deadlines set by law",
+        "These deadlines will move. The partnership should confirm that its non-working" + " days apply to them.",
         law,
         Change.values());
     addUnmovedGroup(groups, foretold, caller);
@@ -109,8 +109,8 @@ public record ClosureImpactSection(
       groups.add(
           new Group(
               "stays",
-              "Limits that stay",
-              "Your office does not set these, so its closed days count in them.",
+              "Deadlines that will not change",
+              "These are not local deadlines, so your non-working days do not affect them.",
               moveds.stream()
                   .limit(MAX_ROWS)
                   .map(moved -> row(moved, caller).staying(isLaw(moved)))
@@ -150,14 +150,14 @@ public record ClosureImpactSection(
 
   private static String says(ClosureImpact foretold) {
     if (foretold.moved().isEmpty()) {
-      return "No date moves in any open case.";
+      return "No deadlines will change in any live case.";
     }
     int dates = foretold.moved().size();
-    return (dates == 1 ? "1 date moves, in " : dates + " dates move, in ")
+    return (dates == 1 ? "1 deadline will change, in " : dates + " deadlines will change, in ")
         + foretold.affectedCases()
         + " of "
         + foretold.cases()
-        + (foretold.cases() == 1 ? " open case." : " open cases.");
+        + (foretold.cases() == 1 ? " live case." : " live cases.");
   }
 
   private static Row row(ClosureImpact.Moved moved, Caller caller) {

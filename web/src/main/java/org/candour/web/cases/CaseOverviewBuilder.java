@@ -242,7 +242,7 @@ record CaseOverviewBuilder(CaseView view, CasePageFactory pages, CaseHeader head
         "Open another review in this case",
         "/reviews/open",
         view.assessment().mistake().isEmpty());
-    add(more, "How long it is kept, and holds", "/retention", view.caller().runs());
+    add(more, "Retention period and legal holds", "/retention", view.caller().runs());
     add(more, "Erase stored data", "/erasure", view.caller().runs());
     if (!head.setAside().isEmpty()) {
       more.add(Link.to("Close this case, because it was opened by mistake", head.setAside()));

@@ -44,9 +44,8 @@ record CaseErasure(CaseView view, Caller caller) {
         entry.place(),
         view.words().title(entry),
         "Entry " + entry.place() + ", " + entry.stamp().happened().words(),
-        "The case goes on as if the answer were not known: dates that were counted from it may go,"
-            + " and what was decided stays decided.",
-        "If an answer is only wrong, correct it instead.",
+        "The answer will be treated as not known. Deadlines counted from it may be" + " removed, but decisions will not change.",
+        "If an answer is wrong, correct it instead.",
         base + Urls.of("history", Long.toString(entry.place()), "erase"),
         base + "/history",
         view.tag());

@@ -136,7 +136,7 @@ public record ErasureForm(Subject ground, List<Answer> all, FormData said) {
   private List<FieldError> errors() {
     Stream<FieldError> none =
         chosen().isEmpty()
-            ? Stream.of(FieldError.input(VALUE, "Choose at least one answer to erase"))
+            ? Stream.of(FieldError.input(VALUE, "Select at least one answer to erase"))
             : Stream.empty();
     String reason = said.text(REASON);
     Stream<FieldError> unsaid =
@@ -150,7 +150,7 @@ public record ErasureForm(Subject ground, List<Answer> all, FormData said) {
   private List<FieldError> confirmationErrors() {
     return said.is(SURE, "yes")
         ? List.of()
-        : List.of(FieldError.input(SURE, "Confirm that the answers are to be erased for good"));
+        : List.of(FieldError.input(SURE, "Confirm that you understand this cannot be undone"));
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */

@@ -142,13 +142,13 @@ public record StoredDataForm(
     return pages.show(
         status,
         "erasure/stored-check.vm",
-        layout("Erase for good?", data, errors),
+        layout("Permanently erase this data?", data, errors),
         page(chosen, form, ImpactSummary.of(impact), errors));
   }
 
   private Page layout(String title, StoredData data, List<FieldError> errors) {
     String parent =
-        scope instanceof ErasureScope.Partnership ? "Records past their time" : data.title();
+        scope instanceof ErasureScope.Partnership ? "Retention and legal holds" : data.title();
     return Page.of(caller, MenuSection.CASES, title)
         .withBreadcrumbs(Link.to(parent, recordUrl(caller, scope)))
         .failing(!errors.isEmpty());

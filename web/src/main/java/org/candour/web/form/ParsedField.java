@@ -122,6 +122,6 @@ public record ParsedField(Optional<Value> value, Optional<String> wrong) {
         + "” "
         + (field.kind() == FieldKind.NUMBER
             ? "must be a whole number"
-            : "takes yes, no or not known");
+            : "must be yes, no or not known");
   }
 }

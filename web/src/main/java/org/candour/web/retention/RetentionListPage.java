@@ -19,7 +19,7 @@ import org.candour.web.erasure.StoredDataForm;
  */
 public record RetentionListPage(
     boolean set, List<RecordRow> past, boolean more, List<RecordRow> held, String storedData) {
-  static final String TITLE = "Records past their time";
+  static final String TITLE = "Retention and legal holds";
 
   /**
    * One record. Values that do not apply are empty.

@@ -77,7 +77,7 @@ public record PartnershipComparisonPage(
             d ->
                 d.median().suppressed()
                     ? "Not shown: reached by fewer than " + SuppressibleFigure.FEW
-                    : format(d.median()) + " (four in five within " + format(d.fourInFive()) + ")")
+                    : format(d.median()) + " (80% within " + format(d.fourInFive()) + ")")
         .orElse("None yet");
   }
 

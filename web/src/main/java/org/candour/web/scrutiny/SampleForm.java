@@ -62,7 +62,7 @@ record SampleForm(Caller caller, FormData said, LocalDate today, boolean isNew) 
   /** Returns the partnership's current kinds of review, plus "any". */
   List<Pick> kinds() {
     List<Pick> kinds = new ArrayList<>();
-    kinds.add(new Pick("", "Any kind of review", said.text(CONCEPT).isEmpty()));
+    kinds.add(new Pick("", "All types of review", said.text(CONCEPT).isEmpty()));
     concepts()
         .forEach(
             c ->
@@ -81,19 +81,19 @@ record SampleForm(Caller caller, FormData said, LocalDate today, boolean isNew) 
 
   List<FieldError> errors() {
     List<FieldError> wrong = new ArrayList<>();
-    errors(FROM, "The first day", wrong);
-    errors(TO, "The last day", wrong);
+    errors(FROM, "The start date", wrong);
+    errors(TO, "The end date", wrong);
     if (wrong.isEmpty() && day(TO).orElse(today).isBefore(day(FROM).orElse(today))) {
-      wrong.add(FieldError.input(TO, "The last day must be the same as or after the first day"));
+      wrong.add(FieldError.input(TO, "The end date must be the same as or after the start date"));
     }
     if (!said.text(CONCEPT).isEmpty() && !concepts().contains(said.text(CONCEPT))) {
-      wrong.add(FieldError.input(CONCEPT, "Choose a kind of review from the list"));
+      wrong.add(FieldError.input(CONCEPT, "Select a type of review from the list"));
     }
     int size = number();
     if (size < 1 || size > SampleDraw.MOST) {
       wrong.add(
           FieldError.input(
-              SIZE, "How many cases must be a whole number from 1 to " + SampleDraw.MOST));
+              SIZE, "The number of cases must be a whole number from 1 to " + SampleDraw.MOST));
     }
     if (!SampleDraw.isSeed(said.text(SEED))) {
       wrong.add(
@@ -101,7 +101,7 @@ record SampleForm(Caller caller, FormData said, LocalDate today, boolean isNew) 
               SEED,
               "The seed must be 1 to "
                   + SampleDraw.LONGEST_SEED
-                  + " letters from a to z, digits or hyphens, without spaces"));
+                  + " letters (a to z), numbers or hyphens, with no spaces"));
     }
     return wrong;
   }

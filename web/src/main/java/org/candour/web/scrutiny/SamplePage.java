@@ -67,8 +67,8 @@ public record SamplePage(
             .map(c -> "printf '%s %s' " + row.seed() + " " + c.reference() + " | sha256sum")
             .orElse(""),
         row.population().isPresent()
-            ? "The cases that were drawn come first:"
-            : "The cases that were drawn and are open to you come in this order:",
+            ? "The sampled cases should come first:"
+            : "The sampled cases that you can see should be in this order:",
         row.population().map(SamplesPage::cases).orElse(""),
         view.populationHash().orElse(""),
         "/p/" + caller.who().partnership().value() + "/people/history#entry-" + row.place());
@@ -77,40 +77,40 @@ public record SamplePage(
   private static List<AnswerLine> lines(SampleView view) {
     SampleView.Row row = view.row();
     List<AnswerLine> lines = new ArrayList<>();
-    lines.add(new AnswerLine("Drawn by", row.by() + ", " + row.capacity()));
-    lines.add(new AnswerLine("Drawn on", LondonTime.format(row.at())));
-    lines.add(new AnswerLine("Drawn from", SamplesPage.from(row)));
+    lines.add(new AnswerLine("Chosen by", row.by() + ", " + row.capacity()));
+    lines.add(new AnswerLine("Chosen on", LondonTime.format(row.at())));
+    lines.add(new AnswerLine("Chosen from", SamplesPage.from(row)));
     lines.add(
         new AnswerLine(
-            "Asked for", row.size().map(s -> asked(s, view)).orElse(SamplesPage.NOT_SHOWN)));
+            "Size requested", row.size().map(s -> asked(s, view)).orElse(SamplesPage.NOT_SHOWN)));
     lines.add(new AnswerLine("Seed", row.seed()));
     if (view.repeated().isEmpty()) {
-      lines.add(new AnswerLine("Drawn again now", SamplesPage.NOT_SHOWN));
+      lines.add(new AnswerLine("Repeat check", SamplesPage.NOT_SHOWN));
     }
     return lines;
   }
 
   private static String asked(int size, SampleView view) {
     return SamplesPage.cases(size)
-        + (view.drawn().orElse(size) < size ? ", which is more than there were" : "");
+        + (view.drawn().orElse(size) < size ? ", which is more than were available" : "");
   }
 
   private static String method(SampleView view) {
     return "Each of the "
         + view.row().population().map(SamplesPage::cases).orElse("cases")
-        + " was given a number, the SHA-256 of the seed, a space and the case's reference; "
+        + " was given a number: the SHA-256 hash of the seed, a space and the case" + " reference. The sample is "
         + (view.drawn().equals(Optional.of(1))
-            ? "the case with the lowest number was drawn."
+            ? "the case with the lowest number."
             : "the "
                 + view.drawn().map(d -> d + " ").orElse("")
-                + "cases with the lowest numbers were drawn.");
+                + "cases with the lowest numbers.");
   }
 
   private static List<String> repeated(SampleView view, Repeated again) {
     int then = view.row().population().orElseThrow();
     if (again.same()) {
       return List.of(
-          "Drawn again now with the same seed, it is the same "
+          "Repeating the selection with the same seed gives the same "
               + view.drawn().orElseThrow()
               + " of "
               + SamplesPage.cases(then)
@@ -118,11 +118,11 @@ public record SamplePage(
     }
     List<String> says = new ArrayList<>();
     says.add(
-        "The cases there are to draw from are not the same as then: there were "
+        "The eligible cases have changed: there were "
             + then
-            + ", and for you there are "
+            + ", and you can now see "
             + again.population()
-            + " now. So it is not drawn again: the cases on this page are those of "
+            + ". The selection cannot be repeated, so this page shows the sample chosen on "
             + LondonTime.format(LondonTime.dayOf(view.row().at()))
             + ".");
     if (again.added() > 0) {
@@ -131,8 +131,7 @@ public record SamplePage(
     if (again.gone() > 0) {
       says.add(
           SamplesPage.cases(again.gone())
-              + " no longer among them: what is recorded of the case was corrected, or it was"
-              + " opened by mistake.");
+              + " no longer eligible, because of a correction or because the case was" + " opened by mistake.");
     }
     return says;
   }
@@ -153,7 +152,7 @@ public record SamplePage(
 
   private static String notes(int notes) {
     return switch (notes) {
-      case 0 -> "No note yet";
+      case 0 -> "No notes";
       case 1 -> "1 note";
       default -> notes + " notes";
     };

@@ -89,7 +89,7 @@ public class SamplesController {
         ScrutinyUrls.page(caller, page.title())
             .withBreadcrumbs(
                 Link.to("Scrutiny", ScrutinyUrls.reviews(caller)),
-                Link.to("Samples for audits", ScrutinyUrls.samples(caller)))
+                Link.to("Audit samples", ScrutinyUrls.samples(caller)))
             .withBanner(FlashMessage.textFor(done)),
         page);
   }
@@ -105,7 +105,7 @@ public class SamplesController {
     return pages.show(
         status,
         "scrutiny/samples.vm",
-        ScrutinyUrls.page(caller, "Samples for audits").failing(!wrong.isEmpty()),
+        ScrutinyUrls.page(caller, "Audit samples").failing(!wrong.isEmpty()),
         SamplesPage.of(rows, form, wrong));
   }
 }

@@ -34,7 +34,7 @@ public record SamplesPage(
     ErrorSummary wrong,
     String withheld,
     List<Row> rows) {
-  static final String NOT_SHOWN = "Not shown to you";
+  static final String NOT_SHOWN = "Not available to you";
 
   public record Row(String href, String title, String when, String by, String of, String seed) {}
 
@@ -84,7 +84,7 @@ public record SamplesPage(
         .map(all -> all + " " + words)
         .orElse(
             PartnershipComparisonPage.capitalise(words)
-                + ". How many: "
+                + ". Number of cases: "
                 + NOT_SHOWN.toLowerCase(Locale.UK));
   }
 
@@ -92,10 +92,9 @@ public record SamplesPage(
   static String withheld(String of, List<SampleView.Row> rows) {
     return rows.stream().allMatch(row -> row.population().isPresent())
         ? ""
-        : "Some figures of "
+        : "Some figures for "
             + of
-            + " are not shown to you, since not every case of the partnership is open to you and"
-            + " they could tell of one that is not.";
+            + " are hidden because they could reveal a case that you cannot see.";
   }
 
   static String cases(int number) {

@@ -47,15 +47,15 @@ record ScrutinyNoteForm(FormData said) {
   List<FieldError> errors() {
     List<FieldError> wrong = new ArrayList<>();
     if (place().isEmpty() && note().isEmpty()) {
-      wrong.add(FieldError.input(NOTE, "Choose what kind of note it is"));
+      wrong.add(FieldError.input(NOTE, "Select the type of note"));
     }
     if (!place().matches("[0-9]{0," + DIGITS + "}")) {
-      wrong.add(FieldError.input("", "There is no such challenge in this case"));
+      wrong.add(FieldError.input("", "That challenge is not part of this case"));
     }
     String text = said.text(control());
     if (text.isBlank()) {
       wrong.add(
-          FieldError.input(control(), place().isEmpty() ? "Enter the note" : "Enter the answer"));
+          FieldError.input(control(), place().isEmpty() ? "Enter the note" : "Enter the partnership’s response"));
     } else if (TextInput.length(text) > FieldKind.LONGEST_NARRATIVE) {
       wrong.add(
           FieldError.input(

@@ -141,7 +141,7 @@ public record ScrutinyNotesPage(
 
   private static String by(JournalEntry entry, CaseView view) {
     String person = entry.stamp().by().person().value();
-    return view.names().getOrDefault(person, "Somebody who is no longer known here")
+    return view.names().getOrDefault(person, "A former user")
         + ", "
         + entry.stamp().by().capacity();
   }

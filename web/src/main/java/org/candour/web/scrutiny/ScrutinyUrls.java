@@ -39,7 +39,7 @@ final class ScrutinyUrls {
   static List<Link> tabs(Caller caller, String activeTab) {
     return List.of(
         new Link("Reviews", reviews(caller), activeTab.equals(reviews(caller))),
-        new Link("Samples for audits", samples(caller), activeTab.equals(samples(caller))),
-        Link.to("What was refused", Urls.of("p", caller.who().partnership().value(), "refusals")));
+        new Link("Audit samples", samples(caller), activeTab.equals(samples(caller))),
+        Link.to("Refused requests", Urls.of("p", caller.who().partnership().value(), "refusals")));
   }
 }

@@ -97,11 +97,11 @@ public class WebhooksController {
       List<FieldError> wrong,
       String done) {
     boolean sends = config.getOptionalValue("candour.address.public", String.class).isPresent();
-    Page page = Page.of(caller, MenuSection.WORK, "Other programs");
+    Page page = Page.of(caller, MenuSection.WORK, "Integrations");
     return pages.show(
         status,
         "webhooks/callbacks.vm",
-        page.withBreadcrumbs(Link.to("Mail", page.mail()))
+        page.withBreadcrumbs(Link.to("Emails", page.mail()))
             .failing(!wrong.isEmpty())
             .withBanner(done),
         WebhooksPage.of(view, caller, sends, formData, wrong));

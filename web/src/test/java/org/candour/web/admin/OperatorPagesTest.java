@@ -45,7 +45,7 @@ class OperatorPagesTest {
                 NOW));
     assertFalse(html.contains("/one/link"), html);
     assertTrue(html.contains("/two/link"), html);
-    assertTrue(html.contains("The link ends on 30 December 2026"), html);
+    assertTrue(html.contains("The link expires on 30 December 2026"), html);
     assertFalse(html.contains("/three/link"), html);
   }
 

@@ -110,7 +110,7 @@ class CalendarPagesTest {
   @Test
   void list_what_is_closed_and_what_waits() {
     String html = list(true);
-    assertTrue(html.contains("A second person is asked to agree"), html);
+    assertTrue(html.contains("Awaiting approval"), html);
     assertTrue(html.contains("Training &lt;b&gt;"), html);
     assertTrue(html.contains("Ann &lt;i&gt;, "), html);
     assertTrue(html.contains("/calendar/close\""), html);
@@ -171,12 +171,12 @@ class CalendarPagesTest {
             CalendarUrls.below(scenes.caller(), "Close"),
             form.page(impact(scenes, false, true), List.of(Link.to("The panel, 5 June", "/m"))));
     assertTrue(html.contains("href=\"/m\">The panel, 5 June"), html);
-    assertTrue(html.contains("Nothing has been closed yet."), html);
+    assertTrue(html.contains("Nothing has changed yet."), html);
     boolean moves = !impact(scenes, false, true).moved().isEmpty();
     assertEquals(moves, html.contains("No longer due"), html);
     assertEquals(moves, html.contains("/cases/T-2026-0001\""), html);
     assertEquals(moves, html.contains("cannot start until then, but is due by"), html);
-    assertTrue(html.contains("Ask a second person"), html);
+    assertTrue(html.contains("Send for approval"), html);
     assertTrue(html.contains("name=\"from-day\" value=\"5\""), html);
   }
 
@@ -190,8 +190,8 @@ class CalendarPagesTest {
             "calendar/close-form.vm",
             CalendarUrls.below(scenes().caller(), "Close"),
             form.page(wrong));
-    assertTrue(html.contains("Enter the day, or the first day"), html);
-    assertTrue(html.contains("The last day must have a day, a month and a year"), html);
+    assertTrue(html.contains("Enter the start date"), html);
+    assertTrue(html.contains("The end date must have a day, a month and a year"), html);
     assertTrue(html.contains("value=\"Training &lt;b&gt;\""), html);
   }
 
@@ -212,14 +212,14 @@ class CalendarPagesTest {
 
   @Test
   void let_the_second_person_answer_and_the_requester_cancel() {
-    assertTrue(closurePage(3, BEN).contains("Yes, it counts from now on"));
-    assertTrue(closurePage(3, BEN).contains("Asked by Ann &lt;i&gt;"));
-    assertTrue(closurePage(4, BEN).contains("again?"));
+    assertTrue(closurePage(3, BEN).contains("Yes, apply it now"));
+    assertTrue(closurePage(3, BEN).contains("Requested by Ann &lt;i&gt;"));
+    assertTrue(closurePage(4, BEN).contains("as working time?"));
     String own = closurePage(3, ANN);
-    assertFalse(own.contains("Yes, it counts from now on"), own);
-    assertTrue(own.contains("Give it up"), own);
-    assertTrue(own.contains("Nobody else is in the business unit now."), own);
-    assertFalse(closurePage(3, BEN).contains("Nobody else is in the business unit now."));
-    assertTrue(closurePage(1, BEN).contains("Why are these days worked after all?"));
+    assertFalse(own.contains("Yes, apply it now"), own);
+    assertTrue(own.contains("Withdraw the request"), own);
+    assertTrue(own.contains("There is no one else in the business unit."), own);
+    assertFalse(closurePage(3, BEN).contains("There is no one else in the business unit."));
+    assertTrue(closurePage(1, BEN).contains("Why should these be working days again?"));
   }
 }

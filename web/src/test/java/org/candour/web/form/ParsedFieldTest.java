@@ -44,7 +44,7 @@ class ParsedFieldTest {
     assertEquals(ParsedField.of(new Value.YesNo(false)), read(FieldKind.YES_NO, "no"));
     assertEquals(ParsedField.of(new Value.NotKnown()), read(FieldKind.YES_NO, "not-known"));
     assertEquals(
-        ParsedField.wrong("“How many?” takes yes, no or not known"),
+        ParsedField.wrong("“How many?” must be yes, no or not known"),
         read(FieldKind.YES_NO, "true"));
   }
 

@@ -226,11 +226,11 @@ class PeoplePagesTest {
     PeopleHistoryPage page = PeopleHistoryPage.of(history, scenes.caller());
     String html = render("history", scenes.caller(), page);
     assertTrue(page.events().get(0).words().title().endsWith("withdrawn"), html);
-    assertTrue(html.contains("Ann &lt;script&gt; O&#39;Hara ends: "), html);
+    assertTrue(html.contains("Ann &lt;script&gt; O&#39;Hara, role ended: "), html);
     assertTrue(html.contains("A new &lt;i&gt;post&lt;/i&gt;"), html);
     assertTrue(html.contains("Withdrawn in entry"), html);
     assertTrue(html.contains("A sample of 3 of 3 cases chosen for an audit"), html);
-    assertTrue(html.contains("of the kind “rapid &lt;b&gt;”, using the seed 48213377."), html);
+    assertTrue(html.contains("of type “rapid &lt;b&gt;”, using the seed 48213377."), html);
     assertFalse(html.contains("T-2026-0001"), html);
   }
 
@@ -246,7 +246,7 @@ class PeoplePagesTest {
     String html =
         render("history", scenes.caller(), PeopleHistoryPage.of(history, scenes.caller()));
     assertTrue(html.contains("A sample of cases chosen for an audit"), html);
-    assertTrue(html.contains("is not shown to you."), html);
+    assertTrue(html.contains("You cannot see the sample size"), html);
     assertFalse(html.contains("0 of 0"), html);
   }
 

@@ -169,7 +169,7 @@ class SamplePagesTest {
       List<String> kinds = form.kinds().stream().map(k -> k.value()).toList();
       assertEquals("", kinds.get(0));
       assertTrue(kinds.contains(scenes.type.concept()), kinds::toString);
-      assertTrue(list(form, List.of(), List.of()).contains("Any kind of review"));
+      assertTrue(list(form, List.of(), List.of()).contains("All types of review"));
     }
 
     @Test
@@ -179,7 +179,7 @@ class SamplePagesTest {
           "17 3 2025", form.from().day() + " " + form.from().month() + " " + form.from().year());
       assertTrue(form.seed().matches("[1-9][0-9]{7}"), form.seed());
       assertNotEquals(form.seed(), form.seed());
-      assertTrue(list(form, List.of(), List.of()).contains("None has been drawn yet"));
+      assertTrue(list(form, List.of(), List.of()).contains("No samples have been chosen yet"));
     }
 
     @Test
@@ -194,11 +194,11 @@ class SamplePagesTest {
     @Test
     void lists_what_was_drawn_without_the_numbers_that_are_not_shown() {
       String html = list(begun(false), List.of(row(7, 23), withheldRow()), List.of());
-      assertTrue(html.contains("Some figures of these samples are not shown to you"), html);
+      assertTrue(html.contains("Some figures for these samples are hidden"), html);
       assertTrue(html.contains("Sample of cases<"), html);
-      assertTrue(html.contains("How many: not shown to you"), html);
+      assertTrue(html.contains("Number of cases: not available to you"), html);
       String all = list(begun(false), List.of(row(7, 23)), List.of());
-      assertFalse(all.contains("not shown to you"), all);
+      assertFalse(all.contains("not available to you"), all);
     }
 
     @Test
@@ -221,17 +221,15 @@ class SamplePagesTest {
     @CsvSource(
         delimiter = '|',
         value = {
-          "from-day| 31| from-month| 2| from: The first day must be a real date",
-          "from-day| ''| from-month| 2| from: The first day must have a day, a month and a year",
-          "to-year| 2024| size| 1| to: The last day must be the same as or after the first day",
-          "concept| invented| size| 1| concept: Choose a kind of review from the list",
-          "size| 0| concept| ''| size: How many cases must be a whole number from 1 to 50",
-          "size| 51| concept| ''| size: How many cases must be a whole number from 1 to 50",
-          "size| ten| concept| ''| size: How many cases must be a whole number from 1 to 50",
-          "size| 99999999999| concept| ''| size: How many cases must be a whole number from 1 to"
-              + " 50",
-          "seed| Ann Carter| size| 1| seed: The seed must be 1 to 40 letters from a to z, digits or"
-              + " hyphens, without spaces",
+          "from-day| 31| from-month| 2| from: The start date must be a real date",
+          "from-day| ''| from-month| 2| from: The start date must have a day, a month and" + " a year",
+          "to-year| 2024| size| 1| to: The end date must be the same as or after the start" + " date",
+          "concept| invented| size| 1| concept: Select a type of review from the list",
+          "size| 0| concept| ''| size: The number of cases must be a whole number from 1 to 50",
+          "size| 51| concept| ''| size: The number of cases must be a whole number from 1" + " to 50",
+          "size| ten| concept| ''| size: The number of cases must be a whole number from 1" + " to 50",
+          "size| 99999999999| concept| ''| size: The number of cases must be a whole" + " number from 1 to 50",
+          "seed| Ann Carter| size| 1| seed: The seed must be 1 to 40 letters (a to z)," + " numbers or hyphens, with no spaces",
         })
     void says_what_is_wrong_at_its_field(
         String firstField, String firstValue, String other, String otherValue, String wrong) {
@@ -263,14 +261,13 @@ class SamplePagesTest {
               "23 cases referred from 1 January 2025 to 31 December 2025 with a review of" + " type “rapid review”"));
       assertTrue(
           html.contains(
-              "the SHA-256 of the seed, a space and the case&#39;s reference; the 7 cases with the"
-                  + " lowest numbers were drawn."),
+              "the SHA-256 hash of the seed, a space and the case reference. The sample is" + " the 7 cases with the lowest numbers."),
           html);
-      assertTrue(html.contains("it is the same 7 of 23 cases."));
-      assertTrue(html.contains("The references of all 23 cases"));
+      assertTrue(html.contains("gives the same 7 of 23 cases."));
+      assertTrue(html.contains("The sorted list of references for all 23 cases"));
       assertTrue(html.contains(HASH));
-      assertFalse(html.contains("not shown to you"));
-      assertFalse(html.contains("Not shown to you"));
+      assertFalse(html.contains("not available to you"));
+      assertFalse(html.contains("Not available to you"));
     }
 
     @Test
@@ -279,7 +276,7 @@ class SamplePagesTest {
       assertTrue(html.contains("/cases/T-2\""));
       assertTrue(html.contains("/cases/T-2/scrutiny\""));
       assertTrue(html.contains("Rapid review, Domestic &lt;i&gt;"));
-      for (String notes : List.of("No note yet", "1 note<", "2 notes<", "Not known")) {
+      for (String notes : List.of("No notes", "1 note<", "2 notes<", "Not known")) {
         assertTrue(html.contains(notes), notes);
       }
     }
@@ -287,18 +284,18 @@ class SamplePagesTest {
     @Test
     void says_what_has_changed_and_names_no_other_cases() {
       String html = page(sample(7, 23, new Repeated(false, 24, 2, 1)));
-      assertTrue(html.contains("there were 23, and for you there are 24 now. So it is not drawn"));
+      assertTrue(html.contains("there were 23, and you can now see 24. The selection cannot be repeated"));
       assertTrue(html.contains("2 cases added since."));
-      assertTrue(html.contains("1 case no longer among them"));
+      assertTrue(html.contains("1 case no longer eligible"));
     }
 
     @Test
     void says_plainly_what_is_not_shown_and_shows_no_number_of_cases() {
       String html = page(withheld(6));
       assertTrue(html.contains("<h1 class=\"govuk-heading-xl\">Sample of cases</h1>"));
-      assertTrue(html.contains("Some figures of this sample are not shown to you, since"), html);
-      assertEquals(2, html.split(">Not shown to you<", -1).length - 1, html);
-      assertTrue(html.contains("How many: not shown to you"), html);
+      assertTrue(html.contains("Some figures for this sample are hidden because"), html);
+      assertEquals(2, html.split(">Not available to you<", -1).length - 1, html);
+      assertTrue(html.contains("Number of cases: not available to you"), html);
       assertTrue(html.contains("/cases/T-5\""));
       for (String told : List.of("7 ", "23 ", "same", HASH, "SHA-256 <code")) {
         assertFalse(main(html).contains(told), told);
@@ -308,7 +305,7 @@ class SamplePagesTest {
     @Test
     void is_shown_where_none_of_its_cases_is_open() {
       String html = page(withheld(0));
-      assertTrue(html.contains("Some figures of this sample are not shown to you"));
+      assertTrue(html.contains("Some figures for this sample are hidden"));
       assertFalse(html.contains("T-0"));
     }
 
@@ -320,7 +317,7 @@ class SamplePagesTest {
     void of_one_case_uses_the_singular() {
       String html = page(sample(1, 1, new Repeated(true, 1, 0, 0)));
       assertTrue(html.contains("Sample of 1 case<"));
-      assertTrue(html.contains("the case with the lowest number was drawn"), html);
+      assertTrue(html.contains("the case with the lowest number."), html);
     }
   }
 }

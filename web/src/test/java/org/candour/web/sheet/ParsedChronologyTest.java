@@ -157,7 +157,7 @@ class ParsedChronologyTest {
         read.wrong().stream().map(ParsedChronology.CellError::cell).toList());
     assertTrue(read.wrong().get(1).says().startsWith("“What happened” is empty"));
     String longest = read.wrong().get(3).says();
-    assertTrue(longest.endsWith("200 characters. Make it shorter"), longest);
+    assertTrue(longest.endsWith("200 characters or fewer. Make it shorter"), longest);
   }
 
   @Test

@@ -44,7 +44,7 @@ class WebhooksPageTest {
   private static String html(WebhooksView view, boolean sends, List<FieldError> wrong) {
     return TestPageRenderer.page(
         "webhooks/callbacks.vm",
-        Page.of(SCENES.caller(), MenuSection.WORK, "Other programs"),
+        Page.of(SCENES.caller(), MenuSection.WORK, "Integrations"),
         WebhooksPage.of(view, SCENES.caller(), sends, FormData.empty(), wrong));
   }
 
@@ -63,26 +63,26 @@ class WebhooksPageTest {
             new WebhooksView(
                 List.of(program),
                 List.of(
-                    undelivered("It could not be reached.", true),
+                    undelivered("The receiving system could not be reached.", true),
                     undelivered("Status 503.", false)),
                 Optional.of(new NewSecret("c1", "cases.example.org", SECRET))),
             true,
             List.of());
     assertTrue(html.contains(SECRET.encode()), html);
-    assertTrue(html.contains("Ann &lt;b&gt; Carter holds nothing here any more"), html);
+    assertTrue(html.contains("Ann &lt;b&gt; Carter no longer has a role in the partnership"), html);
     assertEquals(2, html.split("Send again", -1).length, "what is tried by itself has no button");
-    assertTrue(html.contains("Next try: 16 March 2026 at 10:01am"), html);
+    assertTrue(html.contains("Next attempt: 16 March 2026 at 10:01am"), html);
     assertTrue(html.contains("/cases/NS-2026-0001"), html);
-    assertFalse(html.contains("tells no program yet"), html);
+    assertFalse(html.contains("Notifications are not being sent"), html);
   }
 
   @Test
   void shows_that_delivery_is_off_and_any_errors() {
     WebhooksView none = new WebhooksView(List.of(), List.of(), Optional.empty());
     String html = html(none, false, List.of(FieldError.input("address", "Enter an address")));
-    assertTrue(html.contains("tells no program yet"), html);
+    assertTrue(html.contains("Notifications are not being sent"), html);
     assertTrue(html.contains("id=\"address-error\""), html);
-    assertFalse(html.contains("What did not get through"), html);
+    assertFalse(html.contains("Undelivered notifications"), html);
   }
 
   private static WebhookCommand sent(String name, String value) {

@@ -103,7 +103,7 @@ public class NimbusOidcLogin implements OidcLogin {
             .orElseThrow(
                 () ->
                     new LoginFailedException(
-                        Why.NOT_BEGUN, "nobody began this sign-in in this browser"));
+                        Why.NOT_BEGUN, "no sign-in was started in this browser"));
     if (!response.indicatesSuccess()
         && OAuth2Error.INVALID_SCOPE.equals(response.toErrorResponse().getErrorObject())) {
       LoginRedirect retry = startLogin(attempt.to(), new Scope("openid"));
@@ -146,7 +146,7 @@ public class NimbusOidcLogin implements OidcLogin {
       return AuthorizationResponse.parse(
           URI.create(requireSettings().back() + "?" + Optional.ofNullable(query).orElse("")));
     } catch (ParseException | IllegalArgumentException e) {
-      throw new LoginFailedException(Why.NOT_BEGUN, "this is no answer of a sign-in", e);
+      throw new LoginFailedException(Why.NOT_BEGUN, "the request is not a sign-in response", e);
     }
   }
 
@@ -159,7 +159,7 @@ public class NimbusOidcLogin implements OidcLogin {
             ? !provider().metadata().supportsAuthorizationResponseIssuerParam()
             : response.getIssuer().getValue().equals(requireSettings().issuer());
     if (!issuerMatches) {
-      throw new LoginFailedException(Why.UNPROVEN, "the answer is another issuer's");
+      throw new LoginFailedException(Why.UNPROVEN, "the response is from a different issuer");
     }
     if (!response.indicatesSuccess()) {
       throw new LoginFailedException(
@@ -167,7 +167,7 @@ public class NimbusOidcLogin implements OidcLogin {
     }
     AuthorizationCode code = response.toSuccessResponse().getAuthorizationCode();
     if (code == null) {
-      throw new LoginFailedException(Why.UNPROVEN, "the answer holds no code");
+      throw new LoginFailedException(Why.UNPROVEN, "the response has no authorisation code");
     }
     return code;
   }

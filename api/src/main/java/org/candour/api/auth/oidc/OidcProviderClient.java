@@ -93,10 +93,10 @@ final class OidcProviderClient {
     try {
       return token(OIDCTokenResponseParser.parse(request.send()));
     } catch (IOException e) {
-      throw new LoginFailedException(Why.SILENT, "the issuer gives no token", e);
+      throw new LoginFailedException(Why.SILENT, "the issuer's token endpoint did not respond", e);
     } catch (ParseException e) {
       throw new LoginFailedException(
-          Why.UNPROVEN, "the issuer's answer to a code cannot be read", e);
+          Why.UNPROVEN, "the issuer's token response cannot be read", e);
     }
   }
 
@@ -107,7 +107,7 @@ final class OidcProviderClient {
     try {
       return validator.validate(token, attempt.nonce());
     } catch (BadJOSEException e) {
-      throw new LoginFailedException(Why.UNPROVEN, "the ID token does not hold", e);
+      throw new LoginFailedException(Why.UNPROVEN, "the ID token is invalid", e);
     } catch (JOSEException e) {
       throw new LoginFailedException(Why.SILENT, "the ID token cannot be checked", e);
     }
@@ -117,14 +117,14 @@ final class OidcProviderClient {
     if (!answer.indicatesSuccess()) {
       ErrorObject error = answer.toErrorResponse().getErrorObject();
       throw new LoginFailedException(
-          Why.UNPROVEN, "the issuer refuses the code: " + error.getCode());
+          Why.UNPROVEN, "the issuer rejected the code: " + error.getCode());
     }
     JWT token =
         ((com.nimbusds.openid.connect.sdk.OIDCTokenResponse) answer.toSuccessResponse())
             .getOIDCTokens()
             .getIDToken();
     if (token == null) {
-      throw new LoginFailedException(Why.UNPROVEN, "the issuer gives no ID token");
+      throw new LoginFailedException(Why.UNPROVEN, "the issuer returned no ID token");
     }
     return token;
   }
@@ -138,7 +138,7 @@ final class OidcProviderClient {
           .retrying(true)
           .build();
     } catch (MalformedURLException e) {
-      throw new LoginFailedException(Why.SILENT, "the issuer's keys have no address", e);
+      throw new LoginFailedException(Why.SILENT, "the issuer has no valid JWKS URL", e);
     }
   }
 }

@@ -39,7 +39,7 @@ public record SandboxState(
               .orElse("");
     }
     return sandboxPolicyRef.version() == 0
-        ? "the policy in force when it was opened"
+        ? "the policy that was in force when it was created"
         : "version " + sandboxPolicyRef.version() + " of your policy";
   }
 }

@@ -15,7 +15,7 @@ public record Unanimity(Electorate electorate) implements Voting {
     if (!against.isEmpty()) {
       return tally.verdict(
           VoteVerdict.State.DISAGREEMENT,
-          "Disagreement recorded: "
+          "No agreement: "
               + Sentence.and(against)
               + (against.size() == 1 ? " disagrees. " : " disagree. ")
               + tally.summary());

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Two thirds of the weight and more than half of the people must vote for it")
+@DisplayName("Two thirds of the weighted vote and more than half of the members must vote for it")
 class HurdlesTest {
   private static final String FUNDER = "funder";
   private final Attendee council = inSeat("council", FUNDER);
@@ -121,8 +121,7 @@ class HurdlesTest {
   @Test
   void the_requirement_is_described() {
     assertEquals(
-        "Members vote; needed: at least two thirds of the weight and more than half of the people,"
-            + " of the membership.",
+        "Members vote; needed: at least two thirds of the weighted vote and more than half" + " of the members, of the membership.",
         voting.words());
   }
 

@@ -50,7 +50,7 @@ class EscalationFormTest {
         TestPageRenderer.page(
             "cases/steps/step.vm", CaseHeader.subpage(view, page.heading()), page);
 
-    assertTrue(html.contains("Escalate it to Chief Executive"), html);
+    assertTrue(html.contains("Escalate to Chief Executive"), html);
     assertTrue(html.contains("name=\"reason\""), html);
     assertFalse(html.contains("name=\"option\""), html);
   }

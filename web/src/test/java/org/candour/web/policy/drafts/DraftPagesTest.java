@@ -227,11 +227,11 @@ class DraftPagesTest {
   void show_what_a_set_aside_draft_contains_and_why_it_may_be_obsolete() {
     SetAsideDraftView kept = aside("d1", "");
     List<SetAsideDraftView> all =
-        List.of(kept, aside("d2", "Nobody wrote in it."), aside("d3", "Why."));
+        List.of(kept, aside("d2", "It has no changes."), aside("d3", "Why."));
     String html = page("aside.vm", SetAsideDraftsPage.of(caller(), all, false));
     assertTrue(html.contains("Ann Carter, 14 January 2026"), html);
     assertTrue(html.contains("four &lt;of them&gt;"), html);
-    assertTrue(html.contains("This may be left over. Nobody wrote in it."), html);
+    assertTrue(html.contains("This may be left over. It has no changes."), html);
     assertTrue(html.contains("Throw away all 2"), html);
     assertTrue(html.contains("value=\"take-up\""), html);
     String beside = page("aside.vm", SetAsideDraftsPage.of(caller(), List.of(kept), true));
@@ -331,7 +331,7 @@ class DraftPagesTest {
                 FormData.empty(),
                 List.of()));
     assertFalse(not.contains("value=\"approve\""), not);
-    assertTrue(not.contains("Nobody is left who can approve it"), not);
+    assertTrue(not.contains("No one can approve this version"), not);
     assertFalse(may.contains("Nobody is left"), may);
   }
 
@@ -405,7 +405,7 @@ class DraftPagesTest {
     assertTrue(send.contains("Ben Yardley. Nobody approves what they wrote"), send);
     assertFalse(send.contains("Nobody is left"), send);
     String stuck = send(List.of(), false, List.of());
-    assertTrue(stuck.contains("Nobody is left who can approve it"), stuck);
+    assertTrue(stuck.contains("No one can approve this version"), stuck);
     assertTrue(stuck.contains("/people\""), stuck);
     String same = send(List.of("Ben Yardley"), true, List.of());
     assertTrue(same.contains("There is nothing to send yet"), same);
