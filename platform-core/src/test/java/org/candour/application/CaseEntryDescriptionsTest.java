@@ -124,9 +124,9 @@ class CaseEntryDescriptionsTest {
       46 Notice emailed: Return what you hold | To Mo Field. The task is complete when the \
       email has been sent to all recipients.
       47 Return what you hold | The notice in entry 46 was emailed to all recipients.
-      48 Put on hold | Nothing in this record can be erased.
-      49 Hold lifted
-      50 Erased as past its time
+      48 Legal hold placed | Nothing in this record can be erased.
+      49 Legal hold lifted
+      50 Erased at the end of the retention period
       51 Family member added
       52 Family member’s details changed | Sam Reed (father).
       53 Family member removed | Sam Reed (father).

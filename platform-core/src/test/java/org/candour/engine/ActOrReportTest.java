@@ -45,7 +45,9 @@ class ActOrReportTest {
 
       assertEquals(
           List.of(
-              "Review Panel: Not quorate: 2 of 3 required representatives are present." + " There is no representative from the police. To become quorate you need a" + " representative from the police."),
+              "Review Panel: Not quorate: 2 of 3 required representatives are present."
+                  + " There is no representative from the police. To become quorate you need a"
+                  + " representative from the police."),
           CaseScenario.messages(refused));
       assertEquals(Northshire.QUORUM, refused.get(0).rule().orElseThrow());
       assertEquals(Reason.Kind.RULE, refused.get(0).kind());
@@ -66,12 +68,16 @@ class ActOrReportTest {
           List.of(
               "The date and time must not be in the future. You entered 12 March 2026 at 9am.",
               "“Return what you hold” comes first, and it has not been recorded.",
-              "“What happens next” does not have that option. Select one of: “review”," + " Learning exercise, “nothing”.",
+              "“What happens next” does not have that option. Select one of: “review”,"
+                  + " Learning exercise, “nothing”.",
               "“Reasons” has no answer.",
               "This form has no question called “reason”. Did you mean “reasons”?",
               "That entry is not an earlier, invalid report of the same decision.",
-              "Review Panel: Not quorate: 2 of 3 required representatives are present." + " There is no representative from the police. To become quorate you need a" + " representative from the police.",
-              "A decision of the Review Panel can only be recorded by the business unit or" + " a member who attended."),
+              "Review Panel: Not quorate: 2 of 3 required representatives are present."
+                  + " There is no representative from the police. To become quorate you need a"
+                  + " representative from the police.",
+              "A decision of the Review Panel can only be recorded by the business unit or"
+                  + " a member who attended."),
           CaseScenario.messages(
               ((Ruling.Refused)
                       CaseScenario.referred()
@@ -126,7 +132,10 @@ class ActOrReportTest {
         Reason refused = ((Ruling.Refused) ruling).reasons().get(0);
 
         assertEquals(
-            "You cannot enter an earlier time for something you are doing now. You entered " + past.words() + ".", refused.says());
+            "You cannot enter an earlier time for something you are doing now. You entered "
+                + past.words()
+                + ".",
+            refused.says());
         assertEquals(Reason.Kind.INTEGRITY, refused.kind());
         assertTrue(refused.remedy().orElseThrow().contains("as a past event"));
       }
@@ -176,8 +185,7 @@ class ActOrReportTest {
     @Test
     void cannot_be_in_the_future_either() {
       assertEquals(
-          List.of(
-              "The date it happened must not be in the future. You entered 12 March 2026."),
+          List.of("The date it happened must not be in the future. You entered 12 March 2026."),
           CaseScenario.messages(
               ready
                   .by(PeopleFixtures.MANAGER)
@@ -235,7 +243,8 @@ class ActOrReportTest {
                 .startsWith("Recorded, but not valid: Review Panel: Not quorate"));
         assertEquals(
             Optional.of(
-                "Repeat the decision or task in line with the procedure. You can adopt" + " what was already recorded."),
+                "Repeat the decision or task in line with the procedure. You can adopt"
+                    + " what was already recorded."),
             finding.reason().remedy());
       }
 
@@ -325,11 +334,13 @@ class ActOrReportTest {
 
       assertEquals(
           List.of(
-              "3 March 2026 at 9am is too early for “What happens next”. The earliest date" + " is 5 March 2026."),
+              "3 March 2026 at 9am is too early for “What happens next”. The earliest date"
+                  + " is 5 March 2026."),
           CaseScenario.messages(refused));
       assertEquals(
           Optional.of(
-              "Enter 5 March 2026 or later. To go ahead anyway, enter a reason. It will be" + " saved in the history."),
+              "Enter 5 March 2026 or later. To go ahead anyway, enter a reason. It will be"
+                  + " saved in the history."),
           refused.get(0).remedy());
     }
 

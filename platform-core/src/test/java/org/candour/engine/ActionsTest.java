@@ -131,7 +131,8 @@ class ActionsTest {
     JournalEvent file = CaseScenario.attaches("action-1", Optional.empty());
     agreed.by(PeopleFixtures.CLERK).does(file);
     assertEquals(
-        List.of("Files can only be attached to this action by Northshire ICB or the business unit."),
+        List.of(
+            "Files can only be attached to this action by Northshire ICB or the business unit."),
         CaseScenario.messages(agreed.by(PeopleFixtures.OFFICER).isRefused(file)));
   }
 

@@ -169,7 +169,8 @@ class AgencyRepresentativeAccessTest {
         hasAccess(named.by(PeopleFixtures.CLERK).does(new TakesPartNoLonger("icb", AIDE)), AIDE));
     assertEquals(
         List.of(
-            "Representatives of Northshire ICB can only be changed by its contact for this" + " case or by the business unit."),
+            "Representatives of Northshire ICB can only be changed by its contact for this"
+                + " case or by the business unit."),
         CaseScenario.messages(named.by(AIDE).isRefused(new TakesPartNoLonger("icb", AIDE))));
   }
 
@@ -185,7 +186,8 @@ class AgencyRepresentativeAccessTest {
                 .isRefused(new TakesPartNoLonger("icb", PeopleFixtures.CLERK))));
     CaseScenario next = SET.by(PeopleFixtures.MANAGER).does(contact(AIDE, "icb"));
     assertEquals(List.of("Contact for Northshire ICB"), accessReasons(next, AIDE));
-    assertEquals(List.of("Representative of Northshire ICB"), accessReasons(next, PeopleFixtures.CLERK));
+    assertEquals(
+        List.of("Representative of Northshire ICB"), accessReasons(next, PeopleFixtures.CLERK));
   }
 
   @Test

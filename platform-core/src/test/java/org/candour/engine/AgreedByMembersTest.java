@@ -107,7 +107,8 @@ class AgreedByMembersTest {
 
     assertEquals(
         List.of(
-            "“Scrutineer's answer” was recorded before a change to the information behind" + " “What happens next”."),
+            "“Scrutineer's answer” was recorded before a change to the information behind"
+                + " “What happens next”."),
         changed.assessment().findings().stream().map(f -> f.reason().says()).toList());
     CaseScenario again =
         changed.by(PeopleFixtures.SCRUTINEER).does(CaseScenario.answers("scrutiny", "challenge"));
@@ -122,7 +123,8 @@ class AgreedByMembersTest {
 
     assertEquals(
         List.of(
-            "The deadline for “Return what you hold” passed on 13 March 2026. It can only" + " be extended before it passes."),
+            "The deadline for “Return what you hold” passed on 13 March 2026. It can only"
+                + " be extended before it passes."),
         CaseScenario.messages(
             late.by(PeopleFixtures.DIRECTOR)
                 .isRefused(extended("returns", "NS-H-03", "Fri 27 Mar 2026"))));

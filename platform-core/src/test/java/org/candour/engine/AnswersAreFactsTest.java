@@ -103,7 +103,8 @@ class AnswersAreFactsTest {
 
     assertEquals(
         List.of(
-            "“Learning exercise” cannot be chosen in this case, because the following does" + " not apply: the child is alive."),
+            "“Learning exercise” cannot be chosen in this case, because the following does"
+                + " not apply: the child is alive."),
         CaseScenario.messages(
             story
                 .by(PeopleFixtures.DIRECTOR)

@@ -111,7 +111,8 @@ class BeforeAnotherEventTest {
 
       assertEquals(
           List.of(
-              "31 March 2026 is too early for “Publish the report”. The earliest date is 1" + " April 2026."),
+              "31 March 2026 is too early for “Publish the report”. The earliest date is 1"
+                  + " April 2026."),
           CaseScenario.messages(refused));
       assertEquals("NS-H-30", refused.get(0).rule().orElseThrow().id().value());
       assertTrue(
@@ -145,7 +146,8 @@ class BeforeAnotherEventTest {
     void is_planned_by_its_owner_or_the_business_unit() {
       assertEquals(
           List.of(
-              "The date of “Publish the report” can only be set by the Director or the" + " business unit."),
+              "The date of “Publish the report” can only be set by the Director or the"
+                  + " business unit."),
           CaseScenario.messages(
               story.by(PeopleFixtures.OFFICER).isRefused(planned("Wed 1 Apr 2026"))));
     }

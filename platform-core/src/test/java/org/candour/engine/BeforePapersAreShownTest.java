@@ -98,8 +98,7 @@ class BeforePapersAreShownTest {
       assertEquals(1, story.by(PeopleFixtures.OFFICER).isRefused(forThem).size());
       JournalEvent unknown = new DeclarationsMade(PeopleFixtures.OFFICER, Set.of("no-conflit"));
       assertEquals(
-          List.of(
-              "The policy has no declaration called “no-conflit”. Did you mean “no-conflict”?"),
+          List.of("The policy has no declaration called “no-conflit”. Did you mean “no-conflict”?"),
           CaseScenario.messages(story.by(PeopleFixtures.OFFICER).isRefused(unknown)));
     }
   }
@@ -184,7 +183,9 @@ class BeforePapersAreShownTest {
       Reason why = seen(story, PeopleFixtures.CLERK).papers().get(0).against().get(0);
       assertEquals("NS-M-01", why.rule().orElseThrow().id().value());
       assertEquals(
-          "“Referral form” can only be read by the Review Panel. The form is for the panel" + " only.", why.says());
+          "“Referral form” can only be read by the Review Panel. The form is for the panel"
+              + " only.",
+          why.says());
     }
 
     @Test
@@ -279,7 +280,8 @@ class BeforePapersAreShownTest {
                   EntryFlag.Kind.NOTE, Optional.of("NS-F-01"), "“Summary” has no answer."),
               new EntryFlag(
                   EntryFlag.Kind.BREACH, Optional.of("NS-F-02"), "“Safe?” is answered No."),
-              new EntryFlag(EntryFlag.Kind.LATE, Optional.of("NS-H-01"), "Completed after the due date."));
+              new EntryFlag(
+                  EntryFlag.Kind.LATE, Optional.of("NS-H-01"), "Completed after the due date."));
       List<EntryFlag> seen =
           Engine.visibleTo(caseFile, story.assessment(), PeopleFixtures.CLERK).journal().stream()
               .filter(e -> e.what() instanceof ReviewEvent.ReviewOpened)

@@ -55,7 +55,8 @@ class BlackoutDayRulesTest {
   void around_an_event_include_both_end_dates() {
     assertEquals(
         List.of(
-            "“Family seen” cannot be on 2 March 2026: not from 25 February 2026 to 3 March" + " 2026, within 2 working days of 27 February 2026."),
+            "“Family seen” cannot be on 2 March 2026: not from 25 February 2026 to 3 March"
+                + " 2026, within 2 working days of 27 February 2026."),
         CaseScenario.messages(story.by(PeopleFixtures.DIRECTOR).isRefused(done("visit"))));
     assertEquals(1, story.by(PeopleFixtures.DIRECTOR).isRefused(planned("Tue 3 Mar 2026")).size());
     assertTrue(
@@ -85,7 +86,9 @@ class BlackoutDayRulesTest {
     assertTrue(corrected.last().verdict().effective());
     assertEquals(
         List.of(
-            "Corrected to a date that the procedure does not allow. “Family seen” cannot" + " be on 3 March 2026: not from 25 February 2026 to 3 March 2026, within 2" + " working days of 27 February 2026."),
+            "Corrected to a date that the procedure does not allow. “Family seen” cannot"
+                + " be on 3 March 2026: not from 25 February 2026 to 3 March 2026, within 2"
+                + " working days of 27 February 2026."),
         corrected.last().verdict().marks().stream().map(EntryFlag::says).toList());
     CaseScenario allowed =
         done.on("Fri 6 Mar 2026 9:00")

@@ -394,8 +394,7 @@ class CaseAccessReasonsTest {
     void but_the_last_of_the_business_unit_stays() {
       CaseScenario caseScenario = excluded(ASSISTANT);
       assertEquals(
-          List.of(
-              "This would leave no one in the business unit able to open the case."),
+          List.of("This would leave no one in the business unit able to open the case."),
           messages(
               caseScenario
                   .by(PeopleFixtures.MANAGER)

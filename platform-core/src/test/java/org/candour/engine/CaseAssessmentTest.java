@@ -122,7 +122,8 @@ class CaseAssessmentTest {
       assertEquals(WAITS, story.step("family").state());
       assertEquals(
           List.of(
-              "More information is needed to tell whether “Tell the family” applies to" + " this case. Confirm the following: the child died."),
+              "More information is needed to tell whether “Tell the family” applies to"
+                  + " this case. Confirm the following: the child died."),
           CaseScenario.messages(story.step("family").waitsFor()));
     }
 
@@ -274,11 +275,13 @@ class CaseAssessmentTest {
       assertEquals(
           List.of(
               "“Return what you hold” comes first, and it has not been recorded.",
-              "2 March 2026 at 9am is too early for “What happens next”. The earliest date" + " is 5 March 2026."),
+              "2 March 2026 at 9am is too early for “What happens next”. The earliest date"
+                  + " is 5 March 2026."),
           CaseScenario.messages(decide.refused()));
       assertEquals(
           List.of(
-              "“Learning exercise” cannot be chosen in this case, because the following" + " does not apply: the child is alive."),
+              "“Learning exercise” cannot be chosen in this case, because the following"
+                  + " does not apply: the child is alive."),
           CaseScenario.messages(decide.options().get(1).refused()));
       assertEquals("reasons", decide.asks().get(0).field().id());
     }
@@ -334,7 +337,8 @@ class CaseAssessmentTest {
 
       assertEquals(
           List.of(
-              "2 March 2026 at 10am is too early for “What happens next”. The earliest" + " date is 5 March 2026."),
+              "2 March 2026 at 10am is too early for “What happens next”. The earliest"
+                  + " date is 5 March 2026."),
           CaseScenario.messages(early.refused()));
       assertTrue(
           CaseScenario.referred()

@@ -120,7 +120,9 @@ class CaseDeadlinesTest {
       assertEquals(StepDeadline.State.MET_LATE, story.due("notice", "NS-H-01").state());
       assertEquals(
           List.of(
-              "Completed after the due date: 1 working day late. How this date is worked" + " out: 6 March 2026: 5 working days after 27 February 2026 (counted as day" + " 0), not counting weekends. Counted from: the council became aware."),
+              "Completed after the due date: 1 working day late. How this date is worked"
+                  + " out: 6 March 2026: 5 working days after 27 February 2026 (counted as day"
+                  + " 0), not counting weekends. Counted from: the council became aware."),
           story.flagged(EntryFlag.Kind.LATE));
       assertEquals(Optional.of("NS-H-01"), story.last().verdict().marks().get(0).rule());
     }
@@ -169,7 +171,10 @@ class CaseDeadlinesTest {
       assertEquals(List.of(), story.flagged(EntryFlag.Kind.LATE));
       assertEquals(1, story.flagged(EntryFlag.Kind.NOTE).size());
       assertTrue(
-          story.flagged(EntryFlag.Kind.NOTE).get(0).startsWith("Completed after its target date. "));
+          story
+              .flagged(EntryFlag.Kind.NOTE)
+              .get(0)
+              .startsWith("Completed after its target date. "));
     }
   }
 

@@ -225,7 +225,8 @@ class CaseLevelDutiesTest {
     @Test
     void a_step_of_a_review() {
       assertEquals(
-          Optional.of("Select one of the case’s own tasks, or select the review that it belongs to."),
+          Optional.of(
+              "Select one of the case’s own tasks, or select the review that it belongs to."),
           referred.by(PeopleFixtures.MANAGER).isRefused(done("request")).get(0).remedy());
     }
 

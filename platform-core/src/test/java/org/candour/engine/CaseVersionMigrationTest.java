@@ -145,10 +145,13 @@ class CaseVersionMigrationTest {
       assertEquals(List.of(), against(returned));
       assertEquals(
           List.of(
-              "“What happens next” is awaiting a response: “Scrutineer's answer”. Record" + " the response first."),
+              "“What happens next” is awaiting a response: “Scrutineer's answer”. Record"
+                  + " the response first."),
           against(CaseScenario.referred().decided("review")));
       assertEquals(
-          List.of("There is an unresolved disagreement on “What happens next”. Settle the" + " disagreement first."),
+          List.of(
+              "There is an unresolved disagreement on “What happens next”. Settle the"
+                  + " disagreement first."),
           against(returned.by(PeopleFixtures.DIRECTOR).does(CaseScenario.disagree())));
     }
 
@@ -170,7 +173,8 @@ class CaseVersionMigrationTest {
       assertEquals(List.of(), against(planned));
       assertEquals(
           List.of(
-              "“What happens next” was due to be decided on 11 March 2026 at 2pm, but no" + " decision has been recorded. Record the decision, or set a new date."),
+              "“What happens next” was due to be decided on 11 March 2026 at 2pm, but no"
+                  + " decision has been recorded. Record the decision, or set a new date."),
           against(planned.on("Wed 11 Mar 2026 14:30")));
     }
 
@@ -180,7 +184,8 @@ class CaseVersionMigrationTest {
           Northshire.version(2, TestDates.day("Mon 1 Jun 2026"), PathwayFixtures.forumReview());
       assertEquals(
           List.of(
-              "Version 2 no longer includes “Rapid review”. Keep the case on its current" + " version until it ends."),
+              "Version 2 no longer includes “Rapid review”. Keep the case on its current"
+                  + " version until it ends."),
           new VersionTrial(new FrameworkHistory(List.of(Northshire.FIRST, lacking)), lacking)
               .runOn(story.caseFile(), story.now().instant()).against().stream()
                   .map(r -> r.says() + " " + r.remedy().orElse(""))

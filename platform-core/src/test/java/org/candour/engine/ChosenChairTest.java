@@ -60,7 +60,8 @@ class ChosenChairTest {
 
     assertTrue(
         notes.contains(
-            "The chair was absent. The Review Panel chose the Member for icb to chair this" + " meeting."),
+            "The chair was absent. The Review Panel chose the Member for icb to chair this"
+                + " meeting."),
         notes::toString);
   }
 

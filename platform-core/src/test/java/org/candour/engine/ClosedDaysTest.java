@@ -74,14 +74,20 @@ class ClosedDaysTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "Fri 30 Jan 2026 | Thu 29 Jan 2026 | The end date must be the same as or after the" + " start date.",
+        "Fri 30 Jan 2026 | Thu 29 Jan 2026 | The end date must be the same as or after the"
+            + " start date.",
         "Fri 30 Jan 2026 | Sat 30 Jan 2027"
             + " | From 30 January 2026 to 30 January 2027 is more than 31 days.",
-        "Fri 28 Jan 2028 | Fri 28 Jan 2028 | The dates must be between 1 year ago and 2" + " years from now.",
-        "Fri 10 Jan 2025 | Fri 10 Jan 2025 | The dates must be between 1 year ago and 2" + " years from now.",
-        "Sat 31 Jan 2026 | Sat 31 Jan 2026 | 31 January 2026 is already a non-working day:" + " Saturday.",
-        "Fri 3 Apr 2026 | Fri 3 Apr 2026 | 3 April 2026 is already a non-working day: Good" + " Friday.",
-        "Fri 3 Apr 2026 | Mon 6 Apr 2026 | Every day from 3 April 2026 to 6 April 2026 is" + " already a non-working day."
+        "Fri 28 Jan 2028 | Fri 28 Jan 2028 | The dates must be between 1 year ago and 2"
+            + " years from now.",
+        "Fri 10 Jan 2025 | Fri 10 Jan 2025 | The dates must be between 1 year ago and 2"
+            + " years from now.",
+        "Sat 31 Jan 2026 | Sat 31 Jan 2026 | 31 January 2026 is already a non-working day:"
+            + " Saturday.",
+        "Fri 3 Apr 2026 | Fri 3 Apr 2026 | 3 April 2026 is already a non-working day: Good"
+            + " Friday.",
+        "Fri 3 Apr 2026 | Mon 6 Apr 2026 | Every day from 3 April 2026 to 6 April 2026 is"
+            + " already a non-working day."
       })
   void is_refused_with_a_message_if_the_dates_are_implausible(
       String from, String until, String says) {
@@ -124,7 +130,9 @@ class ClosedDaysTest {
           "The dates are in the past, so a colleague must approve the change.",
           asked.last().verdict().marks().get(0).says());
       assertEquals(
-          List.of("9 January 2026 is already awaiting approval as a non-working day: Staff" + " training."),
+          List.of(
+              "9 January 2026 is already awaiting approval as a non-working day: Staff"
+                  + " training."),
           asked.refused(closed("Fri 9 Jan 2026")));
     }
 
@@ -181,7 +189,8 @@ class ClosedDaysTest {
           List.of("Enter why these should be working days again."),
           closed.refused(new DaysOpened(place, false, Map.of())));
       assertEquals(
-          List.of("That closure could not be found."), closed.refused(new DaysOpened(1, false, WHY)));
+          List.of("That closure could not be found."),
+          closed.refused(new DaysOpened(1, false, WHY)));
     }
 
     @Test

@@ -114,9 +114,7 @@ class CorrectionTest {
       List<Reason> refused = story.by(PeopleFixtures.MANAGER).isRefused(two);
       assertEquals(
           List.of("You can only correct one answer at a time."), CaseScenario.messages(refused));
-      assertEquals(
-          Optional.of("Correct “The child died” separately."),
-          refused.get(0).remedy());
+      assertEquals(Optional.of("Correct “The child died” separately."), refused.get(0).remedy());
     }
 
     @Test
@@ -171,8 +169,7 @@ class CorrectionTest {
                         ? withdraws(note)
                         : corrects(note, field, moment("Fri 27 Feb 2026")));
         assertEquals(
-            List.of(
-                "Only the scrutineer who wrote this note can correct it."),
+            List.of("Only the scrutineer who wrote this note can correct it."),
             CaseScenario.messages(refused));
       }
     }
@@ -412,7 +409,9 @@ class CorrectionTest {
 
       assertEquals(place, finding.place());
       assertEquals(
-          "This decision remains in effect, but it would not have been valid on the" + " information now recorded. “Learning exercise” cannot be chosen in this case," + " because the following does not apply: the child is alive.",
+          "This decision remains in effect, but it would not have been valid on the"
+              + " information now recorded. “Learning exercise” cannot be chosen in this case,"
+              + " because the following does not apply: the child is alive.",
           finding.reason().says());
       assertEquals("NS-I-03", finding.reason().rule().orElseThrow().id().value());
     }
@@ -452,8 +451,7 @@ class CorrectionTest {
               .does(corrects(FACTS, "died", yes()));
 
       assertEquals(1, other.assessment().findings().size());
-      assertTrue(
-          other.assessment().findings().get(0).reason().says().contains("cannot chair"));
+      assertTrue(other.assessment().findings().get(0).reason().says().contains("cannot chair"));
     }
 
     @Test
@@ -511,7 +509,8 @@ class CorrectionTest {
       assertTrue(
           says.get(0)
               .startsWith(
-                  "This decision remains in effect, but it would not have been valid on" + " the information now recorded. Review Panel: Not quorate: 2 of 3"));
+                  "This decision remains in effect, but it would not have been valid on"
+                      + " the information now recorded. Review Panel: Not quorate: 2 of 3"));
       assertEquals(StepStatus.State.MET, corrected.step("what-next").state());
     }
 

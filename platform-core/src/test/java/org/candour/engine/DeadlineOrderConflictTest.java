@@ -59,7 +59,8 @@ class DeadlineOrderConflictTest {
   void is_reported_with_a_message() {
     assertEquals(
         List.of(
-            "“Assess it” would be due by 10 March 2026. “Tell the regulator” cannot start" + " until then, but is due by 9 March 2026"),
+            "“Assess it” would be due by 10 March 2026. “Tell the regulator” cannot start"
+                + " until then, but is due by 9 March 2026"),
         closing("Wed 4 Mar 2026", story(PathwayFixtures.after("assess"))));
   }
 

@@ -66,15 +66,15 @@ class DisagreementTest {
               .isRefused(decides("review", all.voting(all.votes().subList(0, 2))));
 
       assertTrue(refused.get(0).says().startsWith("Not agreed yet: 2 for, 0 against."));
-      assertEquals(
-          Optional.of("Record a vote for every voting member."), refused.get(0).remedy());
+      assertEquals(Optional.of("Record a vote for every voting member."), refused.get(0).remedy());
     }
 
     @Test
     void no_longer_decides_after_escalation() {
       assertEquals(
           List.of(
-              "There was no agreement on “What happens next”, so it has been escalated to" + " the Chief Executive."),
+              "There was no agreement on “What happens next”, so it has been escalated to"
+                  + " the Chief Executive."),
           CaseScenario.messages(
               ready
                   .by(PeopleFixtures.DIRECTOR)
@@ -101,7 +101,9 @@ class DisagreementTest {
     @Test
     void only_when_there_is_something_to_decide() {
       assertEquals(
-          List.of("“What happens next” is not awaiting a decision, so you cannot record a" + " disagreement."),
+          List.of(
+              "“What happens next” is not awaiting a decision, so you cannot record a"
+                  + " disagreement."),
           CaseScenario.messages(
               CaseScenario.referred().by(PeopleFixtures.DIRECTOR).isRefused(disagree())));
       assertEquals(
@@ -142,8 +144,7 @@ class DisagreementTest {
           new DecisionEvent.DisagreementRaised("r1", "method", Map.of(), Optional.empty());
 
       assertEquals(
-          List.of(
-              "The escalation route for “Method of the review” is not set in the policy."),
+          List.of("The escalation route for “Method of the review” is not set in the policy."),
           CaseScenario.messages(ready.by(PeopleFixtures.DIRECTOR).isRefused(onMethod)));
     }
   }
@@ -165,7 +166,9 @@ class DisagreementTest {
     @Test
     void by_no_other_level() {
       assertEquals(
-          List.of("Only the Chief Executive can do this: “Settle the disagreement: What" + " happens next”."),
+          List.of(
+              "Only the Chief Executive can do this: “Settle the disagreement: What"
+                  + " happens next”."),
           CaseScenario.messages(up.by(PeopleFixtures.COMMISSIONER).isRefused(settles("review"))));
       assertEquals(1, up.by(PeopleFixtures.DIRECTOR).isRefused(settles("review")).size());
     }
@@ -189,7 +192,8 @@ class DisagreementTest {
 
       assertEquals(
           List.of(
-              "Who settles “What happens next” in this case depends on information that" + " has not been recorded."),
+              "Who settles “What happens next” in this case depends on information that"
+                  + " has not been recorded."),
           CaseScenario.messages(unknown.by(PeopleFixtures.CHIEF).isRefused(settles("review"))));
       assertEquals(
           Optional.of("Confirm the following in the case details: the child died."),
@@ -208,7 +212,8 @@ class DisagreementTest {
           CaseScenario.messages(refused));
       assertEquals(
           Optional.of(
-              "The decision goes to the Review Panel first. Record their disagreement" + " before you escalate it."),
+              "The decision goes to the Review Panel first. Record their disagreement"
+                  + " before you escalate it."),
           refused.get(0).remedy());
     }
 

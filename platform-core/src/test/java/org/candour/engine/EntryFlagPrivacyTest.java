@@ -56,7 +56,8 @@ class EntryFlagPrivacyTest {
 
     assertEquals(
         List.of(
-            "Completed after the due date. The date is not shown because it is calculated" + " from personal information."),
+            "Completed after the due date. The date is not shown because it is calculated"
+                + " from personal information."),
         late.flagged(EntryFlag.Kind.LATE));
     assertTrue(late.due("family", "NS-H-09").says().contains("17 March 2026"));
   }

@@ -149,7 +149,6 @@ class ErasureTest {
             Optional.empty());
     Ruling.Refused refused = (Ruling.Refused) Engine.validate(caseFile, erases);
     assertEquals(
-        "An erasure is permanent and cannot be withdrawn.",
-        refused.reasons().get(0).says());
+        "An erasure is permanent and cannot be withdrawn.", refused.reasons().get(0).says());
   }
 }

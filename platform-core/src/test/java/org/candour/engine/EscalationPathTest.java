@@ -91,7 +91,9 @@ class EscalationPathTest {
       assertEquals(Optional.of(day("Wed 18 Mar 2026")), due.day());
       assertEquals("the Director", due.owesName());
       assertEquals(StepDeadline.State.OPEN, due.state());
-      assertTrue(due.says().contains("Counted from the date the disagreement was escalated to the Director."));
+      assertTrue(
+          due.says()
+              .contains("Counted from the date the disagreement was escalated to the Director."));
     }
 
     @Test
@@ -126,7 +128,9 @@ class EscalationPathTest {
       List<Reason> refused = first.by(PeopleFixtures.CHIEF).isRefused(settles("review"));
 
       assertEquals(
-          List.of("“What happens next” is with the Director. You cannot skip a stage of the" + " escalation route."),
+          List.of(
+              "“What happens next” is with the Director. You cannot skip a stage of the"
+                  + " escalation route."),
           CaseScenario.messages(refused));
       assertEquals(Optional.of(Northshire.DISPUTE), refused.get(0).rule());
     }
@@ -134,7 +138,9 @@ class EscalationPathTest {
     @Test
     void by_escalating_past_the_next_level() {
       assertEquals(
-          List.of("“What happens next” must go to the Chief Executive next. You cannot skip a" + " stage."),
+          List.of(
+              "“What happens next” must go to the Chief Executive next. You cannot skip a"
+                  + " stage."),
           CaseScenario.messages(first.by(PeopleFixtures.DIRECTOR).isRefused(escalates(3))));
     }
 
@@ -185,7 +191,8 @@ class EscalationPathTest {
 
       assertEquals(
           List.of(
-              "“What happens next” is with the Scrutineer, the final stage of the" + " escalation route."),
+              "“What happens next” is with the Scrutineer, the final stage of the"
+                  + " escalation route."),
           CaseScenario.messages(third.by(PeopleFixtures.SCRUTINEER).isRefused(escalates(4))));
       assertTrue(third.offer(Offer.Act.ESCALATE_DISAGREEMENT, "what-next").isEmpty());
     }
@@ -206,7 +213,8 @@ class EscalationPathTest {
 
       assertEquals(
           List.of(
-              "No disagreement on “What happens next” has been recorded, so there is" + " nothing to escalate."),
+              "No disagreement on “What happens next” has been recorded, so there is"
+                  + " nothing to escalate."),
           CaseScenario.messages(ready.by(PeopleFixtures.DIRECTOR).isRefused(escalates(2))));
     }
 
@@ -220,7 +228,9 @@ class EscalationPathTest {
               .does(CaseScenario.answers("scrutiny", "challenge"));
 
       assertEquals(
-          List.of("“What happens next” is not awaiting a decision, so you cannot record a" + " disagreement."),
+          List.of(
+              "“What happens next” is not awaiting a decision, so you cannot record a"
+                  + " disagreement."),
           CaseScenario.messages(challenged.by(PeopleFixtures.MANAGER).isRefused(disagree())));
       assertTrue(
           CaseScenario.messages(
@@ -267,7 +277,8 @@ class EscalationPathTest {
     void are_the_only_ones_besides_the_level_itself_who_may_escalate() {
       assertEquals(
           List.of(
-              "“What happens next” can only be escalated by the Director or by those who" + " disagree."),
+              "“What happens next” can only be escalated by the Director or by those who"
+                  + " disagree."),
           CaseScenario.messages(first.by(PeopleFixtures.OFFICER).isRefused(escalates(2))));
     }
   }
@@ -279,7 +290,8 @@ class EscalationPathTest {
 
     assertEquals(
         List.of(
-            "Who next settles “What happens next” in this case depends on information that" + " has not been recorded."),
+            "Who next settles “What happens next” in this case depends on information that"
+                + " has not been recorded."),
         CaseScenario.messages(unknown.by(PeopleFixtures.DIRECTOR).isRefused(escalates(2))));
     CaseScenario known = unknown.by(PeopleFixtures.MANAGER).does(fact("died", yes()));
     assertTrue(known.by(PeopleFixtures.DIRECTOR).does(escalates(2)).last().effective());

@@ -108,7 +108,9 @@ class EveryAgencyTest {
         owedBy(new Owner.EveryAgency(Optional.of("statutory"), "every statutory agency"));
     assertEquals(Set.of("agency:council", "agency:police", "agency:icb"), owing(asked));
     List<Reason> refused = asked.by(PeopleFixtures.HEAD).isRefused(CaseScenario.returns("schools"));
-    assertEquals("Northshire Schools has not been asked for a return in this review.", refused.get(0).says());
+    assertEquals(
+        "Northshire Schools has not been asked for a return in this review.",
+        refused.get(0).says());
     assertEquals(
         Optional.of("Only every statutory agency can send this return."), refused.get(0).remedy());
   }

@@ -134,7 +134,8 @@ class ExtensionAdmissionTest {
           List.of("The deadline for “Notify the national panel” cannot be extended."),
           CaseScenario.messages(refused));
       assertEquals(
-          Optional.of("If you miss it, you can still complete the task. It will be marked as late."),
+          Optional.of(
+              "If you miss it, you can still complete the task. It will be marked as late."),
           refused.get(0).remedy());
     }
 
@@ -191,7 +192,8 @@ class ExtensionAdmissionTest {
 
       assertEquals(
           List.of(
-              "“Return what you hold” has already been completed, so its deadline cannot" + " be changed."),
+              "“Return what you hold” has already been completed, so its deadline cannot"
+                  + " be changed."),
           CaseScenario.messages(done.by(PeopleFixtures.DIRECTOR).isRefused(extended)));
     }
 

@@ -116,7 +116,8 @@ class LinkedDeadlinesTest {
               .due("answer", "NS-H-52")
               .says()
               .startsWith(
-                  "Moved to 27 March 2026, because “What follows” was extended. Original" + " deadline: 20 March 2026"));
+                  "Moved to 27 March 2026, because “What follows” was extended. Original"
+                      + " deadline: 20 March 2026"));
     }
 
     @Test

@@ -180,8 +180,7 @@ class LoopsAndBareStepsTest {
 
     assertEquals(
         List.of(
-            "Quorum is not set in the policy.",
-            "How this group decides is not set in the policy."),
+            "Quorum is not set in the policy.", "How this group decides is not set in the policy."),
         decided.flagged(org.candour.domain.journal.EntryFlag.Kind.NOTE));
   }
 }

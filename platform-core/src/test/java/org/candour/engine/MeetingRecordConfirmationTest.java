@@ -52,7 +52,8 @@ class MeetingRecordConfirmationTest {
       assertEquals(State.OPEN, byANurse.step("what-next").state());
       assertEquals(
           List.of(
-              "A member recorded this meeting’s decision. It takes effect when the" + " meeting’s chair or the business unit confirms it."),
+              "A member recorded this meeting’s decision. It takes effect when the"
+                  + " meeting’s chair or the business unit confirms it."),
           findings(byANurse));
     }
 
@@ -105,8 +106,7 @@ class MeetingRecordConfirmationTest {
       assertTrue(
           confirmed
               .flagged(EntryFlag.Kind.NOTE)
-              .contains(
-                  "A scrutineer’s challenge was still unanswered when this was confirmed."));
+              .contains("A scrutineer’s challenge was still unanswered when this was confirmed."));
     }
 
     @Test
@@ -177,8 +177,7 @@ class MeetingRecordConfirmationTest {
 
       assertEquals(State.MET, disputed.step("what-next").state());
       assertEquals(
-          List.of(
-              "One person recorded as attending this meeting says that they did not attend."),
+          List.of("One person recorded as attending this meeting says that they did not attend."),
           findings(disputed));
       assertEquals(
           List.of(), findings(disputed.by(PeopleFixtures.INSPECTOR).does(says(Answer.RIGHT))));

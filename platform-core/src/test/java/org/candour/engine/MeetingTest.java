@@ -142,8 +142,7 @@ class MeetingTest {
           empty.by(PeopleFixtures.MANAGER).isRefused(called("m9", "Mon 6 Mar 1950 14:00"));
 
       assertEquals(
-          List.of(
-              "On 6 March 1950 this group was not part of the policy in force."),
+          List.of("On 6 March 1950 this group was not part of the policy in force."),
           CaseScenario.messages(refused));
       assertEquals(Optional.of("startsAt"), refused.get(0).field());
     }
@@ -174,7 +173,8 @@ class MeetingTest {
     void attends_as_a_deputy_and_not_as_the_member() {
       assertEquals(
           List.of(
-              "This person can attend, but not as a member. This person can attend for:" + " the seat of police as a deputy."),
+              "This person can attend, but not as a member. This person can attend for:"
+                  + " the seat of police as a deputy."),
           CaseScenario.messages(
               empty
                   .by(PeopleFixtures.MANAGER)
@@ -253,7 +253,10 @@ class MeetingTest {
 
       assertEquals(
           List.of(
-              "This person is not a member of the Review Panel for this case: the" + " Northshire Schools place for the Head of Safeguarding in Schools does not" + " apply to this case, because this condition is not met: the child was of" + " school age."),
+              "This person is not a member of the Review Panel for this case: the"
+                  + " Northshire Schools place for the Head of Safeguarding in Schools does not"
+                  + " apply to this case, because this condition is not met: the child was of"
+                  + " school age."),
           CaseScenario.messages(
               baby.by(PeopleFixtures.MANAGER).isRefused(arrives(PeopleFixtures.HEAD, MEMBER))));
     }
@@ -295,7 +298,8 @@ class MeetingTest {
 
       assertEquals(
           List.of(
-              "This person is not a member of the Review Panel for this case: the" + " Northshire Police place is for the Detective Chief Inspector."),
+              "This person is not a member of the Review Panel for this case: the"
+                  + " Northshire Police place is for the Detective Chief Inspector."),
           CaseScenario.messages(refused));
       assertEquals(Reason.Kind.RULE, refused.get(0).kind());
       assertEquals(Optional.of("person"), refused.get(0).field());
@@ -408,8 +412,7 @@ class MeetingTest {
     @Test
     void is_all_that_can_be_corrected_here() {
       assertEquals(
-          List.of(
-              "You can only withdraw a record of who arrived or who chaired."),
+          List.of("You can only withdraw a record of who arrived or who chaired."),
           CaseScenario.messages(
               full.by(PeopleFixtures.MANAGER)
                   .isRefused(new CorrectionEvent.Corrected(1, "withdrawn", Map.of()))));
@@ -479,7 +482,9 @@ class MeetingTest {
     @Test
     void by_the_business_unit_or_its_members() {
       assertEquals(
-          List.of("Meetings of the Review Panel can only be managed by its members or the" + " business unit."),
+          List.of(
+              "Meetings of the Review Panel can only be managed by its members or the"
+                  + " business unit."),
           CaseScenario.messages(
               empty.by(PeopleFixtures.OFFICER).isRefused(arrives(PeopleFixtures.NURSE, MEMBER))));
       assertEquals(

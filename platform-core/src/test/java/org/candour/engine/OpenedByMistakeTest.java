@@ -104,7 +104,8 @@ class OpenedByMistakeTest {
           decided.by(PeopleFixtures.MANAGER).isRefused(mistake(Optional.empty()));
       assertEquals(
           List.of(
-              "“What happens next” was decided in this case on 11 March 2026 at 2pm:" + " “review”. Other people may be relying on that decision."),
+              "“What happens next” was decided in this case on 11 March 2026 at 2pm:"
+                  + " “review”. Other people may be relying on that decision."),
           CaseScenario.messages(refused));
       CaseScenario all =
           decided
@@ -122,7 +123,8 @@ class OpenedByMistakeTest {
     void nothing_more() {
       List<String> why =
           List.of(
-              "This case was closed on 3 March 2026 at 9am, because it was opened by" + " mistake. The correct case is NS-7.");
+              "This case was closed on 3 March 2026 at 9am, because it was opened by"
+                  + " mistake. The correct case is NS-7.");
       assertEquals(
           why,
           CaseScenario.messages(closed.by(PeopleFixtures.MANAGER).isRefused(fact("died", yes()))));

@@ -59,7 +59,9 @@ class OverrideAuthorityTest {
         judgement().refusals(asking(EntryBasis.ACT, "It suits us.", "business-manager"));
     assertEquals(1, refused.size());
     assertEquals(
-        "Only the Independent Chair can depart from this rule, and must give a reason. If" + " they have, the business unit can record it as a past event with their name and" + " reason.",
+        "Only the Independent Chair can depart from this rule, and must give a reason. If"
+            + " they have, the business unit can record it as a past event with their name and"
+            + " reason.",
         refused.get(0).remedy().orElseThrow());
     assertEquals(
         Enforcement.REFUSE,
@@ -89,7 +91,8 @@ class OverrideAuthorityTest {
   void is_flagged_as_reported_when_another_person_overrode_it() {
     OverrideContext told = asking(EntryBasis.REPORT, "The chair said so.", "business-manager");
     assertEquals(
-        "29 December is over Christmas. The business unit reports that the Independent" + " Chair agreed to depart from the rule.",
+        "29 December is over Christmas. The business unit reports that the Independent"
+            + " Chair agreed to depart from the rule.",
         judgement().verdict(told).marks().get(0).says());
     assertEquals(
         "29 December is over Christmas.",

@@ -88,8 +88,7 @@ class PeopleOfAPartnershipTest {
           appointed("c1", CAT, "icb", NominatedGroupFixture.CLINICIAN, "Mon 5 Jan 2026", Map.of());
       PeopleJournalScenario director = begun().does(post("d1", BEN, "council", "director"));
       assertEquals(
-          List.of(
-              "This appointment can only be made by the Director of Children's Services."),
+          List.of("This appointment can only be made by the Director of Children's Services."),
           director.refused(clinician));
       assertTrue(
           director
@@ -128,8 +127,7 @@ class PeopleOfAPartnershipTest {
     void to_a_seat_that_is_taken_is_refused() {
       PeopleJournalScenario taken = begun().does(lay("l1", BEN, "Mon 5 Jan 2026"));
       assertEquals(
-          List.of(
-              "The place “Lay member” on Members' Group is full: its only place is taken."),
+          List.of("The place “Lay member” on Members' Group is full: its only place is taken."),
           taken.refused(lay("l2", CAT, "Mon 2 Feb 2026")));
     }
 
@@ -266,7 +264,8 @@ class PeopleOfAPartnershipTest {
       Reason reason = seated().reasons(ends("l1", "Sun 4 Jan 2026")).get(0);
       assertEquals(
           "It starts on 5 January 2026, so it cannot end on 4 January 2026.", reason.says());
-      assertEquals(Optional.of("If the appointment was made by mistake, withdraw it."), reason.remedy());
+      assertEquals(
+          Optional.of("If the appointment was made by mistake, withdraw it."), reason.remedy());
     }
 
     @Test
@@ -306,8 +305,7 @@ class PeopleOfAPartnershipTest {
       long end = ended.last().place();
       PeopleJournalScenario followed = ended.does(lay("l2", CAT, "Sat 31 Jan 2026"));
       assertEquals(
-          List.of(
-              "The place “Lay member” on Members' Group is full: its only place is taken."),
+          List.of("The place “Lay member” on Members' Group is full: its only place is taken."),
           followed.refused(withdrawn(end)));
       assertTrue(
           ended

@@ -125,7 +125,8 @@ class PermissionsByRoleTest {
       List<Reason> refused = story.by(PeopleFixtures.MANAGER).isRefused(notified(yes()));
 
       assertEquals(
-          Optional.of("If they have already done it, record it as a past event and enter the date."),
+          Optional.of(
+              "If they have already done it, record it as a past event and enter the date."),
           refused.get(0).remedy());
     }
 
@@ -181,7 +182,8 @@ class PermissionsByRoleTest {
 
       assertEquals(
           List.of(
-              "A decision of the Review Panel can only be recorded by the business unit or" + " a member who attended."),
+              "A decision of the Review Panel can only be recorded by the business unit or"
+                  + " a member who attended."),
           CaseScenario.messages(
               ready.by(PeopleFixtures.SERGEANT).isRefused(decides("review", fullPanel()))));
       assertFalse(
@@ -217,7 +219,8 @@ class PermissionsByRoleTest {
           CaseScenario.messages(
                   ready.by(PeopleFixtures.MANAGER).isRefused(decides("review", forum)))
               .contains(
-                  "This is not a meeting of the Review Panel, which decides “What happens" + " next”."));
+                  "This is not a meeting of the Review Panel, which decides “What happens"
+                      + " next”."));
     }
 
     @Test
@@ -249,7 +252,8 @@ class PermissionsByRoleTest {
 
       assertTrue(says.contains("You do not have a role in this partnership."));
       assertTrue(
-          says.contains("A referral for “Rapid review” must come from an agency in this partnership."));
+          says.contains(
+              "A referral for “Rapid review” must come from an agency in this partnership."));
     }
 
     @Test
@@ -261,7 +265,8 @@ class PermissionsByRoleTest {
 
       assertEquals(
           List.of(
-              "You can only make a referral for your own agency. You have no role with" + " Northshire Police."),
+              "You can only make a referral for your own agency. You have no role with"
+                  + " Northshire Police."),
           CaseScenario.messages(
               child.by(PeopleFixtures.CLERK).isRefused(opened("rapid", "police"))));
       assertTrue(child.by(PeopleFixtures.CLERK).does(opened("rapid", "icb")).last().effective());
@@ -302,7 +307,8 @@ class PermissionsByRoleTest {
     void of_a_case_it_is_not_for_is_refused_and_says_why() {
       assertEquals(
           List.of(
-              "“Rapid review” is not for this case, because the following does not apply:" + " the person is a child."),
+              "“Rapid review” is not for this case, because the following does not apply:"
+                  + " the person is a child."),
           CaseScenario.messages(
               blank
                   .by(PeopleFixtures.CLERK)

@@ -45,7 +45,8 @@ class PlanTest {
 
     assertEquals(
         List.of(
-            "4 March 2026 is too early for “What happens next”. The earliest date is 5" + " March 2026."),
+            "4 March 2026 is too early for “What happens next”. The earliest date is 5"
+                + " March 2026."),
         CaseScenario.messages(refused));
   }
 
@@ -59,10 +60,12 @@ class PlanTest {
             .get(1)
             .says()
             .startsWith(
-                "24 March 2026 is after the due date for “What happens next”. The earliest" + " deadline applies. 23 March 2026: 15 working days"));
+                "24 March 2026 is after the due date for “What happens next”. The earliest"
+                    + " deadline applies. 23 March 2026: 15 working days"));
     assertEquals(
         Optional.of(
-            "Enter an earlier date if you can. To go ahead anyway, enter a reason. It will" + " be saved in the history."),
+            "Enter an earlier date if you can. To go ahead anyway, enter a reason. It will"
+                + " be saved in the history."),
         refused.get(1).remedy());
   }
 

@@ -56,7 +56,8 @@ class PolicyApprovedTest {
         two.by(ANN).does(new PersonNamed(ANN, ann), new PersonNamed(BEN, ann));
     assertEquals(
         List.of(
-            "A person with the same name and email address edited this version from" + " another account. Check that they are not the same person."),
+            "A person with the same name and email address edited this version from"
+                + " another account. Check that they are not the same person."),
         alike.does(sent(LATER)).by(BEN).does(approves).last().verdict().marks().stream()
             .map(EntryFlag::says)
             .toList());

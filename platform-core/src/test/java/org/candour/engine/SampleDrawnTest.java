@@ -89,7 +89,8 @@ class SampleDrawnTest {
   void is_refused_with_a_message_if_the_population_is_empty() {
     assertEquals(
         List.of(
-            "There are no cases to sample: you cannot see any cases referred from 1" + " January 2025 to 31 December 2025."),
+            "There are no cases to sample: you cannot see any cases referred from 1"
+                + " January 2025 to 31 December 2025."),
         scrutinised.by(BEN).refused(sample("1", 5, 0)));
   }
 

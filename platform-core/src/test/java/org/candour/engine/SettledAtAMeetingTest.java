@@ -193,7 +193,8 @@ class SettledAtAMeetingTest {
     void not_at_a_meeting_of_those_who_disagreed() {
       assertEquals(
           List.of(
-              "This is not a meeting of the Board, which must settle the disagreement on" + " “What happens next”."),
+              "This is not a meeting of the Board, which must settle the disagreement on"
+                  + " “What happens next”."),
           CaseScenario.messages(
               up
                   .by(PeopleFixtures.MANAGER)
@@ -206,7 +207,9 @@ class SettledAtAMeetingTest {
     @Test
     void not_at_a_meeting_of_a_higher_level() {
       assertEquals(
-          List.of("“What happens next” is with the Board. You cannot skip a stage of the" + " escalation route."),
+          List.of(
+              "“What happens next” is with the Board. You cannot skip a stage of the"
+                  + " escalation route."),
           CaseScenario.messages(
               up.by(PeopleFixtures.MANAGER).isRefused(settles("review", executive()))));
     }
@@ -219,7 +222,8 @@ class SettledAtAMeetingTest {
           up.by(PeopleFixtures.NURSE).does(settles("review", quorate())).last().effective());
       assertEquals(
           List.of(
-              "A decision of the Board can only be recorded by the business unit or a" + " member who attended."),
+              "A decision of the Board can only be recorded by the business unit or a"
+                  + " member who attended."),
           CaseScenario.messages(
               up.by(PeopleFixtures.OFFICER).isRefused(settles("review", quorate()))));
     }
@@ -231,7 +235,8 @@ class SettledAtAMeetingTest {
                   up.by(PeopleFixtures.MANAGER)
                       .isRefusedToReport(on("Tue 10 Mar 2026"), settles("review", quorate())))
               .contains(
-                  "The disagreement on “What happens next” was escalated on 11 March 2026" + " at 2pm. You entered 10 March 2026."));
+                  "The disagreement on “What happens next” was escalated on 11 March 2026"
+                      + " at 2pm. You entered 10 March 2026."));
     }
 
     @Test
@@ -336,8 +341,10 @@ class SettledAtAMeetingTest {
     void for_no_other() {
       assertEquals(
           List.of(
-              "There was no agreement on “What happens next”, so it has been escalated to" + " the Board.",
-              "“What happens next” has been escalated to the Board, so this meeting cannot" + " settle it."),
+              "There was no agreement on “What happens next”, so it has been escalated to"
+                  + " the Board.",
+              "“What happens next” has been escalated to the Board, so this meeting cannot"
+                  + " settle it."),
           CaseScenario.messages(up.by(PeopleFixtures.MANAGER).isRefused(planned("executive"))));
       assertEquals(1, up.by(PeopleFixtures.MANAGER).isRefused(planned("panel")).size());
     }
@@ -385,7 +392,8 @@ class SettledAtAMeetingTest {
     @Test
     void not_by_a_single_member() {
       assertEquals(
-          List.of("“What happens next” is with the Board, which can only escalate it at a meeting."),
+          List.of(
+              "“What happens next” is with the Board, which can only escalate it at a meeting."),
           CaseScenario.messages(
               up.by(PeopleFixtures.COMMISSIONER).isRefused(escalates(2, Optional.empty()))));
     }
@@ -431,7 +439,9 @@ class SettledAtAMeetingTest {
               .does(escalates(3, executive()));
 
       assertEquals(
-          List.of("“What happens next” has been escalated to the Chief Constable, so this" + " meeting cannot settle it."),
+          List.of(
+              "“What happens next” has been escalated to the Chief Constable, so this"
+                  + " meeting cannot settle it."),
           CaseScenario.messages(
               last.by(PeopleFixtures.COMMISSIONER).isRefused(settles("review", executive()))));
       assertTrue(last.by(PeopleFixtures.COMMISSIONER).does(settles("review")).last().effective());

@@ -67,7 +67,9 @@ class TieredExtensionTest {
             .effective());
     assertEquals(
         List.of(
-            "This is a longer extension than you can give. Only the Independent Scrutineer" + " can extend it that far. You can give 10 working days in total, until 23" + " March 2026: it was originally due on 9 March 2026."),
+            "This is a longer extension than you can give. Only the Independent Scrutineer"
+                + " can extend it that far. You can give 10 working days in total, until 23"
+                + " March 2026: it was originally due on 9 March 2026."),
         CaseScenario.messages(
             story
                 .by(PeopleFixtures.DIRECTOR)
@@ -97,7 +99,9 @@ class TieredExtensionTest {
   void no_extension_is_allowed_beyond_the_last_ceiling() {
     assertEquals(
         List.of(
-            "“Report in” cannot be extended that far. The longest extension allowed is 20" + " working days in total, until 8 April 2026: it was originally due on 9 March" + " 2026."),
+            "“Report in” cannot be extended that far. The longest extension allowed is 20"
+                + " working days in total, until 8 April 2026: it was originally due on 9 March"
+                + " 2026."),
         CaseScenario.messages(
             story
                 .by(PeopleFixtures.SCRUTINEER)

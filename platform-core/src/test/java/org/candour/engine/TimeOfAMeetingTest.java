@@ -61,7 +61,8 @@ class TimeOfAMeetingTest {
 
       assertEquals(
           List.of(
-              "This meeting is booked for 11 March 2026 at 2pm, so you cannot record a" + " decision before then."),
+              "This meeting is booked for 11 March 2026 at 2pm, so you cannot record a"
+                  + " decision before then."),
           CaseScenario.messages(refused));
       assertTrue(refused.get(0).remedy().orElse("").contains("change the start time"));
       assertTrue(
@@ -143,7 +144,8 @@ class TimeOfAMeetingTest {
               .startsAt());
       assertEquals(
           List.of(
-              "This meeting has started and attendance has been recorded, so it cannot be" + " moved."),
+              "This meeting has started and attendance has been recorded, so it cannot be"
+                  + " moved."),
           CaseScenario.messages(
               meetingScenario
                   .on("Wed 11 Mar 2026 14:00")
@@ -221,7 +223,8 @@ class TimeOfAMeetingTest {
     void it_needs_a_reason() {
       List<Reason> refused = ahead.by(PeopleFixtures.MANAGER).isRefused(cancelled(" "));
 
-      assertEquals(List.of("Enter a reason for cancelling the meeting."), CaseScenario.messages(refused));
+      assertEquals(
+          List.of("Enter a reason for cancelling the meeting."), CaseScenario.messages(refused));
       assertEquals(Optional.of("reason"), refused.get(0).field());
     }
   }

@@ -76,7 +76,8 @@ class UnknownAndDuplicateInputTest {
 
       assertEquals(
           List.of(
-              "“What happens next” does not have that option. Select one of: “review”," + " Learning exercise, “nothing”."),
+              "“What happens next” does not have that option. Select one of: “review”,"
+                  + " Learning exercise, “nothing”."),
           messages(ready.by(PeopleFixtures.MANAGER).isRefused(decides("revue", fullPanel()))));
     }
 
@@ -189,7 +190,8 @@ class UnknownAndDuplicateInputTest {
       assertEquals(
           List.of("“Every agency was asked” has the answer no. Every agency is asked first."),
           messages(refused));
-      assertEquals(Optional.of("Change your answer once this requirement is met."), refused.get(0).remedy());
+      assertEquals(
+          Optional.of("Change your answer once this requirement is met."), refused.get(0).remedy());
     }
 
     @Test
@@ -225,8 +227,7 @@ class UnknownAndDuplicateInputTest {
       assertEquals(
           List.of("“Notify the national panel” has already been recorded."), messages(refused));
       assertEquals(
-          Optional.of("If the record is wrong, correct that entry."),
-          refused.get(0).remedy());
+          Optional.of("If the record is wrong, correct that entry."), refused.get(0).remedy());
     }
 
     @Test
@@ -285,7 +286,8 @@ class UnknownAndDuplicateInputTest {
           CaseScenario.referred().asked().by(PeopleFixtures.HEAD).isRefused(returns("schools"));
 
       assertEquals(
-          List.of("Northshire Schools has not been asked for a return in this review."), messages(refused));
+          List.of("Northshire Schools has not been asked for a return in this review."),
+          messages(refused));
       assertEquals(Optional.of("Add the agency to the review first."), refused.get(0).remedy());
     }
   }

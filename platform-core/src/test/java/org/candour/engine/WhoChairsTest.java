@@ -50,7 +50,8 @@ class WhoChairsTest {
 
       assertEquals(
           List.of(
-              "Review Panel: No chair is recorded for this meeting. The chair for this" + " case is the Director of Children's Services."),
+              "Review Panel: No chair is recorded for this meeting. The chair for this"
+                  + " case is the Director of Children's Services."),
           CaseScenario.messages(refused));
       assertEquals(Optional.of(Northshire.CHAIR), refused.get(0).rule());
       assertEquals(Optional.of("chair"), refused.get(0).field());
@@ -60,7 +61,8 @@ class WhoChairsTest {
     void is_refused_under_the_wrong_chair() {
       assertEquals(
           List.of(
-              "Review Panel: Member for icb cannot chair. The chair for this case is the" + " Director of Children's Services."),
+              "Review Panel: Member for icb cannot chair. The chair for this case is the"
+                  + " Director of Children's Services."),
           CaseScenario.messages(
               living
                   .by(PeopleFixtures.MANAGER)
@@ -95,7 +97,9 @@ class WhoChairsTest {
           CaseScenario.messages(
                   living.by(PeopleFixtures.MANAGER).isRefused(decides("review", aside)))
               .contains(
-                  "Review Panel: The chair has declared an interest in this item and" + " cannot chair it. The chair for this case is the Director of Children's" + " Services."));
+                  "Review Panel: The chair has declared an interest in this item and"
+                      + " cannot chair it. The chair for this case is the Director of Children's"
+                      + " Services."));
     }
 
     @Test
@@ -125,7 +129,8 @@ class WhoChairsTest {
             decided
                 .flagged(EntryFlag.Kind.NOTE)
                 .contains(
-                    "Review Panel: No chair is recorded for this meeting. The chair for" + " this case is the Director of Children's Services."));
+                    "Review Panel: No chair is recorded for this meeting. The chair for"
+                        + " this case is the Director of Children's Services."));
       }
     }
 
@@ -141,7 +146,13 @@ class WhoChairsTest {
 
       assertEquals(List.of(), decided.assessment().findings());
       assertTrue(
-          corrected.assessment().findings().get(0).reason().says().contains("No chair is recorded"));
+          corrected
+              .assessment()
+              .findings()
+              .get(0)
+              .reason()
+              .says()
+              .contains("No chair is recorded"));
     }
   }
 
@@ -185,7 +196,9 @@ class WhoChairsTest {
     void is_validated_item_by_item() {
       assertEquals(Optional.empty(), chaired.item("school").underChair());
       assertEquals(
-          "Review Panel: Director of Children's Services (Northshire Council) cannot" + " chair. The chair for this case is the Detective Chief Inspector, because the" + " child died.",
+          "Review Panel: Director of Children's Services (Northshire Council) cannot"
+              + " chair. The chair for this case is the Detective Chief Inspector, because the"
+              + " child died.",
           chaired.item("baby").underChair().orElseThrow().says());
       assertEquals(List.of(PeopleFixtures.DIRECTOR), chaired.item("school").mayChair());
       assertEquals(List.of(PeopleFixtures.INSPECTOR), chaired.item("baby").mayChair());
@@ -259,7 +272,8 @@ class WhoChairsTest {
       assertEquals(
           List.of(PeopleFixtures.INSPECTOR, PeopleFixtures.NURSE), two.item("school").mayChair());
       assertEquals(
-          "The chair for this case is the Director of Children's Services. No eligible" + " chair is present, so the members choose one of their number.",
+          "The chair for this case is the Director of Children's Services. No eligible"
+              + " chair is present, so the members choose one of their number.",
           two.item("school").chair());
       assertTrue(two.item("school").underChair().isPresent());
       assertEquals(Optional.empty(), chosen.item("school").underChair());

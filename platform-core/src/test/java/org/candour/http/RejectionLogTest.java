@@ -14,8 +14,7 @@ class RejectionLogTest {
 
   @Test
   void is_logged_immediately() {
-    assertEquals(
-        Optional.of("An invalid token was rejected."), watch.line(Rejection.TOKEN));
+    assertEquals(Optional.of("An invalid token was rejected."), watch.line(Rejection.TOKEN));
   }
 
   @Test
@@ -27,7 +26,8 @@ class RejectionLogTest {
     now = now.plusSeconds(60);
     assertEquals(
         Optional.of(
-            "A form with an invalid or expired security token was rejected: 10 times since" + " this was last logged."),
+            "A form with an invalid or expired security token was rejected: 10 times since"
+                + " this was last logged."),
         watch.line(Rejection.FORM));
     assertEquals(Optional.empty(), watch.line(Rejection.FORM));
   }
@@ -36,7 +36,6 @@ class RejectionLogTest {
   void is_logged_separately_for_each_kind() {
     watch.line(Rejection.FORM);
     assertEquals(
-        Optional.of("A request over the rate limit was rejected."),
-        watch.line(Rejection.FLOOD));
+        Optional.of("A request over the rate limit was rejected."), watch.line(Rejection.FLOOD));
   }
 }

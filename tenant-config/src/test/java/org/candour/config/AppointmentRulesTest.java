@@ -75,8 +75,7 @@ class AppointmentRulesTest {
       held.add(of("bob", "health", ICB));
       AppointmentValidationResult ruling = appoint(of("cat", "health", ICB), CLEAR);
       assertEquals(
-          List.of(
-              "The place “Integrated care board” on Forum is full: all 2 places are taken."),
+          List.of("The place “Integrated care board” on Forum is full: all 2 places are taken."),
           ruling.refused().stream().map(Reason::says).toList());
       assertEquals("SS-A-06", rule(ruling));
     }
@@ -112,7 +111,8 @@ class AppointmentRulesTest {
           appoint(of("ann", "health", ICB), declared("chairs-scrutiny", true));
       assertEquals(
           List.of(
-              "This person is not eligible for the seat “Integrated care board” of Forum:" + " Chairs a scrutiny committee."),
+              "This person is not eligible for the seat “Integrated care board” of Forum:"
+                  + " Chairs a scrutiny committee."),
           ruling.refused().stream().map(Reason::says).toList());
       assertEquals("SS-A-25", rule(ruling));
     }
@@ -201,7 +201,8 @@ class AppointmentRulesTest {
       AppointmentValidationResult ruling = appoint(reviewer, declared("conflict", false));
       assertEquals(
           List.of(
-              "This person is not eligible for the role of Independent Reviewer: they have" + " a role with the statutory partners."),
+              "This person is not eligible for the role of Independent Reviewer: they have"
+                  + " a role with the statutory partners."),
           ruling.refused().stream().map(Reason::says).toList());
       assertEquals("SS-B-09", rule(ruling));
     }
@@ -231,7 +232,9 @@ class AppointmentRulesTest {
       Appointment lee = of("lee", "council", new HoldsSeat("forum", "director"));
       assertEquals(
           List.of(
-              "The place “Director of Public Health” on Forum is reserved for the role of" + " Director of Public Health, which this person does not have on the start" + " date."),
+              "The place “Director of Public Health” on Forum is reserved for the role of"
+                  + " Director of Public Health, which this person does not have on the start"
+                  + " date."),
           refused(lee, CLEAR));
       held.add(of("lee", "council", new HoldsPost("public-health")));
       assertTrue(appoint(lee, CLEAR).isAccepted());
@@ -240,7 +243,9 @@ class AppointmentRulesTest {
     @Test
     void of_one_agency_is_not_filled_by_another() {
       assertEquals(
-          List.of("The place “Integrated care board” on Forum is only open to staff of" + " Southshire ICB."),
+          List.of(
+              "The place “Integrated care board” on Forum is only open to staff of"
+                  + " Southshire ICB."),
           refused(of("ann", "charity", ICB), CLEAR));
     }
 
@@ -354,7 +359,8 @@ class AppointmentRulesTest {
       held.add(of("dan", "charity", new HoldsSeat("forum", "aid")));
       assertEquals(
           List.of(
-              "The place “Director of Public Health” on Forum is vacant: no one has the" + " role of Director of Public Health.",
+              "The place “Director of Public Health” on Forum is vacant: no one has the"
+                  + " role of Director of Public Health.",
               "The place “Ward councillors” on Forum has 3 places, of which 2 are vacant.",
               "The place “Integrated care board” on Forum has 2 places, of which 1 is vacant.",
               "The place “Integrated care board” on Forum has no named deputy."),

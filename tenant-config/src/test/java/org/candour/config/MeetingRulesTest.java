@@ -33,7 +33,8 @@ class MeetingRulesTest {
   @Test
   void the_voters_the_room_and_the_casting_vote_are_described() {
     assertEquals(
-        "The statutory partners in the room vote; a simple majority of those voting" + " decides. In a tie, the chair has a casting vote, but not on financial business.",
+        "The statutory partners in the room vote; a simple majority of those voting"
+            + " decides. In a tie, the chair has a casting vote, but not on financial business.",
         forum.voting().words());
   }
 
@@ -56,10 +57,12 @@ class MeetingRulesTest {
     @Test
     void has_its_own_quorum_and_way_to_decide() {
       assertEquals(
-          "At least half of the filled places for the statutory partners. At least a third" + " of the filled places for members other than the statutory partners.",
+          "At least half of the filled places for the statutory partners. At least a third"
+              + " of the filled places for members other than the statutory partners.",
           financial.quorum().words());
       assertEquals(
-          "Members vote; needed: at least 75 of the weighted vote in places for the" + " statutory partners and more than half of the members, of the membership.",
+          "Members vote; needed: at least 75 of the weighted vote in places for the"
+              + " statutory partners and more than half of the members, of the membership.",
           financial.voting().words());
       assertEquals("SS-A-06", financial.votingRule().orElseThrow().id().value());
     }

@@ -45,7 +45,8 @@ class RemindersTest {
     assertTrue(words.contains("5 working days before the due date"), words);
     assertTrue(
         words.contains(
-            "3 working days after the due date; then the Director and the chair of the" + " Case Panel, if they belong to the agency responsible, are also notified"),
+            "3 working days after the due date; then the Director and the chair of the"
+                + " Case Panel, if they belong to the agency responsible, are also notified"),
         words);
   }
 

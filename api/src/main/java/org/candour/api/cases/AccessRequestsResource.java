@@ -32,7 +32,8 @@ import org.candour.http.MaxBodySize;
 public class AccessRequestsResource {
   private static final int MAX_BODY_BYTES = 64 * 1024;
   private static final String ACKNOWLEDGEMENT =
-      "If a case with this reference exists and you cannot see it, your request has been" + " sent to the business unit. You will be able to open the case if they grant access.";
+      "If a case with this reference exists and you cannot see it, your request has been"
+          + " sent to the business unit. You will be able to open the case if they grant access.";
 
   @Inject ApiCallerResolver callers;
   @Inject Casework casework;

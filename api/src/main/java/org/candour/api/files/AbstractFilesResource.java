@@ -89,8 +89,7 @@ public abstract class AbstractFilesResource {
   private static IncomingFile parseUpload(
       @Nullable String name, InputStream content, @Nullable String replaces, HttpHeaders headers) {
     if (name == null || name.isBlank()) {
-      throw InvalidRequestException.of(
-          "name", "Send the file name, such as “?name=Report.pdf”.");
+      throw InvalidRequestException.of("name", "Send the file name, such as “?name=Report.pdf”.");
     }
     if (replaces != null && !replaces.matches("[1-9][0-9]{0,8}")) {
       throw InvalidRequestException.of(

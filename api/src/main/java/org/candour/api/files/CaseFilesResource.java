@@ -60,7 +60,8 @@ public class CaseFilesResource extends AbstractFilesResource {
     if (review == null || step == null) {
       throw InvalidRequestException.of(
           review == null ? "review" : "step",
-          "Send both “review” and “step”, or neither to attach the file to the case as a" + " whole.");
+          "Send both “review” and “step”, or neither to attach the file to the case as a"
+              + " whole.");
     }
     return Optional.of(new ReviewStepKey(review, step));
   }

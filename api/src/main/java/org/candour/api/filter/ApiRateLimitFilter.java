@@ -19,7 +19,8 @@ public class ApiRateLimitFilter extends RateLimitFilter {
     return new ProblemException(
         Problem.of(
             ProblemType.TOO_OFTEN,
-            "Rate limit exceeded. Nothing was recorded. Try again after the number of" + " seconds in “Retry-After”."),
+            "Rate limit exceeded. Nothing was recorded. Try again after the number of"
+                + " seconds in “Retry-After”."),
         Map.of(HttpHeaders.RETRY_AFTER, Long.toString(seconds)));
   }
 }

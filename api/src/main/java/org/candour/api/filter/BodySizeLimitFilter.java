@@ -48,7 +48,9 @@ public class BodySizeLimitFilter implements ContainerRequestFilter {
     return new ProblemException(
         Problem.of(
             ProblemType.TOO_LARGE,
-            "The request body must be no larger than " + formatSize(limit) + ". Nothing was recorded."),
+            "The request body must be no larger than "
+                + formatSize(limit)
+                + ". Nothing was recorded."),
         Map.of("Connection", "close"));
   }
 

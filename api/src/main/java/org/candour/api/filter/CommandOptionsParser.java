@@ -75,7 +75,8 @@ public record CommandOptionsParser(HttpHeaders headers) {
     return new ProblemException(
         Problem.of(
             ProblemType.TAG_NEEDED,
-            "This request needs an “If-Match” header. Get the resource first and send its" + " ETag. Nothing was recorded."));
+            "This request needs an “If-Match” header. Get the resource first and send its"
+                + " ETag. Nothing was recorded."));
   }
 
   private Optional<String> ifMatch() {
@@ -86,7 +87,9 @@ public record CommandOptionsParser(HttpHeaders headers) {
     Matcher tag = TAG.matcher(header);
     if (!tag.matches()) {
       throw InvalidRequestException.of(
-          "If-Match", "“If-Match” must be a single ETag, exactly as received, including the quotation" + " marks.");
+          "If-Match",
+          "“If-Match” must be a single ETag, exactly as received, including the quotation"
+              + " marks.");
     }
     return tag.group(1);
   }
@@ -95,8 +98,7 @@ public record CommandOptionsParser(HttpHeaders headers) {
     Optional<String> key = header("Idempotency-Key");
     if (key.isPresent() && !IdempotencyKey.isValid(key.get())) {
       throw InvalidRequestException.of(
-          "Idempotency-Key",
-          "“Idempotency-Key” must be 8 to 80 characters, with no spaces.");
+          "Idempotency-Key", "“Idempotency-Key” must be 8 to 80 characters, with no spaces.");
     }
     return key;
   }

@@ -90,7 +90,8 @@ public record OutcomeResponses<T>(Function<T, Object> body, Function<T, String> 
     return new ProblemException(
         Problem.of(
                 ProblemType.CHANGED,
-                "The resource has changed since you read it. Nothing was recorded. Check" + " its latest state in “current”, then try again with the new ETag.")
+                "The resource has changed since you read it. Nothing was recorded. Check"
+                    + " its latest state in “current”, then try again with the new ETag.")
             .withCurrent(body.apply(now)),
         Map.of(HttpHeaders.ETAG, "\"" + tag.apply(now) + "\""));
   }
@@ -99,6 +100,7 @@ public record OutcomeResponses<T>(Function<T, Object> body, Function<T, String> 
     return new ProblemException(
         Problem.of(
             ProblemType.KEY_REUSED,
-            "This key was already used for a different request. Nothing was recorded. Use" + " a new key for each new request."));
+            "This key was already used for a different request. Nothing was recorded. Use"
+                + " a new key for each new request."));
   }
 }

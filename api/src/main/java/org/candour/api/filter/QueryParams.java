@@ -70,10 +70,7 @@ public final class QueryParams {
                     .orElseThrow(
                         () ->
                             InvalidRequestException.of(
-                                name,
-                                "“"
-                                    + name
-                                    + "” must be a valid date, such as 2026-01-14.")));
+                                name, "“" + name + "” must be a valid date, such as 2026-01-14.")));
   }
 
   /**
@@ -89,8 +86,7 @@ public final class QueryParams {
         .orElseThrow(
             () ->
                 InvalidRequestException.of(
-                    name,
-                    "“" + name + "” is not a valid date or time. " + JsonTimes.FORMAT_HINT));
+                    name, "“" + name + "” is not a valid date or time. " + JsonTimes.FORMAT_HINT));
   }
 
   private static Instant past(String name, EventTime when, Instant now) {

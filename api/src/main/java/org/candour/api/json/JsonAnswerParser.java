@@ -154,7 +154,8 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
                   + String.join(", ", field.options().stream().map(o -> o.id()).toList())
                   + ".";
           case DAY ->
-              "must be a valid date, such as 2026-01-14, or a partial date, such as" + " 2026-01 or 2026, "
+              "must be a valid date, such as 2026-01-14, or a partial date, such as"
+                  + " 2026-01 or 2026, "
                   + years();
           case MOMENT ->
               "must be a valid date, such as 2026-01-14, or a time with its offset, " + years();

@@ -132,7 +132,8 @@ public final class JsonRequest {
     if (node.isIntegralNumber() && node.canConvertToLong() && node.longValue() > 0) {
       return Optional.of(node.longValue());
     }
-    addError(name, "must be a whole number, 1 or more.", "Send the “place” of an entry, such as 7.");
+    addError(
+        name, "must be a whole number, 1 or more.", "Send the “place” of an entry, such as 7.");
     return Optional.empty();
   }
 

@@ -22,8 +22,6 @@ final class UnknownNameHint {
       return "Remove it.";
     }
     String listed = String.join(", ", known.stream().limit(MOST_NAMED).sorted().toList());
-    return (known.size() > MOST_NAMED ? "Valid names include: " : "Valid names: ")
-        + listed
-        + ".";
+    return (known.size() > MOST_NAMED ? "Valid names include: " : "Valid names: ") + listed + ".";
   }
 }

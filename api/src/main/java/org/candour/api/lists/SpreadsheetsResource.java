@@ -106,6 +106,7 @@ public class SpreadsheetsResource {
         .orElseThrow(
             () ->
                 InvalidRequestException.of(
-                    name, "“" + name + "” must be one of " + String.join(", ", all.keySet()) + "."));
+                    name,
+                    "“" + name + "” must be one of " + String.join(", ", all.keySet()) + "."));
   }
 }

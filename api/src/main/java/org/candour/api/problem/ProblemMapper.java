@@ -104,7 +104,8 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
     return respondWith(
         Problem.of(
                 ProblemType.FAILED,
-                "The request may not have been recorded. Check, then try again. If it" + " fails again, give the incident number to the service operator.")
+                "The request may not have been recorded. Check, then try again. If it"
+                    + " fails again, give the incident number to the service operator.")
             .withIncident(number));
   }
 

@@ -19,7 +19,9 @@ public final class Problems {
   public static Problem notSignedIn() {
     return Problem.of(
         ProblemType.NOT_SIGNED_IN,
-        "Send an access token from your organisation's identity provider as" + " “Authorization: Bearer ...”. If you sent one, it is incomplete, has expired or" + " was not issued for this service.");
+        "Send an access token from your organisation's identity provider as"
+            + " “Authorization: Bearer ...”. If you sent one, it is incomplete, has expired or"
+            + " was not issued for this service.");
   }
 
   /** Maps the status of an error raised before a resource was reached. */
@@ -31,7 +33,8 @@ public final class Problems {
       case 415 ->
           Problem.of(
               ProblemType.NOT_A_FORMAT,
-              "Send JSON with “Content-Type: application/json”. To test a framework or its" + " examples, send YAML with “Content-Type: application/yaml”.");
+              "Send JSON with “Content-Type: application/json”. To test a framework or its"
+                  + " examples, send YAML with “Content-Type: application/yaml”.");
       default ->
           status < 500
               ? Problem.of(ProblemType.BAD_INPUT, "The URL or a header cannot be read.")
@@ -47,7 +50,8 @@ public final class Problems {
     boolean onlyAuthority =
         !reasons.isEmpty() && reasons.stream().allMatch(r -> r.kind() == Reason.Kind.AUTHORITY);
     return onlyAuthority
-        ? Problem.of(ProblemType.NOT_YOURS, "None of your roles in this partnership allows this.", reasons)
+        ? Problem.of(
+            ProblemType.NOT_YOURS, "None of your roles in this partnership allows this.", reasons)
         : Problem.of(ProblemType.REFUSED, count(reasons.size()), reasons);
   }
 

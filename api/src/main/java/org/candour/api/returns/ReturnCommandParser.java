@@ -93,7 +93,9 @@ public final class ReturnCommandParser {
         seen.put(revision.getKey(), revision.getValue().intValue());
       } else {
         form.addError(
-            "seen", "must contain whole numbers.", "Send the values that you last read, such as {\"id\": 1}.");
+            "seen",
+            "must contain whole numbers.",
+            "Send the values that you last read, such as {\"id\": 1}.");
       }
     }
     return seen;

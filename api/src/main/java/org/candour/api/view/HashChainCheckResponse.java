@@ -7,6 +7,7 @@ public record HashChainCheckResponse(boolean holds, String says) {
         holds,
         holds
             ? "No entries have been changed or removed."
-            : "The hash chain is broken: an entry has been changed or removed. Contact" + " the service operator.");
+            : "The hash chain is broken: an entry has been changed or removed. Contact"
+                + " the service operator.");
   }
 }

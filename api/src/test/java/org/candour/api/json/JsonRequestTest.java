@@ -132,7 +132,8 @@ class JsonRequestTest {
               .collect(Collectors.joining(",", "{'agencies': [", "]}"));
       JsonRequest form = form(many);
       form.texts("agencies");
-      assertEquals(List.of("agencies: “agencies” has too many items. Send at most 100."), errors(form));
+      assertEquals(
+          List.of("agencies: “agencies” has too many items. Send at most 100."), errors(form));
     }
   }
 
@@ -151,7 +152,8 @@ class JsonRequestTest {
     assertEquals(
         List.of(
             "votes[1].person: “votes[1].person” is missing. Send “votes[1].person”.",
-            "votes[1].persn: “votes[1].persn” is not a recognised field. Did you mean" + " “person”?"),
+            "votes[1].persn: “votes[1].persn” is not a recognised field. Did you mean"
+                + " “person”?"),
         errors(form));
   }
 
@@ -206,10 +208,13 @@ class JsonRequestTest {
       String unknown = " If it is not known, send {\"notKnown\": true}.";
       assertEquals(
           List.of(
-              "facts.brn: “facts.brn” is not a fact or question in this policy. Did you" + " mean “born”?",
+              "facts.brn: “facts.brn” is not a fact or question in this policy. Did you"
+                  + " mean “born”?",
               "facts.known: “facts.known” (A label) must be true or false." + unknown,
               "facts.kind: “facts.kind” (A label) must be one of: harm." + unknown,
-              "facts.born: “facts.born” (A label) must be a valid date, such as" + " 2026-01-14, or a partial date, such as 2026-01 or 2026, in the years 1900" + " to 2150."
+              "facts.born: “facts.born” (A label) must be a valid date, such as"
+                  + " 2026-01-14, or a partial date, such as 2026-01 or 2026, in the years 1900"
+                  + " to 2150."
                   + unknown,
               "facts.many: “facts.many” (A label) must be a whole number." + unknown),
           errors(form));
@@ -233,7 +238,8 @@ class JsonRequestTest {
         known.parseAll(form, "facts");
         assertEquals(
             List.of(
-                "facts.name: “facts.name” (A label) must be one line of no more than 200" + " characters. If it is not known, send {\"notKnown\": true}."),
+                "facts.name: “facts.name” (A label) must be one line of no more than 200"
+                    + " characters. If it is not known, send {\"notKnown\": true}."),
             errors(form));
       }
       JsonRequest form = form("{'facts': {'name': '" + "x".repeat(200) + "'}}");

@@ -47,7 +47,8 @@ class StrictJsonParserTest {
 
     @Test
     void when_there_is_more_after_it() {
-      assertEquals("The body has extra content after the JSON object. Line 1, column 4.", error("{} {}"));
+      assertEquals(
+          "The body has extra content after the JSON object. Line 1, column 4.", error("{} {}"));
     }
 
     @Test

@@ -151,7 +151,8 @@ class PolicyApprovalTest {
     VersionView waits = done(office.sent(office.renamed(), TOMORROW));
     List<String> before =
         office.versions().find(office.who(CAT), waits.version()).orElseThrow().noted();
-    assertTrue(before.get(0).startsWith("A person with the same name wrote in it"), before::toString);
+    assertTrue(
+        before.get(0).startsWith("A person with the same name wrote in it"), before::toString);
     assertEquals(
         List.of(), office.versions().find(office.who(BEN), waits.version()).orElseThrow().noted());
     done(

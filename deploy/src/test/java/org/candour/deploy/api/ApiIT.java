@@ -202,8 +202,7 @@ class ApiIT {
     team.post(at, "{'do': 'lift-hold', 'reason': 'Over.'}").expectStatus(200);
     team.post(at, "{'do': 'erase-record'}").expectStatus(400);
     String erase = "{'do': 'erase-record', 'confirm': 'cannot be undone'}";
-    assertTrue(
-        team.post(at, erase).expectStatus(422).reasons().contains("not set in the policy"));
+    assertTrue(team.post(at, erase).expectStatus(422).reasons().contains("not set in the policy"));
   }
 
   @Test
@@ -273,7 +272,8 @@ class ApiIT {
     assertTrue(itself.path("steps").toString().contains("serious-incident-notification"));
     String done = "{'do': 'do-step', 'step': 'serious-incident-notification'}";
     String at = MK + "/cases/" + reference + "/entries";
-    assertTrue(team.post(at, done).expectStatus(422).reasons().contains("More information is needed"));
+    assertTrue(
+        team.post(at, done).expectStatus(422).reasons().contains("More information is needed"));
     team.post(at, "{'do': 'record-facts', 'facts': {'place': 'our-area'}}").expectStatus(200);
     JsonNode after = team.post(at, done).expectStatus(200).body();
     assertEquals("met", after.path("itself").path("steps").get(0).path("state").asText());
@@ -569,7 +569,10 @@ class ApiIT {
     String samples = MK + "/scrutiny/samples";
     String draw = "{'from': '2020-01-01', 'to': '2099-12-31', 'size': 3, 'seed': 'mine'}";
     assertTrue(
-        team.post(samples, draw).expectStatus(403).reasons().contains("Only the scrutineer can choose an audit sample"));
+        team.post(samples, draw)
+            .expectStatus(403)
+            .reasons()
+            .contains("Only the scrutineer can choose an audit sample"));
     as("helen-marsh").post(samples, draw).expectStatus(404);
     as("helen-marsh").get(samples).expectStatus(404);
     scrutineer.post(DUDLEY + "/scrutiny/samples", draw).expectStatus(404);
@@ -611,7 +614,8 @@ class ApiIT {
             .expectStatus(200)
             .header(header));
     assertEquals(
-        "Candour-Description: “Candour-Description” must be the date of an API version:" + " 2026-12-18, 2026-12-23, 2026-12-25, 2026-12-26.\n",
+        "Candour-Description: “Candour-Description” must be the date of an API version:"
+            + " 2026-12-18, 2026-12-23, 2026-12-25, 2026-12-26.\n",
         team.send(team.request(MK + "/cases").header(header, "2026-12-19").GET())
             .expectStatus(400)
             .reasons());
@@ -810,8 +814,7 @@ class ApiIT {
     String reasons = team.post(at, wrong).expectStatus(400).reasons();
     assertTrue(reasons.contains("review: “review” is missing."), reasons);
     assertTrue(reasons.contains("step: “step” must be text."), reasons);
-    assertTrue(
-        reasons.contains("happened: “happened” is not a valid date or time."), reasons);
+    assertTrue(reasons.contains("happened: “happened” is not a valid date or time."), reasons);
     assertTrue(reasons.contains("basis: “basis” cannot be “rapport”."), reasons);
     assertTrue(reasons.contains("reviw: “reviw” is not a recognised field."), reasons);
     team.post(at, "{'do': 'dance', 'x': 1}").expectStatus(400);

@@ -91,7 +91,8 @@ class NewPartnershipIT extends BrowserTest {
     System.out.println(
         String.format(
             Locale.UK,
-            "From “Create a partnership” to its first referral: %d pages, %d fields, %.0f" + " seconds",
+            "From “Create a partnership” to its first referral: %d pages, %d fields, %.0f"
+                + " seconds",
             pages.get(),
             fields.get(),
             (System.nanoTime() - begin) / 1e9));

@@ -94,7 +94,7 @@ class ScrutinyIT extends BrowserTest {
     v.answer("size", "2");
     v.answer("seed", "48213377");
     page.locator("[name='from-year']").fill("2020");
-    v.press("Draw the sample");
+    v.press("Choose the sample");
     v.assertShows("The sample has been chosen and recorded.");
     v.assertShows("Sample of 2 cases");
     v.assertShows("it is the same 2 of");
@@ -114,8 +114,7 @@ class ScrutinyIT extends BrowserTest {
     checkPage(page, "samples-seen", narrow);
     assertEquals(200, page.navigate(sample).status());
     assertEquals(drawn, page.locator(CASES).allInnerTexts());
-    assertNotEquals(
-        "No notes", page.locator("tbody td a").first().innerText().split(" in", -1)[0]);
+    assertNotEquals("No notes", page.locator("tbody td a").first().innerText().split(" in", -1)[0]);
     v.open("/people/history");
     v.assertShows("chosen for an audit");
     v.signInAs("Susan Bright");

@@ -254,7 +254,8 @@ class EdgeIT extends AbstractHttpTestCase {
     RawHttpUser team = businessUnit();
     String at = refer(team, "A test.");
     team.get(at + "/facts");
-    assertSays(422, "must be yes, no or not known", team.post(at + "/facts", "fact-died", "perhaps"));
+    assertSays(
+        422, "must be yes, no or not known", team.post(at + "/facts", "fact-died", "perhaps"));
     assertSays(
         422,
         "Choose whether you do it now or report it",

@@ -40,7 +40,7 @@ class ScrutineerIT extends AbstractUserStory {
     imran.readsNothingOf("Dudley");
     job("Compare partnerships");
     imran.follows("Compare your partnerships");
-    imran.reads("Numbers from 1 to 4 are not shown");
+    imran.reads("Figures that could identify a group of 1 to 4 cases are hidden");
     job("");
     imran.readsNothingOf("Dudley");
     imran.follows("MK Together");

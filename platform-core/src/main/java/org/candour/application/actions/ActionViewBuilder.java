@@ -58,8 +58,7 @@ record ActionViewBuilder(RequestContext request) {
             file ->
                 file.of().equals(Optional.of(new ReviewStepKey(action.review(), action.action()))))
         .flatMap(file -> Stream.ofNullable(file.answers().get(AttachedFile.NAME)))
-        .map(
-            name -> name.open() instanceof Value.Text text ? text.text() : "Erased file")
+        .map(name -> name.open() instanceof Value.Text text ? text.text() : "Erased file")
         .toList();
   }
 

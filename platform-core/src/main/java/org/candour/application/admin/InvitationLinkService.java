@@ -65,11 +65,14 @@ public class InvitationLinkService {
     /** The link has already been used. */
     USED(
         "This link can only be used once, and it has already been used.",
-        "If you used it, sign in with the same account. If not, tell the person who" + " invited you straight away."),
+        "If you used it, sign in with the same account. If not, tell the person who"
+            + " invited you straight away."),
     /** The signed-in user has already used the link. */
     IN("You have already accepted this invitation.", "Go to your home page to get started."),
     /** The link has expired. */
-    ENDED("Invitation links expire after 7 days.", "Ask the person who invited you to send a new one."),
+    ENDED(
+        "Invitation links expire after 7 days.",
+        "Ask the person who invited you to send a new one."),
     /** A newer link has replaced it. */
     REPLACED(
         "This link no longer works because you have been sent a newer one.",
@@ -94,7 +97,8 @@ public class InvitationLinkService {
     /** The link does not exist or has been superseded. */
     UNKNOWN(
         "Part of the link may be missing, or it may have been replaced.",
-        "Copy the whole link from your most recent invitation, or ask the person who" + " invited you for a new one."),
+        "Copy the whole link from your most recent invitation, or ask the person who"
+            + " invited you for a new one."),
     /** The signed-in user is a service operator, who may hold no role in a partnership. */
     OPERATOR(
         "Service operators cannot have a role in a partnership.",

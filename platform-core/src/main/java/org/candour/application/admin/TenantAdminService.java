@@ -99,7 +99,8 @@ public record TenantAdminService(
             all.add(
                 Reason.input("name", "A partnership with this name already exists")
                     .withRemedy(
-                        "Enter a different name. If you have just created it, you can get" + " a new link from the list of partnerships."));
+                        "Enter a different name. If you have just created it, you can get"
+                            + " a new link from the list of partnerships."));
           }
           return all.isEmpty()
               ? new Outcome.Done<>(provision(tx, request, others, now))
@@ -226,8 +227,7 @@ public record TenantAdminService(
   private static List<Reason> validate(FirstAdministrator first, Framework framework) {
     List<Reason> errors = new ArrayList<>();
     if (!first.agency().isEmpty() && !framework.agencies().containsKey(first.agency())) {
-      errors.add(
-          Reason.input("agency", "Select an agency that is in the template"));
+      errors.add(Reason.input("agency", "Select an agency that is in the template"));
     }
     if (Optional.ofNullable(framework.posts().get(first.post())).filter(Post::runs).isEmpty()) {
       errors.add(Reason.input("post", "Select the administrator’s role"));

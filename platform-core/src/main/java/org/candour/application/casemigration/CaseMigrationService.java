@@ -87,8 +87,7 @@ public record CaseMigrationService(
     if (request.caller().framework().version() != version) {
       throw refused(
           Reason.integrity("version", "Version " + version + " is not in force today.")
-              .withRemedy(
-                  "Move the cases on or after the date it takes effect."));
+              .withRemedy("Move the cases on or after the date it takes effect."));
     }
     if (request
         .tx()
@@ -311,7 +310,8 @@ public record CaseMigrationService(
     if (outcome instanceof Outcome.NotFound<String> missing) {
       return switch (missing.what()) {
         case "case" -> "The person who started the move cannot see this case.";
-        case "partnership" -> "The person who started the move no longer has a role in the partnership.";
+        case "partnership" ->
+            "The person who started the move no longer has a role in the partnership.";
         case "framework" -> "That version is no longer available.";
         default -> "";
       };

@@ -77,7 +77,8 @@ public record DryRunView(
         case COMES -> quotedStep + "is now required";
         case GOES -> quotedStep + "is no longer required";
         case AGAIN -> quotedStep + "was completed but must be done again";
-        case DONE_AND_GONE -> quotedStep + "was completed but is no longer required. It stays in the history";
+        case DONE_AND_GONE ->
+            quotedStep + "was completed but is no longer required. It stays in the history";
       };
     }
 

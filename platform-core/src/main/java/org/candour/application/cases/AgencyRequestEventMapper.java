@@ -83,7 +83,8 @@ record AgencyRequestEventMapper(
       throw new RollbackException(
           new Outcome.Refused<>(
               List.of(
-                  Reason.input("agencies", "Select at least one agency that has not already been asked."))));
+                  Reason.input(
+                      "agencies", "Select at least one agency that has not already been asked."))));
     }
     return all;
   }

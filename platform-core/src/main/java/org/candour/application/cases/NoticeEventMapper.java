@@ -52,7 +52,9 @@ record NoticeEventMapper(CommandContext change, CaseRow row) {
         Reason.integrity(
                 "step",
                 "There is no email address for " + Sentence.or(noticeView.manualRecipients()) + ".")
-            .withRemedy("Add a work email address, or notify them yourself and record that you" + " have done so."));
+            .withRemedy(
+                "Add a work email address, or notify them yourself and record that you"
+                    + " have done so."));
   }
 
   private static void refuse(Reason reason) {

@@ -34,7 +34,8 @@ record SetAsideEventMapper(CommandContext change) {
             .orElseThrow(
                 () ->
                     refused(
-                        Reason.integrity("instead", "You do not have access to a case with that reference.")
+                        Reason.integrity(
+                                "instead", "You do not have access to a case with that reference.")
                             .withRemedy("Check the reference, or leave it blank.")));
     if (other.assessment().mistake().isPresent()) {
       throw refused(

@@ -35,9 +35,7 @@ record AppointmentBackfill(PartnershipJournal work) {
           true,
           List.of(
               new EntryFlag(
-                  EntryFlag.Kind.NOTE,
-                  Optional.empty(),
-                  "Imported from earlier records.")),
+                  EntryFlag.Kind.NOTE, Optional.empty(), "Imported from earlier records.")),
           Map.of());
 
   /** Writes the entries. Returns false if a journal already exists or there is nothing to write. */

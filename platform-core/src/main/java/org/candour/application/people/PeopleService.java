@@ -30,7 +30,8 @@ import org.candour.engine.people.Roster;
 /** Commands and queries on a partnership's people and appointments. */
 public record PeopleService(CommandRunner runner, QueryRunner queries) {
   private static final Reason SANDBOX_INVITATION_REFUSED =
-      Reason.integrity("person", "You cannot invite people to the practice area. Its users are fictional.")
+      Reason.integrity(
+              "person", "You cannot invite people to the practice area. Its users are fictional.")
           .withRemedy("Invite them to the live partnership.");
 
   /**

@@ -221,7 +221,8 @@ record DraftCommandHandler(DraftQueries desk) {
     if (drafts.stream().anyMatch(draftRow -> draftRow.state() != State.ASIDE)) {
       throw refused(
           Reason.integrity("draft", "You can only delete a draft that has been set aside.")
-              .withRemedy("Set it aside first. Drafts that were sent for approval cannot be deleted."));
+              .withRemedy(
+                  "Set it aside first. Drafts that were sent for approval cannot be deleted."));
     }
     for (DraftRow draftRow : drafts) {
       int seen = throwAwayDrafts.drafts().getOrDefault(draftRow.id(), 0);

@@ -47,7 +47,8 @@ record EffectiveDateValidator(DraftQueries desk) {
                 + LondonTime.format(later.inForceFrom())
                 + ".")
         .withRemedy(
-            "Enter a later date. If your change is urgent, set this draft aside and start" + " a new one from version "
+            "Enter a later date. If your change is urgent, set this draft aside and start"
+                + " a new one from version "
                 + before.version()
                 + ".");
   }

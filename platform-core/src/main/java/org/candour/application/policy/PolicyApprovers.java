@@ -50,10 +50,13 @@ public record PolicyApprovers(RequestContext request) {
   public static String noApproverMessage(Framework current) {
     List<String> posts = current.approving().stream().map(current.register()::postName).toList();
     return posts.isEmpty()
-        ? "No one can approve this version because everyone in the business unit has" + " edited it. Add another person to the business unit to approve it. If you" + " cannot, ask your scrutineer for help."
+        ? "No one can approve this version because everyone in the business unit has"
+            + " edited it. Add another person to the business unit to approve it. If you"
+            + " cannot, ask your scrutineer for help."
         : "No one can approve this version. Your policy requires approval by the "
             + Sentence.or(posts)
-            + ", and there is no one in that role who has not edited it. Give the role" + " to another person so that they can approve it.";
+            + ", and there is no one in that role who has not edited it. Give the role"
+            + " to another person so that they can approve it.";
   }
 
   /** Returns the names of the eligible approvers. */

@@ -84,7 +84,9 @@ public record PolicyImportResult(
             message ->
                 Reason.integrity("undoes", message)
                     .withRemedy(
-                        "Add the change to your text, or confirm that you want to undo it." + " If your text is based on an earlier version, set its “version”" + " to that number."))
+                        "Add the change to your text, or confirm that you want to undo it."
+                            + " If your text is based on an earlier version, set its “version”"
+                            + " to that number."))
         .toList();
   }
 

@@ -32,7 +32,8 @@ public record Caller(
     PrimaryRole role) {
   /** The refusal for any write to a closed partnership. */
   public static final Reason CLOSED =
-      Reason.authority("This partnership is closed. You can read its records but cannot add to them.")
+      Reason.authority(
+              "This partnership is closed. You can read its records but cannot add to them.")
           .withRemedy(
               "You can still end appointments and access, and erase data. For anything else, ask the"
                   + " operator to reopen it.");

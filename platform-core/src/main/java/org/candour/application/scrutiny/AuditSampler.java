@@ -165,10 +165,7 @@ public record AuditSampler(RequestContext request) {
     Actor by = entry.stamp().by();
     return new SampleView.Row(
         entry.place(),
-        request
-            .data()
-            .names()
-            .getOrDefault(by.person().value(), "A former user"),
+        request.data().names().getOrDefault(by.person().value(), "A former user"),
         by.capacity(),
         entry.stamp().recorded(),
         frame(sampleDrawn),

@@ -42,12 +42,17 @@ public record WebhookFailure(String code, boolean last, boolean lasting) {
     }
     return switch (code) {
       case "inside" ->
-          "The address is on this service’s internal network, which is blocked. The" + " service operator can allow it.";
+          "The address is on this service’s internal network, which is blocked. The"
+              + " service operator can allow it.";
       case SEALED ->
-          "The address cannot be decrypted because the service’s key has changed. Remove" + " the integration and add it again.";
+          "The address cannot be decrypted because the service’s key has changed. Remove"
+              + " the integration and add it again.";
       case "restored" ->
-          "This notification was queued when the service was restored from a backup, so it" + " may already have been delivered.";
-      default -> "The receiving system could not be reached. If this continues, contact its" + " administrator.";
+          "This notification was queued when the service was restored from a backup, so it"
+              + " may already have been delivered.";
+      default ->
+          "The receiving system could not be reached. If this continues, contact its"
+              + " administrator.";
     };
   }
 }

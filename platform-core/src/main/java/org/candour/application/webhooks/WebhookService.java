@@ -143,14 +143,16 @@ public class WebhookService {
     address.validate().ifPresent(WebhookService::refuse);
     if (SandboxId.isSandbox(change.partnership())) {
       refuse(
-          Reason.integrity(WebhookUrlValidator.FIELD, "Integrations are not available in the practice area.")
+          Reason.integrity(
+                  WebhookUrlValidator.FIELD, "Integrations are not available in the practice area.")
               .withRemedy("Add it in the live partnership."));
     }
     if (change.tx().repository(WebhookRepository.class).all(change.partnership()).size()
         >= MAX_WEBHOOKS) {
       refuse(
           Reason.integrity(
-                  WebhookUrlValidator.FIELD, "You can have up to " + MAX_WEBHOOKS + " integrations.")
+                  WebhookUrlValidator.FIELD,
+                  "You can have up to " + MAX_WEBHOOKS + " integrations.")
               .withRemedy("Remove one that you no longer need."));
     }
     String id = Ids.next(change.now());

@@ -37,8 +37,7 @@ record WebhookUrlValidator(String typed, SsrfGuard network) {
     Optional<URI> address = parse().filter(uri -> uri.toASCIIString().length() <= MAX_LENGTH);
     if (address.isEmpty() || !hasAllowedScheme(address.get())) {
       return invalid(
-          "Enter an address that starts with https://",
-          "Copy it from the receiving system.");
+          "Enter an address that starts with https://", "Copy it from the receiving system.");
     }
     if (address.get().getRawUserInfo() != null) {
       return invalid(

@@ -319,8 +319,7 @@ public record WorkListQueries(RequestContext request) {
     String type =
         Optional.ofNullable(request.caller().framework().reviews().get(row.kind()))
             .map(ReviewType::name)
-            .orElse(
-                row.kind().equals(JournalWriter.NO_REVIEW) ? "No review started" : row.kind());
+            .orElse(row.kind().equals(JournalWriter.NO_REVIEW) ? "No review started" : row.kind());
     return new ListRows.CaseRow(
         row.reference(),
         "Case " + row.reference(),

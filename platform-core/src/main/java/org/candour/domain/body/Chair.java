@@ -50,7 +50,9 @@ public record Chair(
 
   Chair withVice(Chair second) {
     String both =
-        says + " If the chair is absent, the vice-chair takes over: " + Sentence.uncapitalise(second.says);
+        says
+            + " If the chair is absent, the vice-chair takes over: "
+            + Sentence.uncapitalise(second.says);
     return new Chair(state, posts, agency, both, mayStay, Optional.of(second), nobodyElse);
   }
 

@@ -30,8 +30,7 @@ public record ChairAlone(ChairRule chair) implements ChairRule {
   public RuleDescription describe(Register register, Vocabulary words) {
     RuleDescription ruleDescription = chair.describe(register, words);
     List<RuleDescription> ruleDescriptions = new ArrayList<>(ruleDescription.parts());
-    ruleDescriptions.add(
-        RuleDescription.of("No one else can chair if the chair is absent."));
+    ruleDescriptions.add(RuleDescription.of("No one else can chair if the chair is absent."));
     return new RuleDescription(ruleDescription.says(), ruleDescriptions);
   }
 }

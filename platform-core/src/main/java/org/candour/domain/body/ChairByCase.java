@@ -44,7 +44,11 @@ public record ChairByCase(List<Line> lines, String otherwise) implements ChairRu
             Chair.State.NOT_KNOWN,
             possible,
             Optional.empty(),
-            "The chair depends on information that has not been recorded: " + why + ". It will be the " + names + ".");
+            "The chair depends on information that has not been recorded: "
+                + why
+                + ". It will be the "
+                + names
+                + ".");
   }
 
   private static String sinceClause(String why) {
@@ -93,7 +97,8 @@ public record ChairByCase(List<Line> lines, String otherwise) implements ChairRu
     ruleDescriptions.add(
         RuleDescription.of("Otherwise the " + register.postName(otherwise) + " chairs."));
     return new RuleDescription(
-        "The chair depends on the case. The first of these that applies is used:", ruleDescriptions);
+        "The chair depends on the case. The first of these that applies is used:",
+        ruleDescriptions);
   }
 
   private static RuleDescription describeLine(Line line, Register register, Vocabulary words) {

@@ -12,10 +12,7 @@ public record ChairNotSet() implements ChairRule {
   @Override
   public Chair chair(Facts facts, LocalDate day, Register register) {
     return new Chair(
-        Chair.State.NOT_SET,
-        Set.of(),
-        Optional.empty(),
-        "The chair is not set in the policy.");
+        Chair.State.NOT_SET, Set.of(), Optional.empty(), "The chair is not set in the policy.");
   }
 
   @Override

@@ -427,8 +427,7 @@ public sealed interface Criterion {
     /** An impossible age, used as the limit to mean that there is no upper bound. */
     public static final int OLDEST = 150;
 
-    private static final String PARTLY =
-        " (the full date is needed to check this)";
+    private static final String PARTLY = " (the full date is needed to check this)";
 
     /** Partial dates give a definite answer only if every possible date gives the same one. */
     @Override

@@ -178,7 +178,8 @@ public record Field(
 
   private Optional<Reason> validate(Value.Rows rows) {
     if (rows.rows().size() > most) {
-      return Optional.of(Reason.input(id, "“" + label + "” can have no more than " + most + " entries."));
+      return Optional.of(
+          Reason.input(id, "“" + label + "” can have no more than " + most + " entries."));
     }
     return IntStream.range(0, rows.rows().size())
         .boxed()

@@ -12,7 +12,8 @@ public enum FieldKind {
   CHOICE(Value.Choice.class, "must be one of"),
   DAY(
       Value.Moment.class,
-      "must be a date, like 14 1 2026. If you do not know the full date, enter the month" + " and year, or the year"),
+      "must be a date, like 14 1 2026. If you do not know the full date, enter the month"
+          + " and year, or the year"),
   MOMENT(Value.Moment.class, "must be a date, with a time if you know it"),
   NUMBER(Value.Whole.class, "must be a whole number"),
   TEXT(Value.Text.class, "must be one line of 200 characters or fewer"),

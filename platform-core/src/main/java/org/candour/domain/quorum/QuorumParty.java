@@ -53,6 +53,8 @@ public record QuorumParty(Kind kind, String id, String label) {
   }
 
   String absenceMessage() {
-    return kind == Kind.POST ? "Not present: " + label + "." : "There is no representative from " + label + ".";
+    return kind == Kind.POST
+        ? "Not present: " + label + "."
+        : "There is no representative from " + label + ".";
   }
 }

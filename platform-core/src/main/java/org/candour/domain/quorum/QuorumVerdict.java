@@ -75,6 +75,12 @@ public record QuorumVerdict(
     String noun = asked == 1 ? " representative " : " representatives ";
     return asked == 0
         ? ""
-        : ": " + here + " of " + asked + " required" + noun + (here == 1 ? "is present" : "are present");
+        : ": "
+            + here
+            + " of "
+            + asked
+            + " required"
+            + noun
+            + (here == 1 ? "is present" : "are present");
   }
 }

@@ -38,7 +38,8 @@ record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
                 person ->
                     part.contact().equals(Optional.of(person))
                         ? party(Parties.contact(agency, person), "Contact for " + name)
-                        : party(Parties.representative(agency, person), "Representative of " + name));
+                        : party(
+                            Parties.representative(agency, person), "Representative of " + name));
     if (part.contact().isPresent()) {
       return named;
     }

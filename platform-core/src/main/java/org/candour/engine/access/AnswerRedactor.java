@@ -136,8 +136,7 @@ final class AnswerRedactor {
   }
 
   private static EntryFlag without(EntryFlag mark) {
-    return new EntryFlag(
-        mark.kind(), Optional.empty(), "You cannot see the details of this flag.");
+    return new EntryFlag(mark.kind(), Optional.empty(), "You cannot see the details of this flag.");
   }
 
   /** The response chosen for a duty is redacted with the rest of the answers. */

@@ -39,7 +39,8 @@ import org.candour.engine.validation.KnownEntry;
  */
 record AssessmentFilter(
     CaseFile caseFile, CaseReader reader, List<JournalEntry> visible, Set<ReviewStepKey> shared) {
-  private static final Reason WAITING = Reason.authority("Other tasks in the review must be completed first.");
+  private static final Reason WAITING =
+      Reason.authority("Other tasks in the review must be completed first.");
   private static final Reason NOT_NEEDED = Reason.authority("This is no longer needed.");
 
   /**

@@ -95,7 +95,12 @@ public record PaperAccessPolicy(
     List<String> who =
         paper.seenBy().stream().map(access -> access.who().said()).distinct().toList();
     return Reason.authority(
-            "“" + paper.name() + "” can only be read by " + Sentence.and(who) + ". " + paper.rule().says())
+            "“"
+                + paper.name()
+                + "” can only be read by "
+                + Sentence.and(who)
+                + ". "
+                + paper.rule().says())
         .withRule(paper.rule())
         .withRemedy("Ask the business unit if you need to see it.");
   }

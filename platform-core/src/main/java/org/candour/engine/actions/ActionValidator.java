@@ -174,8 +174,7 @@ public record ActionValidator(
     } else if (step.filter(id -> reviewStatus.get().step(id).isEmpty()).isPresent()) {
       judgement.addViolation(
           Reason.integrity("step", "That step is not part of this review.")
-              .withRemedy(
-                  "Select a step from “" + reviewStatus.get().type().name() + "”."));
+              .withRemedy("Select a step from “" + reviewStatus.get().type().name() + "”."));
     }
   }
 
@@ -192,7 +191,8 @@ public record ActionValidator(
           Reason.integrity(
                   "person",
                   "That person has no role with " + framework.register().agencyName(agency) + ".")
-              .withRemedy("Select a person from that agency, or leave it for the agency to name one."));
+              .withRemedy(
+                  "Select a person from that agency, or leave it for the agency to name one."));
     }
     if (person.filter(AccessRecord.of(caseFile.journal()).excluded()::containsKey).isPresent()) {
       judgement.addViolation(
@@ -201,10 +201,10 @@ public record ActionValidator(
     }
     if (by.isBefore(proposal.happened().day())) {
       judgement.addViolation(
-          Reason.integrity(
-                  "by", LondonTime.format(by) + " is before the date this was agreed.")
+          Reason.integrity("by", LondonTime.format(by) + " is before the date this was agreed.")
               .withRemedy(
-                  "Enter a later date. If it was agreed earlier, record it as a past event" + " with that date."));
+                  "Enter a later date. If it was agreed earlier, record it as a past event"
+                      + " with that date."));
     }
   }
 

@@ -48,8 +48,6 @@ public record DecisionOptions(Facts facts) {
             + ".";
     return Reason.of(option.rule().orElse(decision.rule()), "option", says)
         .withRemedy(
-            no
-                ? "Select a different option."
-                : "Add this information to the case details.");
+            no ? "Select a different option." : "Add this information to the case details.");
   }
 }

@@ -113,7 +113,10 @@ public final class DisagreementBlocks {
   }
 
   private String settlerName(ActiveBlock bar) {
-    return bar.at().settles(facts).map(Owner::name).orElse("a person or group that cannot allow it to go ahead");
+    return bar.at()
+        .settles(facts)
+        .map(Owner::name)
+        .orElse("a person or group that cannot allow it to go ahead");
   }
 
   private String exemptionHint(EscalationPath.Block block) {

@@ -64,7 +64,8 @@ record DutyStatusReader(ReviewJournalIndex review, Register register) {
       return Optional.empty();
     }
     return Optional.of(
-        StepStatus.met(step, latest(step, asked), "done", "All returns received").answeredBy(answers));
+        StepStatus.met(step, latest(step, asked), "done", "All returns received")
+            .answeredBy(answers));
   }
 
   private Map<String, String> answers(Step.Obligation step) {

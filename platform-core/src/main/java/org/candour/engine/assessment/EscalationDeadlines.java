@@ -25,7 +25,11 @@ record EscalationDeadlines(
 
   private StepDeadline due(Step step, EscalationPosition at, DeadlineCalculation time) {
     Owner owner = at.settles(facts).orElseThrow();
-    String says = time.words() + ". Counted from the date the disagreement was escalated to " + owner.name() + ".";
+    String says =
+        time.words()
+            + ". Counted from the date the disagreement was escalated to "
+            + owner.name()
+            + ".";
     return new StepDeadline(
         review.id(),
         step.id(),

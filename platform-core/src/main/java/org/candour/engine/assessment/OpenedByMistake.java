@@ -36,7 +36,8 @@ public record OpenedByMistake(long place, EventTime when, Optional<String> inste
             instead
                 .map(other -> "Record it in case " + other + ".")
                 .orElse(
-                    "If the case should not have been closed, ask the business unit to" + " withdraw entry "
+                    "If the case should not have been closed, ask the business unit to"
+                        + " withdraw entry "
                         + place
                         + "."));
   }

@@ -43,8 +43,7 @@ record RecurringDeadlines(
             on -> all.add(at(due, on, StepDeadline.State.MISSED, "Missed: " + on.words() + ". ")));
     if (standing.state() != State.MET) {
       DeadlineCalculation soonest = rounds.soonest();
-      String says =
-          (rounds.due().isPresent() ? "" : "Up to date. Next due: ") + soonest.words();
+      String says = (rounds.due().isPresent() ? "" : "Up to date. Next due: ") + soonest.words();
       all.add(at(due, soonest, state(due, soonest), says + ". "));
     }
     return all;

@@ -217,7 +217,8 @@ record TimeLimitCalculator(
     String says =
         what
             + (partly
-                ? ". Only the month or year is known. The clock starts when the full" + " date is recorded."
+                ? ". Only the month or year is known. The clock starts when the full"
+                    + " date is recorded."
                 : ". The clock starts when that is recorded.");
     return new CalculatedLimit(Optional.empty(), Optional.empty(), says, 0);
   }

@@ -103,13 +103,13 @@ public record ClosureValidator(
                       + " is more than "
                       + MOST_DAYS
                       + " days.")
-              .withRemedy(
-                  "Check the year. For a longer closure, add one month at a time."));
+              .withRemedy("Check the year. For a longer closure, add one month at a time."));
     }
     if (from.isBefore(today.minusYears(1)) || until.isAfter(today.plusYears(YEARS_AHEAD))) {
       return Optional.of(
           Reason.integrity(
-                  "from", "The dates must be between 1 year ago and " + YEARS_AHEAD + " years from now.")
+                  "from",
+                  "The dates must be between 1 year ago and " + YEARS_AHEAD + " years from now.")
               .withRemedy("Check the year."));
     }
     return Optional.empty();
@@ -128,7 +128,9 @@ public record ClosureValidator(
             Reason.integrity(
                     "from",
                     LondonTime.format(both.get())
-                        + (other.counts() ? " is already a non-working day: " : " is already awaiting approval as a non-working day: ")
+                        + (other.counts()
+                            ? " is already a non-working day: "
+                            : " is already awaiting approval as a non-working day: ")
                         + other.name()
                         + ".")
                 .withRemedy("Enter different dates, or remove that closure first."));
@@ -160,7 +162,8 @@ public record ClosureValidator(
     judgement.addViolation(
         closure
             .map(ClosureValidator::mayOpen)
-            .orElseGet(() -> Optional.of(Reason.integrity("place", "That closure could not be found."))));
+            .orElseGet(
+                () -> Optional.of(Reason.integrity("place", "That closure could not be found."))));
     if (lacksReason(daysOpened)) {
       judgement.addViolation(Reason.input(REASON, "Enter why these should be working days again."));
     }
@@ -180,7 +183,8 @@ public record ClosureValidator(
       case TO_OPEN ->
           Optional.of(
               Reason.integrity(
-                      "place", "A request to remove these non-working days is already awaiting approval.")
+                      "place",
+                      "A request to remove these non-working days is already awaiting approval.")
                   .withRemedy("Approve or reject the request instead."));
     };
   }
@@ -201,7 +205,8 @@ public record ClosureValidator(
     if (closure.isEmpty()) {
       judgement.addViolation(
           Reason.integrity("place", "This change is not awaiting approval.")
-              .withRemedy("A colleague may have dealt with it. Check the list of non-working days."));
+              .withRemedy(
+                  "A colleague may have dealt with it. Check the list of non-working days."));
       return;
     }
     boolean ownEntry = closure.get().asked().orElseThrow().stamp().by().person().equals(by);
@@ -209,7 +214,8 @@ public record ClosureValidator(
       judgement.addViolation(
           Reason.authority("You cannot approve your own change.")
               .withRemedy(
-                  "Ask a colleague in the business unit. If there is no one else, add a" + " colleague first."));
+                  "Ask a colleague in the business unit. If there is no one else, add a"
+                      + " colleague first."));
     }
     if (!daysAnswered.agreed() && !ownEntry && lacksReason(daysAnswered)) {
       judgement.addViolation(Reason.input(REASON, "Enter a reason for rejecting the change."));

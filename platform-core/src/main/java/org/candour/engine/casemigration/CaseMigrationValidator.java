@@ -34,8 +34,7 @@ public final class CaseMigrationValidator {
     }
     if (basis == EntryBasis.REPORT) {
       judgement.addViolation(
-          Reason.integrity(
-              "basis", "A move to another policy version cannot be backdated."));
+          Reason.integrity("basis", "A move to another policy version cannot be backdated."));
     }
     if (version.version() != today.version()) {
       judgement.addViolation(notInForce(version.version(), caseFile, today));
@@ -48,7 +47,9 @@ public final class CaseMigrationValidator {
       judgement.addViolation(
           Reason.integrity(
                   "reviews", "All open reviews in the case must move to the new version together.")
-              .withRemedy("A review has started or ended since you opened this page. Reload it and" + " try again."));
+              .withRemedy(
+                  "A review has started or ended since you opened this page. Reload it and"
+                      + " try again."));
     }
   }
 

@@ -27,7 +27,11 @@ record VersionCompatibilityCheck(Framework to, ReviewStatus review) {
         ? List.of(
             Reason.integrity(
                     "version",
-                    "Version " + to.version() + " no longer includes “" + review.type().name() + "”.")
+                    "Version "
+                        + to.version()
+                        + " no longer includes “"
+                        + review.type().name()
+                        + "”.")
                 .withRemedy("Keep the case on its current version until it ends."))
         : review.steps().stream().flatMap(step -> outcome(type.get(), step).stream()).toList();
   }
@@ -56,7 +60,9 @@ record VersionCompatibilityCheck(Framework to, ReviewStatus review) {
                 + "”, which version "
                 + to.version()
                 + " no longer includes.")
-        .withRemedy("Keep the case on its current version until it ends, or put that outcome back" + " in the policy.");
+        .withRemedy(
+            "Keep the case on its current version until it ends, or put that outcome back"
+                + " in the policy.");
   }
 
   /** Returns a step's possible outcomes; none for a step that is simply done or not. */

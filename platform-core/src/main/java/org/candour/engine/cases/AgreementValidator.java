@@ -38,7 +38,10 @@ record AgreementValidator(
   private void validate() {
     if (context.reported()) {
       judgement.addViolation(
-          Reason.integrity("basis", "Each member must give their own agreement. It cannot be recorded as a past" + " event.")
+          Reason.integrity(
+                  "basis",
+                  "Each member must give their own agreement. It cannot be recorded as a past"
+                      + " event.")
               .withRemedy("If the group has already agreed, the business unit can record that."));
     }
     Optional<Owner.OfBody> body = bodies().filter(context::holds).findFirst();
@@ -58,7 +61,8 @@ record AgreementValidator(
     String who = bodies().map(Owner::said).findFirst().orElse("");
     return who.isEmpty()
         ? Reason.integrity(
-                "act", "“" + standing.step().name() + "” is not decided by members agreeing individually.")
+                "act",
+                "“" + standing.step().name() + "” is not decided by members agreeing individually.")
             .withRemedy("Ask the person responsible to record it.")
         : Reason.authority("Only members of " + who + " can agree to this.")
             .withRemedy("Ask " + who + " to agree it.");

@@ -17,7 +17,8 @@ import org.candour.engine.validation.KnownEntry;
  */
 record AttentionItemSelector(CaseJournalIndex record) {
   private static final String REFER_ANEW =
-      "Open the review in this case again with the missing information, or close the case" + " if it was opened by mistake.";
+      "Open the review in this case again with the missing information, or close the case"
+          + " if it was opened by mistake.";
 
   /** Returns the findings, except those about referrals that have since been made again. */
   List<Attention> unresolved(List<Attention> findings) {

@@ -106,7 +106,8 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
     if (!isCaller(person) && !accessManager().mayDeclareConflicts()) {
       judgement.addViolation(
           Reason.authority(
-                  "Only the business unit or a chair can declare a conflict of interest" + " for another person.")
+                  "Only the business unit or a chair can declare a conflict of interest"
+                      + " for another person.")
               .withRemedy("Ask the business unit to record it."));
     }
     Set<PersonId> runners = context.authority().businessUnitMembers();
@@ -116,8 +117,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
             .allMatch(personId -> personId.equals(person) || excluded.contains(personId))) {
       judgement.addViolation(
           Reason.integrity(
-                  "person",
-                  "This would leave no one in the business unit able to open the case.")
+                  "person", "This would leave no one in the business unit able to open the case.")
               .withRemedy("Add another person to the business unit first."));
     }
   }
@@ -130,7 +130,8 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
     if (isCaller(person) || !accessManager().mayDeclareConflicts()) {
       judgement.addViolation(
           Reason.authority(
-                  "Only the business unit or a chair can end a conflict of interest, and" + " they cannot end their own.")
+                  "Only the business unit or a chair can end a conflict of interest, and"
+                      + " they cannot end their own.")
               .withRemedy("Ask the business unit to record it."));
     }
   }
@@ -193,8 +194,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
     } else {
       requirePendingRequest(answerAgreed.person());
       if (answerAgreed.said().isEmpty()) {
-        judgement.addViolation(
-            Reason.input("until", "Enter the date their access ends."));
+        judgement.addViolation(Reason.input("until", "Enter the date their access ends."));
       }
     }
   }

@@ -78,8 +78,7 @@ record CaseContext(
     }
     return Optional.of(
         isScrutineer()
-            ? Reason.authority(
-                    "Scrutineers cannot change case details.")
+            ? Reason.authority("Scrutineers cannot change case details.")
                 .withRemedy("Record an observation, a challenge or a finding.")
             : Reason.authority("You do not have a role in this partnership.")
                 .withRemedy("Ask the business unit to give you a role."));
@@ -210,7 +209,13 @@ record CaseContext(
                                 .filter(s -> !after.outcomes().contains(s.outcome().get()))
                                 .stream()))
         .findFirst()
-        .map(s -> "“" + s.step().name() + "” had the outcome “" + s.outcomeLabel().orElse("another") + "”");
+        .map(
+            s ->
+                "“"
+                    + s.step().name()
+                    + "” had the outcome “"
+                    + s.outcomeLabel().orElse("another")
+                    + "”");
   }
 
   /** Returns whether the current decision would be invalid on current knowledge. */

@@ -123,7 +123,8 @@ public final class CaseEventValidator {
           judgement);
     } else {
       judgement.addViolation(
-          Reason.integrity("what", "This must be recorded against a group or meeting, not a case."));
+          Reason.integrity(
+              "what", "This must be recorded against a group or meeting, not a case."));
     }
   }
 

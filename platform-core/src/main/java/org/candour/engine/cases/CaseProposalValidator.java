@@ -101,7 +101,8 @@ public record CaseProposalValidator(
     return Reason.integrity(
             "happened", "No version of the partnership’s policy was in force on that date.")
         .withRemedy(
-            "Check the date. If it is correct, the partnership must publish the policy" + " that was in force then.");
+            "Check the date. If it is correct, the partnership must publish the policy"
+                + " that was in force then.");
   }
 
   /**

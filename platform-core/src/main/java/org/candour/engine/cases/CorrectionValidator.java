@@ -65,8 +65,7 @@ final class CorrectionValidator {
     if (entry.what() instanceof ScrutinyNoted) {
       if (!(own && context.isScrutineer())) {
         judgement.addViolation(
-            Reason.authority(
-                    "Only the scrutineer who wrote this note can correct it.")
+            Reason.authority("Only the scrutineer who wrote this note can correct it.")
                 .withRemedy("Respond to the note, or ask the scrutineer to correct it."));
       }
       return;
@@ -84,7 +83,8 @@ final class CorrectionValidator {
         && !isFromCallersAgency(entry, context)) {
       judgement.addViolation(
           Reason.authority(
-                  "Only the person who recorded this entry, or the business unit, can" + " correct it.")
+                  "Only the person who recorded this entry, or the business unit, can"
+                      + " correct it.")
               .withRemedy("Ask the business unit to correct it."));
     }
   }
@@ -99,8 +99,7 @@ final class CorrectionValidator {
       Corrected corrected, JournalEvent event, CaseContext context, ValidationResult judgement) {
     if (event instanceof RetentionEvent) {
       judgement.addViolation(
-          Reason.integrity(
-                  "place", "Entries about legal holds and erasure cannot be corrected.")
+          Reason.integrity("place", "Entries about legal holds and erasure cannot be corrected.")
               .withRemedy("Lift the legal hold, or place a new one."));
       return;
     }
@@ -113,8 +112,7 @@ final class CorrectionValidator {
     if (event instanceof GoesByVersion) {
       judgement.addViolation(
           Reason.integrity("place", "A move to another policy version cannot be withdrawn.")
-              .withRemedy(
-                  "Publish a corrected version and move the case to it."));
+              .withRemedy("Publish a corrected version and move the case to it."));
       return;
     }
     if (event.attachedFile().isPresent() && event.answers().containsKey(corrected.field())) {
@@ -129,10 +127,7 @@ final class CorrectionValidator {
             id ->
                 judgement.addViolation(
                     Reason.input(id, "You can only correct one answer at a time.")
-                        .withRemedy(
-                            "Correct “"
-                                + labelOf(id, event, context)
-                                + "” separately.")));
+                        .withRemedy("Correct “" + labelOf(id, event, context) + "” separately.")));
     if (corrected.field().equals(Corrected.WITHDRAWN)) {
       validateWithdrawal(event, judgement);
     } else if (corrected.field().equals(Corrected.HAPPENED)) {

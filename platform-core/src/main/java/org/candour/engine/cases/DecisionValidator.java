@@ -118,7 +118,8 @@ final class DecisionValidator {
               .withRemedy("Ask the business unit to record it."));
     } else if (!context.isBusinessUnit() && !chairs(sitting, body, context)) {
       judgement.waits(
-          "Recorded by a member. It takes effect when the meeting’s chair or the business" + " unit confirms it.");
+          "Recorded by a member. It takes effect when the meeting’s chair or the business"
+              + " unit confirms it.");
     }
   }
 
@@ -163,7 +164,11 @@ final class DecisionValidator {
           escalatedReason(
               step,
               context,
-              "There was no agreement on “" + step.name() + "”, so it has been escalated to " + who + ".",
+              "There was no agreement on “"
+                  + step.name()
+                  + "”, so it has been escalated to "
+                  + who
+                  + ".",
               "Record how " + who + " settled it."));
     }
   }
@@ -232,8 +237,7 @@ final class DecisionValidator {
     if (!fits) {
       judgement.addViolation(
           Reason.integrity(
-                  "adopts",
-                  "That entry is not an earlier, invalid report of the same decision.")
+                  "adopts", "That entry is not an earlier, invalid report of the same decision.")
               .withRemedy("Select the report to adopt, or record a new decision."));
     }
   }

@@ -38,9 +38,7 @@ final class DisagreementValidator {
           Reason.of(
                   step.rule(),
                   "step",
-                  "The escalation route for “"
-                      + step.name()
-                      + "” is not set in the policy.")
+                  "The escalation route for “" + step.name() + "” is not set in the policy.")
               .withRemedy("Explain how the partners resolved it in the reasons for the decision."));
     }
     if (standing.state() == State.WITH_LADDER) {
@@ -53,7 +51,10 @@ final class DisagreementValidator {
     } else if (!mayDisagree(standing, context)) {
       judgement.addViolation(
           Reason.integrity(
-                  "step", "“" + step.name() + "” is not awaiting a decision, so you cannot record a disagreement.")
+                  "step",
+                  "“"
+                      + step.name()
+                      + "” is not awaiting a decision, so you cannot record a disagreement.")
               .withRemedy("Check the review’s outstanding tasks."));
     }
     // One dissenter is enough, so any member may record it without a meeting.
@@ -129,7 +130,11 @@ final class DisagreementValidator {
     return Reason.of(
             ladder.rule().at(Enforcement.REFUSE),
             "meeting",
-            "“" + step.name() + "” has been escalated to " + owner.name() + ", so this meeting cannot settle it.")
+            "“"
+                + step.name()
+                + "” has been escalated to "
+                + owner.name()
+                + ", so this meeting cannot settle it.")
         .withRemedy("Refer it to " + owner.name() + ".");
   }
 

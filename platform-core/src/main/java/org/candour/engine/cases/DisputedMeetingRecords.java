@@ -34,7 +34,8 @@ record DisputedMeetingRecords(List<KnownEntry> all) {
   private static Reason awaitingConfirmation() {
     return Reason.integrity(
             "entry",
-            "A member recorded this meeting’s decision. It takes effect when the meeting’s" + " chair or the business unit confirms it.")
+            "A member recorded this meeting’s decision. It takes effect when the meeting’s"
+                + " chair or the business unit confirms it.")
         .withRemedy("Confirm it, or record what was decided.");
   }
 

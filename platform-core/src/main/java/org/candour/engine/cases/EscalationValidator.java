@@ -120,10 +120,16 @@ record EscalationValidator(
 
   private Reason meetingRequired(Owner owner) {
     return Reason.authority(
-            "“" + name() + "” is with " + owner.said() + ", which can only escalate it at a meeting.")
+            "“"
+                + name()
+                + "” is with "
+                + owner.said()
+                + ", which can only escalate it at a meeting.")
         .withRule(at.ladder().rule())
         .withRemedy(
-            "Record on the agenda item at a meeting of " + owner.said() + " that there was no agreement.");
+            "Record on the agenda item at a meeting of "
+                + owner.said()
+                + " that there was no agreement.");
   }
 
   private Reason notAuthorised(Owner owner) {

@@ -115,7 +115,9 @@ final class ExtensionValidator {
                             + LondonTime.format(day)
                             + ". It can only be extended before it passes.")
                     .withRemedy(
-                        "You can still complete the task, and it will be marked as late." + " If an extension was agreed in time, the business unit can record" + " it as a past event."));
+                        "You can still complete the task, and it will be marked as late."
+                            + " If an extension was agreed in time, the business unit can record"
+                            + " it as a past event."));
   }
 
   /** The new date must not already have passed when the extension was granted. */
@@ -199,7 +201,8 @@ final class ExtensionValidator {
                         + "” has been extended "
                         + (given == 1 ? "once" : given == 2 ? "twice" : given + " times")
                         + ", which is the most that the policy allows.")
-                .withRemedy("If you miss it, you can still complete the task. It will be marked as late."));
+                .withRemedy(
+                    "If you miss it, you can still complete the task. It will be marked as late."));
   }
 
   private static List<TimeLimit.Extension> sufficientExtensions(
@@ -283,7 +286,8 @@ final class ExtensionValidator {
     return Reason.of(most.rule().at(Enforcement.REFUSE), "until", says)
         .withRemedy(
             first.isPresent()
-                ? "Enter an earlier date. If you miss it, you can still complete the" + " task. It will be marked as late."
+                ? "Enter an earlier date. If you miss it, you can still complete the"
+                    + " task. It will be marked as late."
                 : "First record the event that the deadline is counted from.");
   }
 
@@ -296,7 +300,9 @@ final class ExtensionValidator {
     boolean mayGrantLess = all.stream().flatMap(e -> e.by().stream()).anyMatch(context::holds);
     String says =
         mayGrantLess
-            ? "This is a longer extension than you can give. Only " + who + " can extend it that far."
+            ? "This is a longer extension than you can give. Only "
+                + who
+                + " can extend it that far."
             : "Only " + who + " can extend this deadline.";
     String most =
         all.stream()
@@ -309,7 +315,8 @@ final class ExtensionValidator {
             .withRemedy(
                 "Ask "
                     + who
-                    + ". If they have already agreed, the business unit can record it as" + " a past event."));
+                    + ". If they have already agreed, the business unit can record it as"
+                    + " a past event."));
   }
 
   private static String upTo(TimeLimit.Extension extension, DeadlineCalculation first) {

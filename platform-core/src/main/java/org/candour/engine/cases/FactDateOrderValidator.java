@@ -66,7 +66,8 @@ public final class FactDateOrderValidator {
       judgement.addViolation(
           Reason.integrity(field, order.message())
               .withRemedy(
-                  "Check both dates. If you are not sure of one, enter just the month and" + " year, or the year."));
+                  "Check both dates. If you are not sure of one, enter just the month and"
+                      + " year, or the year."));
     } else {
       judgement.note(Optional.empty(), order.message() + " Check both dates.");
     }

@@ -33,11 +33,16 @@ record JointAccessDecisionValidator(
       judgement.addViolation(Reason.authority("You cannot decide your own access request."));
     } else if (keeper.jointBody().isEmpty()) {
       judgement.addViolation(
-          Reason.authority("Only members of a group that decides access requests can agree to this.")
-              .withRemedy("If you can decide access requests on your own, grant or refuse this one."));
+          Reason.authority(
+                  "Only members of a group that decides access requests can agree to this.")
+              .withRemedy(
+                  "If you can decide access requests on your own, grant or refuse this one."));
     } else if (context.reported()) {
       judgement.addViolation(
-          Reason.integrity("basis", "Each member must give their own agreement. It cannot be recorded as a past" + " event."));
+          Reason.integrity(
+              "basis",
+              "Each member must give their own agreement. It cannot be recorded as a past"
+                  + " event."));
     } else if (Optional.ofNullable(latestAgreements().get(by)).filter(answer::isSame).isPresent()) {
       judgement.addViolation(
           Reason.integrity("person", "You have already agreed to this.")

@@ -29,7 +29,8 @@ record MeetingRecordResponseValidator(
         known.stream().filter(k -> k.place() == it.place() && !k.withdrawn()).findFirst();
     Optional<Sitting> sitting = entry.flatMap(k -> k.what().basedOnSitting());
     if (context.reported()) {
-      judgement.addViolation(Reason.integrity("basis", "You cannot record this for another person."));
+      judgement.addViolation(
+          Reason.integrity("basis", "You cannot record this for another person."));
     }
     if (sitting.isEmpty()) {
       judgement.addViolation(

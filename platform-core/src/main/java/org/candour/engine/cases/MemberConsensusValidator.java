@@ -85,8 +85,7 @@ record MemberConsensusValidator(
     } else {
       List<String> seats = sitting.present().stream().map(Attendee::shownAs).distinct().toList();
       judgement.note(
-          Optional.of(rule),
-          "Agreed individually, without a meeting, by: " + Sentence.and(seats));
+          Optional.of(rule), "Agreed individually, without a meeting, by: " + Sentence.and(seats));
     }
   }
 
@@ -98,7 +97,8 @@ record MemberConsensusValidator(
   private Reason of(Optional<Rule> foundRule, String says) {
     return Reason.of(foundRule.orElse(rule).at(Enforcement.REFUSE), "attendance", says)
         .withRemedy(
-            "Ask each member to agree, or hold a meeting. If the group has already agreed," + " the business unit can record it as a past event.");
+            "Ask each member to agree, or hold a meeting. If the group has already agreed,"
+                + " the business unit can record it as a past event.");
   }
 
   /** Returns whether every filled seat has agreed. */

@@ -63,7 +63,8 @@ final class MistakenCaseValidator {
     if (!context.isBusinessUnit()) {
       judgement.addViolation(
           Reason.authority("Only the business unit can close a case that was opened by mistake.")
-              .withRemedy("Tell the business unit, and give the correct case reference if there is one."));
+              .withRemedy(
+                  "Tell the business unit, and give the correct case reference if there is one."));
     }
     if (context.reported()) {
       judgement.addViolation(
@@ -71,8 +72,7 @@ final class MistakenCaseValidator {
               "basis", "Closing a case that was opened by mistake cannot be backdated."));
     }
     if (!hasReason(caseSetAside.answers())) {
-      judgement.addViolation(
-          Reason.input(REASON, "Enter how the case was opened by mistake."));
+      judgement.addViolation(Reason.input(REASON, "Enter how the case was opened by mistake."));
     }
     if (caseSetAside.instead().equals(context.assessment().reference())) {
       judgement.addViolation(

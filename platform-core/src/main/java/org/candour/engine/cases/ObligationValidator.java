@@ -85,11 +85,13 @@ final class ObligationValidator {
   }
 
   private static Reason notAsked(String agency, Step.Obligation step) {
-    Reason not = Reason.integrity("agency", agency + " has not been asked for a return in this review.");
+    Reason not =
+        Reason.integrity("agency", agency + " has not been asked for a return in this review.");
     if (!step.guard().answered().isEmpty()) {
       return not.withRule(step.rule())
           .withRemedy(
-              "This depends on the agency’s earlier return. If that return is wrong," + " correct it first.");
+              "This depends on the agency’s earlier return. If that return is wrong,"
+                  + " correct it first.");
     }
     return step.owner() instanceof Owner.EachInvolvedAgency
         ? not.withRemedy("Add the agency to the review first.")
@@ -98,7 +100,8 @@ final class ObligationValidator {
   }
 
   private static Reason notByAgency(Step step) {
-    return Reason.input("agency", "“" + step.name() + "” is not completed separately by each agency.")
+    return Reason.input(
+            "agency", "“" + step.name() + "” is not completed separately by each agency.")
         .withRemedy("Do not select an agency.");
   }
 

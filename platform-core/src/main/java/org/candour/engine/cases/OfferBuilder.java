@@ -163,8 +163,7 @@ record OfferBuilder(
   }
 
   private Offer meeting(StepStatus standing, String name) {
-    return offer(Act.PLAN_MEETING, standing, "Book a meeting: " + name, List.of())
-        .withoutAsks();
+    return offer(Act.PLAN_MEETING, standing, "Book a meeting: " + name, List.of()).withoutAsks();
   }
 
   private Offer offer(Act act, StepStatus standing, String label, List<Offer.Choice> options) {

@@ -55,7 +55,8 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex record, List<ReviewStatu
             m ->
                 Reason.integrity("entry", "Recorded, but not valid: " + m.says())
                     .withRemedy(
-                        "Repeat the decision or task in line with the procedure. You can" + " adopt what was already recorded."))
+                        "Repeat the decision or task in line with the procedure. You can"
+                            + " adopt what was already recorded."))
         .toList();
   }
 
@@ -142,7 +143,8 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex record, List<ReviewStatu
   private static Reason notValidNow(Reason reason) {
     return new Reason(
         reason.kind(),
-        "This decision remains in effect, but it would not have been valid on the" + " information now recorded. "
+        "This decision remains in effect, but it would not have been valid on the"
+            + " information now recorded. "
             + reason.says(),
         Optional.of("Review the decision, and record a new one if it needs to change."),
         reason.rule(),

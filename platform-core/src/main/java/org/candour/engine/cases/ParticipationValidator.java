@@ -28,8 +28,7 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
         .agencies()
         .containsKey(takesPart.agency())) {
       judgement.addViolation(
-          Reason.integrity(
-                  "agency", name(takesPart.agency()) + " is not involved in this case.")
+          Reason.integrity("agency", name(takesPart.agency()) + " is not involved in this case.")
               .withRemedy("Add the agency to the review first."));
     }
     if (!context.authority().represents(takesPart.person(), takesPart.agency())) {
@@ -37,7 +36,8 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
           Reason.integrity(
                   "person", "That person has no role with " + name(takesPart.agency()) + ".")
               .withRemedy(
-                  "Select a person from that agency, or ask the business unit to give them" + " a role."));
+                  "Select a person from that agency, or ask the business unit to give them"
+                      + " a role."));
     }
     if (record.excluded().containsKey(takesPart.person())) {
       judgement.addViolation(
@@ -50,7 +50,8 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
             || part.contact().filter(takesPart.person()::equals).isPresent())) {
       judgement.addViolation(
           Reason.integrity(
-              "person", "That person already represents " + name(takesPart.agency()) + " in this case."));
+              "person",
+              "That person already represents " + name(takesPart.agency()) + " in this case."));
     }
   }
 

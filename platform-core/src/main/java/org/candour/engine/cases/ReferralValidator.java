@@ -118,7 +118,8 @@ public final class ReferralValidator {
                 + "” closed to new referrals after "
                 + LondonTime.format(last)
                 + ". Reviews that had already started will continue.")
-        .withRemedy("Select a different type of review, or check the date the referral was received.");
+        .withRemedy(
+            "Select a different type of review, or check the date the referral was received.");
   }
 
   private static Reason notApplicable(ReviewType type, Finding finding) {

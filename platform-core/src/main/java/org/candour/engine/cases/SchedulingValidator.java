@@ -61,7 +61,8 @@ final class SchedulingValidator {
   }
 
   private static Reason notAuthorised() {
-    return Reason.authority("Only the business unit or a member of the group can change the agenda.")
+    return Reason.authority(
+            "Only the business unit or a member of the group can change the agenda.")
         .withRemedy("Ask the business unit to put it on the agenda.");
   }
 

@@ -42,7 +42,8 @@ public final class ScrutinyValidator {
           Reason.authority("Only the scrutineer can record observations, challenges and findings.")
               .withRemedy("Add what you know to the case details or to your return."));
     }
-    requireText(scrutinyNoted.answers(), "Enter your observation, challenge or finding.", judgement);
+    requireText(
+        scrutinyNoted.answers(), "Enter your observation, challenge or finding.", judgement);
   }
 
   private static void validateAnswer(
@@ -53,7 +54,8 @@ public final class ScrutinyValidator {
     if (!context.isBusinessUnit() && !isDecisionMaker(context)) {
       judgement.addViolation(
           Reason.authority(
-                  "Only the business unit or the decision makers can respond to a" + " scrutineer’s challenge.")
+                  "Only the business unit or the decision makers can respond to a"
+                      + " scrutineer’s challenge.")
               .withRemedy("Ask the business unit to record the response."));
     }
     List<KnownEntry> known = KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal());

@@ -85,15 +85,15 @@ record SettlementValidator(
                       + "” is with "
                       + settles.get().name()
                       + ". You cannot skip a stage of the escalation route.")
-              .withRemedy(
-                  "Ask " + settles.get().name() + " to settle it or escalate it to you."));
+              .withRemedy("Ask " + settles.get().name() + " to settle it or escalate it to you."));
     } else if (settles.get() instanceof Owner.OfBody body) {
       validateBodySettlement(ladder, from, step, body, caseFile);
     } else if (it.sitting().isPresent()) {
       judgement.addViolation(DisagreementValidator.notAtMeeting(ladder, step, settles.get()));
     } else {
       judgement.addViolation(
-          context.checkAuthority(settles.get(), ladder.rule(), "Settle the disagreement: " + step.name()));
+          context.checkAuthority(
+              settles.get(), ladder.rule(), "Settle the disagreement: " + step.name()));
     }
   }
 
@@ -134,7 +134,8 @@ record SettlementValidator(
    */
   private void checkMayRecord(EscalationPath ladder, Step.Decision step, Owner.OfBody body) {
     if (!context.isBusinessUnit()) {
-      judgement.addViolation(context.checkAuthority(body, ladder.rule(), "Settle the disagreement: " + step.name()));
+      judgement.addViolation(
+          context.checkAuthority(body, ladder.rule(), "Settle the disagreement: " + step.name()));
     }
   }
 

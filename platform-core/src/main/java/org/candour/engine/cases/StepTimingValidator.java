@@ -130,7 +130,8 @@ record StepTimingValidator(Framework framework, StepStatus standing, ValidationR
   }
 
   private void tooLate(StepDeadline due, EventTime when, String input) {
-    String says = when.words() + " is after the due date for “" + due.stepName() + "”. " + due.says();
+    String says =
+        when.words() + " is after the due date for “" + due.stepName() + "”. " + due.says();
     if (due.target()) {
       judgement.note(
           Optional.of(due.rule()), usesPersonalFact(due) ? "Planned after its target date." : says);

@@ -49,7 +49,9 @@ public record BodyDecisionValidator(
                       : disagreement() + " is settled at a meeting of " + body.name() + ".")
               .withRemedy(
                   at.isEmpty()
-                      ? "Record the decision on the agenda item at a meeting of " + body.name() + "."
+                      ? "Record the decision on the agenda item at a meeting of "
+                          + body.name()
+                          + "."
                       : "Put it on the agenda of a meeting of "
                           + body.name()
                           + " and record the outcome there."));
@@ -181,13 +183,16 @@ public record BodyDecisionValidator(
             .orElse(
                 ladder.isPresent()
                     ? "Record the disagreement so that it can be escalated."
-                    : "An escalation route is not set in the policy. Record the decision" + " when all members agree."));
+                    : "An escalation route is not set in the policy. Record the decision"
+                        + " when all members agree."));
   }
 
   private String escalationRemedy(EscalationPosition escalationPosition) {
     return escalationPosition.next(facts).isPresent()
         ? "Record that there is no agreement, so that it can be escalated to the next stage."
-        : body.name() + " is the final stage of the escalation route. Record the decision when all" + " members agree.";
+        : body.name()
+            + " is the final stage of the escalation route. Record the decision when all"
+            + " members agree.";
   }
 
   private static String remedy(VoteVerdict verdict) {
@@ -196,7 +201,8 @@ public record BodyDecisionValidator(
       return "No voting member is recorded as present. Record attendance first.";
     }
     if (verdict.cast().stream().anyMatch(c -> c.ballot() == Ballot.ABSTAIN) && open.isEmpty()) {
-      return "Record the option that was carried. If those who abstained do not agree, record" + " a disagreement.";
+      return "Record the option that was carried. If those who abstained do not agree, record"
+          + " a disagreement.";
     }
     return open.isEmpty()
         ? "This option was not carried. Record the option that was, or put it to the vote again."

@@ -95,28 +95,22 @@ public record ChairRules(Constitution constitution, Chair chair) {
     }
     return chairing.stream().anyMatch(attendee -> mayChair(attendee, sitting))
         ? Optional.empty()
-        : chair
-            .refusal(chairing.get(0))
-            .map(says -> reason(says, "Record who is chairing now."));
+        : chair.refusal(chairing.get(0)).map(says -> reason(says, "Record who is chairing now."));
   }
 
   private Reason noChair(boolean aside) {
     return aside
         ? reason(
-            "The chair has declared an interest in this item and cannot chair it. "
-                + chair.says(),
+            "The chair has declared an interest in this item and cannot chair it. " + chair.says(),
             "Record who is chairing this item instead.")
         : reason(
-            "No chair is recorded for this meeting. " + chair.says(),
-            "Record who is chairing.");
+            "No chair is recorded for this meeting. " + chair.says(), "Record who is chairing.");
   }
 
   /** If a term only normally ends, its holder may stay on when a reason is given. */
   private Reason termExpired() {
     Reason reason =
-        reason(
-            "The chair’s term has ended. " + chair.says(),
-            "Record who is chairing now.");
+        reason("The chair’s term has ended. " + chair.says(), "Record who is chairing now.");
     return constitution
         .chairRule()
         .filter(rule -> rule.level() == Enforcement.REFUSE)

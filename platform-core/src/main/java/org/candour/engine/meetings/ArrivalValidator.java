@@ -69,10 +69,7 @@ record ArrivalValidator(
         answers.stream().filter(SeatingResult::seated).findFirst().orElse(answers.get(0));
     String says =
         nearest.seated()
-            ? "This person can attend, but not as "
-                + describeCapacity()
-                + ". "
-                + nearest.says()
+            ? "This person can attend, but not as " + describeCapacity() + ". " + nearest.says()
             : nearest.says();
     String first = meeting.items().isEmpty() ? "Put the case on the agenda first. " : "";
     return new Reason(
@@ -80,7 +77,8 @@ record ArrivalValidator(
         says,
         Optional.of(
             first
-                + "Record them as invited, presenting or in attendance, or add them to" + " the group first."),
+                + "Record them as invited, presenting or in attendance, or add them to"
+                + " the group first."),
         Optional.empty(),
         Optional.of("person"));
   }

@@ -192,7 +192,8 @@ record BodyEventValidator(
         .ifPresent(
             item ->
                 judgement.addViolation(
-                    Reason.integrity("person", "That person has already been invited to this item.")));
+                    Reason.integrity(
+                        "person", "That person has already been invited to this item.")));
     meeting
         .item(invited.item())
         .filter(item -> item.concluded().isPresent())
@@ -222,8 +223,7 @@ record BodyEventValidator(
                             && i.step().equals(listed.step())
                             && i.concluded().isEmpty());
     if (twice) {
-      judgement.addViolation(
-          Reason.integrity("item", "This is already on the meeting’s agenda."));
+      judgement.addViolation(Reason.integrity("item", "This is already on the meeting’s agenda."));
     }
   }
 
@@ -244,9 +244,7 @@ record BodyEventValidator(
         known.map(k -> k.what() instanceof Arrived || k.what() instanceof ChairTaken).orElse(false);
     if (!may || !corrected.field().equals(Corrected.WITHDRAWN)) {
       judgement.addViolation(
-          Reason.integrity(
-                  "place",
-                  "You can only withdraw a record of who arrived or who chaired.")
+          Reason.integrity("place", "You can only withdraw a record of who arrived or who chaired.")
               .withRemedy("Select the entry that is wrong."));
     } else if (known.map(KnownEntry::withdrawn).orElse(false)) {
       judgement.addViolation(Reason.integrity("place", "That entry has already been withdrawn."));

@@ -38,8 +38,7 @@ record DutyValidator(
     ValidationResult judgement) {
 
   private static final Field NOTE =
-      new Field(
-          DutyDone.NOTE, "Outcome", Optional.empty(), FieldKind.NARRATIVE, List.of(), true);
+      new Field(DutyDone.NOTE, "Outcome", Optional.empty(), FieldKind.NARRATIVE, List.of(), true);
 
   /** Returns whether the event is allowed in a journal that belongs to no body. */
   static boolean isAboutDuties(JournalEvent event) {
@@ -180,7 +179,8 @@ record DutyValidator(
     if (!isBusinessUnit() && !(own && belongs)) {
       judgement.addViolation(
           Reason.authority(
-                  "Only the person who recorded this entry, or the business unit, can" + " withdraw it.")
+                  "Only the person who recorded this entry, or the business unit, can"
+                      + " withdraw it.")
               .withRemedy("Ask the business unit to withdraw it."));
     }
   }

@@ -60,7 +60,8 @@ record MeetingInvitationValidator(
       judgement.addViolation(
           Reason.integrity("deputy", "That person is not a deputy for this member.")
               .withRemedy(
-                  "Select one of the member’s deputies. The business unit can add a deputy" + " if the policy allows one."));
+                  "Select one of the member’s deputies. The business unit can add a deputy"
+                      + " if the policy allows one."));
     }
   }
 }

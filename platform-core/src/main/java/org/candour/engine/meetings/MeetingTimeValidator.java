@@ -22,7 +22,12 @@ import org.candour.engine.validation.ValidationResult;
 record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResult judgement) {
   private static final Field REASON =
       new Field(
-          "reason", "Reason for cancelling", Optional.empty(), FieldKind.NARRATIVE, List.of(), true);
+          "reason",
+          "Reason for cancelling",
+          Optional.empty(),
+          FieldKind.NARRATIVE,
+          List.of(),
+          true);
 
   /** Requires a framework that defines the body to be in force on the meeting's date. */
   void requireFrameworkInForce(EventTime startsAt) {
@@ -54,7 +59,8 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
                       + LondonTime.format(meeting.startsAt().day())
                       + ", so you cannot record attendance yet.")
               .withRemedy(
-                  "Record attendance on the day. If the meeting is being held earlier," + " change its date first."));
+                  "Record attendance on the day. If the meeting is being held earlier,"
+                      + " change its date first."));
     }
   }
 
@@ -73,7 +79,8 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
                       + meeting.startsAt().words()
                       + ", so you cannot record a decision before then.")
               .withRemedy(
-                  "Record it once the meeting has started. If it started earlier, change" + " the start time first."));
+                  "Record it once the meeting has started. If it started earlier, change"
+                      + " the start time first."));
     } else if (day.isAfter(set.plusDays(1))) {
       judgement.addViolation(
           Reason.integrity(
@@ -84,7 +91,8 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
                       + LondonTime.format(day)
                       + ".")
               .withRemedy(
-                  "If this was decided at the meeting, record it as a past event with that" + " date and time. Otherwise, book another meeting."));
+                  "If this was decided at the meeting, record it as a past event with that"
+                      + " date and time. Otherwise, book another meeting."));
     }
   }
 
@@ -108,7 +116,8 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
   void validateCancellation(MeetingCalledOff meetingCalledOff, MeetingStatus meeting) {
     Value reason = meetingCalledOff.answers().get(REASON.id());
     if (!(reason instanceof Value.Text text) || text.text().isBlank()) {
-      judgement.addViolation(Reason.input(REASON.id(), "Enter a reason for cancelling the meeting."));
+      judgement.addViolation(
+          Reason.input(REASON.id(), "Enter a reason for cancelling the meeting."));
     } else {
       REASON.validate(text).ifPresent(judgement::addViolation);
     }
@@ -131,7 +140,8 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
                       + what
                       + ".")
               .withRemedy(
-                  "If attendance was recorded by mistake, withdraw it first. Otherwise," + " book another meeting for any outstanding items."));
+                  "If attendance was recorded by mistake, withdraw it first. Otherwise,"
+                      + " book another meeting for any outstanding items."));
     }
   }
 

@@ -52,7 +52,8 @@ public record AgencyRequestValidator(
     } else if (!left.isEmpty()) {
       judgement.addViolation(
           Reason.integrity(
-                  "agencies", names(left) + " has no outstanding return for “" + standing.step().name() + "”.")
+                  "agencies",
+                  names(left) + " has no outstanding return for “" + standing.step().name() + "”.")
               .withRemedy("Select agencies whose returns are outstanding."));
     }
     if (agenciesAsked.by().isPresent()) {
@@ -76,7 +77,8 @@ public record AgencyRequestValidator(
     }
     if (agenciesAsked.by().get().isBefore(proposal.happened().day())) {
       judgement.addViolation(
-          Reason.integrity("until", LondonTime.format(agenciesAsked.by().get()) + " is in the past.")
+          Reason.integrity(
+                  "until", LondonTime.format(agenciesAsked.by().get()) + " is in the past.")
               .withRemedy("Enter today’s date or a later one."));
     }
     for (StepDeadline due : standing.due()) {
@@ -97,7 +99,8 @@ public record AgencyRequestValidator(
                         + others.stream().map(Owner::said).collect(Collectors.joining(" or "))
                         + ".")
                 .withRule(due.rule())
-                .withRemedy("Ask them to extend it, or enter a date within the policy’s deadline."));
+                .withRemedy(
+                    "Ask them to extend it, or enter a date within the policy’s deadline."));
       }
       judgement.addViolation(
           Reason.of(

@@ -66,9 +66,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
     return person.value().matches("[!-~]{1,80}")
         ? Optional.empty()
         : Optional.of(
-            Reason.input(
-                    PERSON,
-                    "The account ID must be 1 to 80 characters, with no spaces.")
+            Reason.input(PERSON, "The account ID must be 1 to 80 characters, with no spaces.")
                 .withRemedy("Copy it from the sign-in service."));
   }
 
@@ -79,7 +77,8 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
   private void requirePendingInvitation(PersonId person) {
     if (!isInvited(person)) {
       judgement.addViolation(
-          Reason.integrity(PERSON, "This person has no open invitation. They may have accepted it already.")
+          Reason.integrity(
+                  PERSON, "This person has no open invitation. They may have accepted it already.")
               .withRemedy("Check the People page."));
     }
   }
@@ -104,7 +103,8 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
         .findFirst()
         .ifPresent(
             other ->
-                judgement.addViolation(addressTaken(other), "Another person already uses this email address."));
+                judgement.addViolation(
+                    addressTaken(other), "Another person already uses this email address."));
   }
 
   private Reason addressTaken(PersonId other) {
@@ -124,11 +124,15 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
         !roster().appointments().at(context.now()).heldBy(other, context.today()).isEmpty();
     return Reason.integrity(
             ADDRESS,
-            holds ? name + " already uses this email address." : name + ", who has left, used this email address.")
+            holds
+                ? name + " already uses this email address."
+                : name + ", who has left, used this email address.")
         .withRemedy(
             holds
-                ? "If this is the same person, add the role on their page. If not, check" + " the address."
-                : "If this is the same person, add the role on their page and they can" + " sign in as before. If not, remove the address from their page first.");
+                ? "If this is the same person, add the role on their page. If not, check"
+                    + " the address."
+                : "If this is the same person, add the role on their page and they can"
+                    + " sign in as before. If not, remove the address from their page first.");
   }
 
   /** An account accepts for itself, unless the business unit has just confirmed it. */
@@ -153,7 +157,8 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
   private void linkUsed(PersonId invitee, PersonId account) {
     judgement.addViolation(checkAccountId(account));
     if (!context.isCaller(account)) {
-      judgement.addViolation(Reason.authority("You cannot accept an invitation for another person."));
+      judgement.addViolation(
+          Reason.authority("You cannot accept an invitation for another person."));
     }
     Optional<InvitedPerson> invited = roster().invitation(invitee);
     if (invited.filter(InvitedPerson::isPending).isEmpty()) {
@@ -166,7 +171,9 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
       judgement.addViolation(
           Reason.integrity(PERSON, "You already have a role in this partnership.")
               .withRemedy(
-                  "If the link is for another person, forward it to them: it still works." + " If it is for you, ask the business unit to add the role to your" + " account."));
+                  "If the link is for another person, forward it to them: it still works."
+                      + " If it is for you, ask the business unit to add the role to your"
+                      + " account."));
     } else if (madeInvitation(account, invitee)) {
       judgement.addViolation(
           Reason.authority("You cannot accept an invitation that you sent.")
@@ -248,7 +255,8 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
       judgement.addViolation(context.checkMayManagePeople());
     }
     if (!roster().people().contains(howToReach.person())) {
-      judgement.addViolation(Reason.integrity(PERSON, "No person in this partnership has that ID."));
+      judgement.addViolation(
+          Reason.integrity(PERSON, "No person in this partnership has that ID."));
     }
     ContactDetails reach = ContactDetails.of(howToReach.answers());
     reach
@@ -274,7 +282,9 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
     }
     if (cover.until().isBefore(cover.from())) {
       judgement.addViolation(
-          Reason.input(HowToReach.COVERED_UNTIL, "The end date must be the same as or after the start date."));
+          Reason.input(
+              HowToReach.COVERED_UNTIL,
+              "The end date must be the same as or after the start date."));
     } else if (cover.until().isBefore(context.today())) {
       judgement.addViolation(
           Reason.input(HowToReach.COVERED_UNTIL, "The end date must be today or in the future."));

@@ -124,8 +124,7 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
               .withRemedy("Check the ID, or add the person first."));
     }
     if (roster.appointment(appointed.appointment()).isPresent()) {
-      judgement.addViolation(
-          Reason.integrity("appointment", "This appointment already exists."));
+      judgement.addViolation(Reason.integrity("appointment", "This appointment already exists."));
     }
     if (context.before().founding() && !context.authority().isBusinessUnit(appointed.holding())) {
       judgement.addViolation(
@@ -226,7 +225,8 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
                       + held.until().map(LondonTime::format).orElse("that date")
                       + ".")
               .withRemedy(
-                  "Enter an earlier date. To extend it, add a new appointment starting the" + " next day."));
+                  "Enter an earlier date. To extend it, add a new appointment starting the"
+                      + " next day."));
     }
     if (appointmentEnded.atOnce() && !appointmentEnded.until().equals(context.today())) {
       judgement.addViolation(
@@ -271,10 +271,8 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
     if (!may || !corrected.field().equals(Corrected.WITHDRAWN)) {
       judgement.addViolation(
           Reason.integrity(
-                  "place",
-                  "You can only withdraw an entry that starts or ends an appointment.")
-              .withRemedy(
-                  "Withdraw the entry that is wrong, then record the correct details."));
+                  "place", "You can only withdraw an entry that starts or ends an appointment.")
+              .withRemedy("Withdraw the entry that is wrong, then record the correct details."));
     } else if (known.get().withdrawn()) {
       judgement.addViolation(Reason.integrity("place", "That entry has already been withdrawn."));
     } else if (known.get().what() instanceof Appointed made) {

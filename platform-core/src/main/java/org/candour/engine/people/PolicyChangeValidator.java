@@ -123,7 +123,8 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
       against(
           Reason.authority("You cannot approve a version that you helped to write.")
               .withRemedy(
-                  "Ask a colleague who has not edited it. If there is no one else, the" + " scrutineer can arrange for a second person to be added."));
+                  "Ask a colleague who has not edited it. If there is no one else, the"
+                      + " scrutineer can arrange for a second person to be added."));
     } else {
       proposedVersion
           .sharedIdentityWarning(person, context.roster())
@@ -196,8 +197,7 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
     if (!read) {
       against(
           Reason.integrity("rule", "That interpretation is not in the current policy.")
-              .withRemedy(
-                  "Select one of the interpretations awaiting confirmation."));
+              .withRemedy("Select one of the interpretations awaiting confirmation."));
     }
   }
 

@@ -75,7 +75,8 @@ public record ProposedVersion(
         : Optional.of(
             "A person with the same "
                 + Sentence.and(common)
-                + " edited this version from another account. Check that they are not" + " the same person.");
+                + " edited this version from another account. Check that they are not"
+                + " the same person.");
   }
 
   private ProposedVersion answered(JournalEntry by) {

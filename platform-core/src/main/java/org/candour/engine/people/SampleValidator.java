@@ -39,7 +39,9 @@ final class SampleValidator {
   private static List<Reason> checkParameters(SampleDrawn sampleDrawn) {
     List<Reason> wrong = new ArrayList<>();
     if (sampleDrawn.size() < 1 || sampleDrawn.size() > SampleDraw.MOST) {
-      wrong.add(Reason.input("size", "The sample size must be between 1 and " + SampleDraw.MOST + " cases."));
+      wrong.add(
+          Reason.input(
+              "size", "The sample size must be between 1 and " + SampleDraw.MOST + " cases."));
     }
     if (!SampleDraw.isSeed(sampleDrawn.seed())) {
       wrong.add(

@@ -223,7 +223,11 @@ public record RetentionStatus(
             .map(
                 day ->
                     refusal(
-                        "It must be kept until " + LondonTime.format(day) + ": " + explanation() + "."))
+                        "It must be kept until "
+                            + LondonTime.format(day)
+                            + ": "
+                            + explanation()
+                            + "."))
             .orElse(
                 refusal(
                     person.isPresent()

@@ -50,7 +50,9 @@ public record RetentionValidator(
   /** Builds that refusal from the erasure entry. */
   public static Reason erased(JournalEntry ended) {
     String day = LondonTime.format(ended.stamp().happened().day());
-    return Reason.integrity("what", "This case reached the end of its retention period and was erased on " + day + ".")
+    return Reason.integrity(
+            "what",
+            "This case reached the end of its retention period and was erased on " + day + ".")
         .withRemedy("If there is more to review, make a new referral.");
   }
 
@@ -106,7 +108,9 @@ public record RetentionValidator(
     if (what instanceof HoldPlaced holdPlaced) {
       requireReason(holdPlaced, "Enter a reason for the legal hold.");
       judgement.addViolation(
-          standing.hold().map(journalEntry -> refusal("This record is already under a legal hold.")));
+          standing
+              .hold()
+              .map(journalEntry -> refusal("This record is already under a legal hold.")));
     } else if (what instanceof HoldLifted holdLifted) {
       requireReason(holdLifted, "Enter a reason for lifting the legal hold.");
       if (standing.hold().isEmpty()) {

@@ -41,7 +41,8 @@ record AccessEntryFormatter(CaseNames names) {
     }
     if (event instanceof DeclarationsMade declarationsMade) {
       return EntryText.of(
-          "Declaration made: " + names.person(declarationsMade.person()), declared(declarationsMade));
+          "Declaration made: " + names.person(declarationsMade.person()),
+          declared(declarationsMade));
     }
     if (event instanceof AccessAsked accessAsked) {
       return EntryText.of(names.person(accessAsked.person()) + " requested access to the case");
@@ -68,7 +69,8 @@ record AccessEntryFormatter(CaseNames names) {
   private String agreed(AnswerAgreed answerAgreed) {
     return switch (answerAgreed.act()) {
       case GIVE -> names.person(answerAgreed.person()) + " can see the case";
-      case REFUSE -> "the access request from " + names.person(answerAgreed.person()) + " is refused";
+      case REFUSE ->
+          "the access request from " + names.person(answerAgreed.person()) + " is refused";
       case END -> names.person(answerAgreed.person()) + " can no longer see the case";
     };
   }

@@ -73,7 +73,10 @@ record ActionEntryFormatter(CaseNames names) {
   }
 
   private String ownerAndDeadline(String agency, LocalDate by) {
-    return FrameworkNames.agency(names.framework(), agency) + ", due " + LondonTime.format(by) + ".";
+    return FrameworkNames.agency(names.framework(), agency)
+        + ", due "
+        + LondonTime.format(by)
+        + ".";
   }
 
   private String[] origin(String review, Optional<String> step) {

@@ -29,10 +29,7 @@ record AgencyEntryFormatter(CaseNames names) {
         (agenciesAsked.again() ? "Reminder sent: " : "Requested: ")
             + names.step(agenciesAsked.review(), agenciesAsked.step()),
         agencyNames(agenciesAsked.agencies())
-            + agenciesAsked
-                .by()
-                .map(day -> " to reply by " + LondonTime.format(day))
-                .orElse("")
+            + agenciesAsked.by().map(day -> " to reply by " + LondonTime.format(day)).orElse("")
             + ".");
   }
 

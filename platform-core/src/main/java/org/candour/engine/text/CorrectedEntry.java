@@ -68,8 +68,7 @@ public record CorrectedEntry(JournalEntry entry, List<JournalEntry> history) {
     String by = "in entry " + correction.place();
     return switch (corrected.field()) {
       case Corrected.WITHDRAWN -> "Withdrawn " + by + ".";
-      case Corrected.HAPPENED ->
-          "The date was corrected " + by + ": " + happened().words() + ".";
+      case Corrected.HAPPENED -> "The date was corrected " + by + ": " + happened().words() + ".";
       default ->
           "“" + FrameworkNames.field(framework, corrected.field()) + "” was corrected " + by + ".";
     };

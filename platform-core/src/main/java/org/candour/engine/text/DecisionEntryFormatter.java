@@ -27,7 +27,8 @@ record DecisionEntryFormatter(CaseNames names) {
     }
     if (event instanceof DisagreementRaised disagreementRaised) {
       return EntryText.of(
-          "Disagreement recorded: " + names.step(disagreementRaised.review(), disagreementRaised.step()),
+          "Disagreement recorded: "
+              + names.step(disagreementRaised.review(), disagreementRaised.step()),
           disagreementRaised.step(),
           sitting(disagreementRaised.sitting()));
     }
@@ -50,7 +51,9 @@ record DecisionEntryFormatter(CaseNames names) {
     }
     if (event instanceof Agreed agreed) {
       return EntryText.of(
-          "Agreed: " + agreed(agreed), agreed.step(), List.of("Individual agreement by one member."));
+          "Agreed: " + agreed(agreed),
+          agreed.step(),
+          List.of("Individual agreement by one member."));
     }
     if (event instanceof AttendanceCorrected attendanceCorrected) {
       return EntryText.of(

@@ -120,7 +120,11 @@ public record PartnershipEntryFormatter(
       return roster
           .appointment(appointmentEnded.appointment())
           .map(AppointmentStatus::appointment)
-          .map(a -> name(a.person()) + ", role ended: " + FrameworkNames.holding(framework, a.holding()))
+          .map(
+              a ->
+                  name(a.person())
+                      + ", role ended: "
+                      + FrameworkNames.holding(framework, a.holding()))
           .orElse("Role ended");
     }
     if (event instanceof OrganisationEvent.OrganisationRecorded organisation) {
@@ -203,7 +207,8 @@ public record PartnershipEntryFormatter(
       return says;
     }
     if (event instanceof PersonInvited) {
-      return List.of("The invitation link can be used once. They have no access until they accept it.");
+      return List.of(
+          "The invitation link can be used once. They have no access until they accept it.");
     }
     if (event instanceof InvitationAccepted invitationAccepted) {
       return List.of(
@@ -255,9 +260,7 @@ public record PartnershipEntryFormatter(
           .toList();
     }
     if (event instanceof RetentionEvent) {
-      return event instanceof HoldPlaced
-          ? List.of("Their details cannot be erased.")
-          : List.of();
+      return event instanceof HoldPlaced ? List.of("Their details cannot be erased.") : List.of();
     }
     if (event instanceof DatabaseRestored databaseRestored) {
       return restoreDetails(databaseRestored);
@@ -327,9 +330,7 @@ public record PartnershipEntryFormatter(
   private static String dates(LocalDate from, Optional<LocalDate> until) {
     return "From "
         + LondonTime.format(from)
-        + until
-            .map(u -> " until " + LondonTime.format(u))
-            .orElse(", with no end date");
+        + until.map(u -> " until " + LondonTime.format(u)).orElse(", with no end date");
   }
 
   /** Describes why an appointment ended. */

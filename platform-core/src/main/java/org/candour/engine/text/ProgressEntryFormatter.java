@@ -73,13 +73,12 @@ record ProgressEntryFormatter(CaseNames names) {
         .ifPresent(
             writer ->
                 says.add(
-                    names.person(writer) + " wrote this return. The sender approved it for the agency."));
+                    names.person(writer)
+                        + " wrote this return. The sender approved it for the agency."));
     stepDone
         .notice()
         .ifPresent(
-            place ->
-                says.add(
-                    "The notice in entry " + place + " was emailed to all recipients."));
+            place -> says.add("The notice in entry " + place + " was emailed to all recipients."));
     return EntryText.of(
         names.completedStep(stepDone.review(), stepDone.step()), stepDone.step(), says);
   }

@@ -13,7 +13,8 @@ final class ScrutinyEntryFormatter {
       return EntryText.of(noteTitle(scrutinyNoted.note()));
     }
     if (event instanceof ChallengeAnswered challengeAnswered) {
-      return EntryText.of("Response to the challenge in entry " + challengeAnswered.place() + " recorded");
+      return EntryText.of(
+          "Response to the challenge in entry " + challengeAnswered.place() + " recorded");
     }
     return EntryText.GENERIC;
   }

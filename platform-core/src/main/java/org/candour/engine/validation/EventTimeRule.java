@@ -22,8 +22,12 @@ public final class EventTimeRule {
     }
     return act && proposal.happened().last().isBefore(proposal.now())
         ? List.of(
-            Reason.integrity("happened", "You cannot enter an earlier time for something you are doing now." + when)
-                .withRemedy("If it has already happened, record it as a past event with that date" + " and time."))
+            Reason.integrity(
+                    "happened",
+                    "You cannot enter an earlier time for something you are doing now." + when)
+                .withRemedy(
+                    "If it has already happened, record it as a past event with that date"
+                        + " and time."))
         : List.of();
   }
 }

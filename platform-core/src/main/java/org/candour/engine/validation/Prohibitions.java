@@ -40,8 +40,7 @@ public record Prohibitions(ReviewType type, Facts facts) {
                             + "” is not allowed in this review: "
                             + prohibition.name()
                             + ".")
-                    .withRemedy(
-                        "If the case details are wrong, correct them first."))
+                    .withRemedy("If the case details are wrong, correct them first."))
         .toList();
   }
 

@@ -34,7 +34,8 @@ public record SeparationOfDuties(Step step, Authority authority, Proposal propos
         || (!apart.agency() && reported(earlier.stamp().basis(), earlier.stamp().by().person()))) {
       judgement.note(
           Optional.of(step.rule()),
-          "Reported by the business unit, so it could not be checked that this was done" + " independently of "
+          "Reported by the business unit, so it could not be checked that this was done"
+              + " independently of "
               + earlierActor
               + ".");
       return;
@@ -55,7 +56,10 @@ public record SeparationOfDuties(Step step, Authority authority, Proposal propos
                       + "from "
                       + earlierActor
                       + ".")
-              .withRemedy("Ask " + step.owner().said() + " to assign it to a colleague who was not involved."));
+              .withRemedy(
+                  "Ask "
+                      + step.owner().said()
+                      + " to assign it to a colleague who was not involved."));
     }
   }
 

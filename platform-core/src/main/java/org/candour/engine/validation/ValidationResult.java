@@ -99,7 +99,9 @@ public final class ValidationResult {
                 reason.remedy().map(r -> r + " ").orElse("")
                     + "Only the "
                     + others.get().words()
-                    + " can depart from this rule, and must give a reason. If they have," + " the business unit can record it as a past event with their name" + " and reason.");
+                    + " can depart from this rule, and must give a reason. If they have,"
+                    + " the business unit can record it as a past event with their name"
+                    + " and reason.");
   }
 
   private static Reason requestingReason(Reason reason) {
@@ -129,7 +131,11 @@ public final class ValidationResult {
         .rule()
         .flatMap(Rule::setAside)
         .filter(who -> !who.by(asking.posts()))
-        .map(who -> " The business unit reports that the " + who.words() + " agreed to depart from the rule.")
+        .map(
+            who ->
+                " The business unit reports that the "
+                    + who.words()
+                    + " agreed to depart from the rule.")
         .orElse("");
   }
 

@@ -318,7 +318,8 @@ class CaseAccessEnforcementTest {
             .filter(r -> !r.refused())
             .map(ListRows.AccessLogRow::what)
             .collect(Collectors.toSet()));
-    assertTrue(rows.stream().anyMatch(ListRows.AccessLogRow::refused), "no role in this partnership");
+    assertTrue(
+        rows.stream().anyMatch(ListRows.AccessLogRow::refused), "no role in this partnership");
     assertTrue(
         rows.stream().anyMatch(r -> r.what() == ReadKind.COMPARISON && !r.capacity().isEmpty()));
     assertTrue(at.casework().record().accessLog(at.who("head"), 1).isEmpty());

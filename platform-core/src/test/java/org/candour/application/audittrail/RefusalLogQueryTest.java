@@ -255,7 +255,10 @@ class RefusalLogQueryTest {
       assertEquals(28, first.total());
       List<RefusedCommandView> rest = page(asked, "ann", 2).orElseThrow().rows();
       assertEquals(
-          List.of("ben", "A user with no role in this partnership", "A user with no role in this partnership"),
+          List.of(
+              "ben",
+              "A user with no role in this partnership",
+              "A user with no role in this partnership"),
           rest.stream().map(RefusedCommandView::name).toList());
       assertEquals(List.of(), page(asked, "ann", 3).orElseThrow().rows());
       assertEquals(Optional.empty(), rest.get(1).reference());

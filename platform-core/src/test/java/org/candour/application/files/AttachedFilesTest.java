@@ -178,7 +178,8 @@ class AttachedFilesTest {
     assertEquals(RETURNS, file.of());
     assertEquals(Optional.of("police"), file.agency());
     assertEquals(
-        "Files for “Return what you hold” can only be attached by Northshire Police or the" + " business unit.",
+        "Files for “Return what you hold” can only be attached by Northshire Police or the"
+            + " business unit.",
         message(ground.attach("director", police, sent("notes.pdf", pdf(99)))));
     AttachmentTarget nobody =
         new AttachmentTarget.InCase(ground.reference(), RETURNS, Optional.empty());

@@ -45,7 +45,8 @@ class LateAttendanceCorrectionTest {
             .attentionItems()
             .get(0)
             .startsWith(
-                "This decision remains in effect, but it would not have been valid on the" + " information now recorded. Review Panel: Not quorate: 2 of 3"),
+                "This decision remains in effect, but it would not have been valid on the"
+                    + " information now recorded. Review Panel: Not quorate: 2 of 3"),
         () -> decided.attentionItems().toString());
   }
 

@@ -142,8 +142,7 @@ class MinutesTest {
     assertTrue(held.seenBy("director").confirms());
     assertEquals(State.NONE, held.seenBy("nurse").state());
     assertEquals(
-        List.of("You cannot confirm these minutes."),
-        refused(held.answers("inspector", true, "")));
+        List.of("You cannot confirm these minutes."), refused(held.answers("inspector", true, "")));
     assertEquals(
         List.of("Enter what needs to change in the minutes."),
         refused(held.answers("director", false, " ")));

@@ -465,9 +465,7 @@ class PeopleJournalTest {
             .distinct()
             .toList();
     assertEquals(
-        List.of(
-            "The place “Lay member” on Members' Group is full: its only place is taken."),
-        why);
+        List.of("The place “Lay member” on Members' Group is full: its only place is taken."), why);
     assertEquals(
         1,
         db.get(tx -> tx.appointments().all(db.here())).stream()

@@ -232,7 +232,8 @@ class RetentionRulesTest {
     assertEquals(List.of(), last.past());
     assertEquals(
         List.of(
-            "It is kept until 2 February 2028: 2 years after the case ended on 2 February 2026."),
+            "It must be kept until 2 February 2028: 2 years after the case ended on 2"
+                + " February 2026."),
         refused(last.does(otherCase, ERASE)));
 
     Unit next = Unit.on(db, PAST);
@@ -252,7 +253,9 @@ class RetentionRulesTest {
     Unit silent = new Unit(db, Instant.parse("2099-01-01T12:00:00Z"), RetentionRules.notSet());
     assertEquals(new RetentionView.Listed(false, List.of(), false, List.of()), silent.list());
     assertEquals(
-        List.of("A retention period is not set in the policy, so this record is never due for" + " disposal."),
+        List.of(
+            "A retention period is not set in the policy, so this record is never due for"
+                + " disposal."),
         refused(silent.does(otherCase, ERASE)));
   }
 
@@ -279,12 +282,16 @@ class RetentionRulesTest {
         unit.casework().lists().cases(unit.who(), "", 1).rows().get(0).status(),
         "though nobody knows any more whether the court had to be told");
     assertEquals(
-        List.of("This case reached the end of its retention period and was erased on 3" + " February 2028."),
+        List.of(
+            "This case reached the end of its retention period and was erased on 3"
+                + " February 2028."),
         refused(
             unit.records(
                 otherCase, new ReviewCommand.RecordFacts(Map.of("name", new Value.Text("Ida"))))));
     assertEquals(
-        List.of("This case reached the end of its retention period and was erased on 3" + " February 2028."),
+        List.of(
+            "This case reached the end of its retention period and was erased on 3"
+                + " February 2028."),
         refused(
             unit.records(
                 otherCase, new CorrectionCommand.Correct(2, "name", new Value.Text("Ida")))));
@@ -394,7 +401,9 @@ class RetentionRulesTest {
     Unit last = Unit.on(db, "2029-02-02");
     assertEquals(List.of(), last.past());
     assertEquals(
-        List.of("It is kept until 2 February 2029: 3 years after their leaving date, 2" + " February 2026."),
+        List.of(
+            "It must be kept until 2 February 2029: 3 years after their leaving date, 2"
+                + " February 2026."),
         refused(last.does(una, ERASE)));
 
     Unit next = Unit.on(db, "2029-02-03");
@@ -417,7 +426,8 @@ class RetentionRulesTest {
     assertEquals(List.of(una), unit.list().held().stream().map(RetentionView.Row::of).toList());
     List<String> onHold =
         List.of(
-            "This person’s record has been under a legal hold since 3 February 2029, so it" + " cannot be erased.");
+            "This person’s record has been under a legal hold since 3 February 2029, so it"
+                + " cannot be erased.");
     assertEquals(onHold, refused(unit.does(una, ERASE)));
     long named =
         unit
@@ -504,7 +514,9 @@ class RetentionRulesTest {
         new ErasureCommand.Erase(List.of(new ErasureCommand.Erase.Answer(sent, item)), "Asked.");
     done(then.does(otherCase, new RetentionCommand.PlaceHold("An inquest.")));
     assertEquals(
-        List.of("The case has been under a legal hold since 2 February 2026, so it cannot be" + " erased."),
+        List.of(
+            "The case has been under a legal hold since 2 February 2026, so it cannot be"
+                + " erased."),
         refused(
             then.casework()
                 .meetings()
@@ -538,7 +550,9 @@ class RetentionRulesTest {
     assertEquals(List.of(otherCase, meeting), unit.past());
     done(unit.does(meeting, new RetentionCommand.PlaceHold("An inquiry.")));
     assertTrue(
-        refused(unit.does(meeting, ERASE)).get(0).startsWith("The meeting has been under a legal hold"));
+        refused(unit.does(meeting, ERASE))
+            .get(0)
+            .startsWith("The meeting has been under a legal hold"));
     assertTrue(refused(unit.does(otherCase, ERASE)).get(0).contains("Notes about this case"));
     done(unit.does(meeting, new RetentionCommand.LiftHold("The inquiry is over.")));
 

@@ -142,7 +142,8 @@ class ManagerReturnApprovalTest {
     Fixture asked = Fixture.on(db);
     assertEquals(
         List.of(
-            "“Return what you hold” must be approved by a manager in the agency who did" + " not write it."),
+            "“Return what you hold” must be approved by a manager in the agency who did"
+                + " not write it."),
         refusals(asked.sends("officer")));
     refusals(asked.requestApproval("officer", "officer"));
     refusals(asked.requestApproval("officer", "nurse"));

@@ -402,7 +402,8 @@ class ReturnsTest {
             .get(0)
             .says()
             .startsWith(
-                "Different deadline for this agency: " + LondonTime.format(before.day().orElseThrow().minusDays(1))));
+                "Different deadline for this agency: "
+                    + LondonTime.format(before.day().orElseThrow().minusDays(1))));
     assertEquals(Optional.of("Look at March first."), after.words());
   }
 }

@@ -85,7 +85,8 @@ class ChairTest {
       assertTrue(chair.allows(holding("council", "director")));
       assertEquals(
           Optional.of(
-              "The head cannot chair. The chair for this case is the Service Director," + " because a serious case review is likely."),
+              "The head cannot chair. The chair for this case is the Service Director,"
+                  + " because a serious case review is likely."),
           chair.refusal(holding("council", "head")));
     }
 
@@ -102,7 +103,8 @@ class ChairTest {
       Chair chair = chair(Facts.none());
       assertEquals(Chair.State.NOT_KNOWN, chair.state());
       assertEquals(
-          "The chair depends on information that has not been recorded: a serious case" + " review is likely. It will be the Service Director or Head of Safeguarding.",
+          "The chair depends on information that has not been recorded: a serious case"
+              + " review is likely. It will be the Service Director or Head of Safeguarding.",
           chair.says());
       assertTrue(chair.allows(holding("council", "head")));
       assertFalse(chair.allows(holding("council", "administrator")));
@@ -222,7 +224,8 @@ class ChairTest {
       assertTrue(chair.allows(holding("health", "nurse")));
       assertFalse(chair.allows(holding("council", "head")));
       assertEquals(
-          "The chair rotates between roles; the current turn is the Head of" + " Safeguarding's. There is an interest in this item, so it passes to "
+          "The chair rotates between roles; the current turn is the Head of"
+              + " Safeguarding's. There is an interest in this item, so it passes to "
               + REGISTER.agencyName("health")
               + ".",
           chair.says());
@@ -255,7 +258,8 @@ class ChairTest {
     void chairs_while_the_chair_is_away() {
       assertTrue(chair.allows(director, List.of(director)));
       assertEquals(
-          "The chair is the Head of Safeguarding. If the chair is absent, the vice-chair" + " takes over: the chair is the Service Director.",
+          "The chair is the Head of Safeguarding. If the chair is absent, the vice-chair"
+              + " takes over: the chair is the Service Director.",
           chair.says());
     }
 
@@ -325,7 +329,8 @@ class ChairTest {
           chair
               .says()
               .endsWith(
-                  "The term of 2 years ended on 14 January 2026: the chair normally" + " changes, unless a reason is recorded."));
+                  "The term of 2 years ended on 14 January 2026: the chair normally"
+                      + " changes, unless a reason is recorded."));
       assertTrue(chair.allows(holding("council", "head")));
     }
   }

@@ -94,7 +94,8 @@ class MeetingProgrammeTest {
       ExpectedOccurrence due =
           expected(FOUR_A_YEAR, Optional.empty(), "2026-11-01", "2026-04-14", "2027-01-12").get(0);
       assertEquals(
-          "1 of 4 meetings held, 1 scheduled, from 1 April 2026 to 31 March 2027. 2 more" + " to schedule by 31 March 2027.",
+          "1 of 4 meetings held, 1 scheduled, from 1 April 2026 to 31 March 2027. 2 more"
+              + " to schedule by 31 March 2027.",
           due.says());
       assertTrue(due.open());
     }
@@ -145,7 +146,9 @@ class MeetingProgrammeTest {
       List<ExpectedOccurrence> all = expected(two, Optional.empty(), "2026-12-01", "2026-05-10");
       assertEquals("OPEN 2027-04-01", describe(all));
       assertEquals(
-          "At least 2 in any 12 months: 1 meeting more within 12 months of 1 April 2026;" + " held so far: the last on 10 May 2026. It is due by 1 April 2027 and has not" + " been scheduled.",
+          "At least 2 in any 12 months: 1 meeting more within 12 months of 1 April 2026;"
+              + " held so far: the last on 10 May 2026. It is due by 1 April 2027 and has not"
+              + " been scheduled.",
           all.get(0).says());
     }
 
@@ -253,7 +256,9 @@ class MeetingProgrammeTest {
       List<ExpectedOccurrence> all = expected(within, Optional.empty(), "2026-06-02");
       assertEquals("OPEN 2026-06-19", describe(all));
       assertEquals(
-          "After a notification came in (NS-2026-0001): 19 June 2026: 14 working days" + " after 1 June 2026 (counted as day 0), not counting weekends. It is due by 19" + " June 2026 and has not been scheduled.",
+          "After a notification came in (NS-2026-0001): 19 June 2026: 14 working days"
+              + " after 1 June 2026 (counted as day 0), not counting weekends. It is due by 19"
+              + " June 2026 and has not been scheduled.",
           all.get(0).says());
     }
 
@@ -263,7 +268,9 @@ class MeetingProgrammeTest {
       assertEquals("OVERDUE 2026-06-19", on(within, "2026-06-20", "2026-05-28"));
       List<ExpectedOccurrence> all = expected(within, Optional.empty(), "2026-06-30", "2026-06-25");
       assertEquals("KEPT 2026-06-19", describe(all));
-      assertTrue(all.get(0).says().endsWith("Held on 25 June 2026, after the deadline."), all.get(0)::says);
+      assertTrue(
+          all.get(0).says().endsWith("Held on 25 June 2026, after the deadline."),
+          all.get(0)::says);
     }
 
     @Test

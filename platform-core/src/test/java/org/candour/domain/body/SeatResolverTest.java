@@ -51,7 +51,8 @@ class SeatResolverTest {
     @Test
     void a_colleague_from_the_council_is_told_whose_seat_it_is() {
       assertEquals(
-          "A Colleague is not a member of the Case Review Panel for this case: the council" + " place is for the Director of Adult Services, because the subject is an adult.",
+          "A Colleague is not a member of the Case Review Panel for this case: the council"
+              + " place is for the Director of Adult Services, because the subject is an adult.",
           panel
               .seating()
               .of(ReviewPanelFixture.person("colleague"), "A Colleague", DAY, facts)
@@ -72,8 +73,10 @@ class SeatResolverTest {
     void the_director_of_adult_services_alone_does_not_and_is_told_why() {
       assertEquals(
           List.of(
-              "the council place is for the Director of Children's Services, because the" + " subject is a child",
-              "the council place for the Director of Adult Services does not apply to this" + " case, because this condition is not met: the subject is an adult"),
+              "the council place is for the Director of Children's Services, because the"
+                  + " subject is a child",
+              "the council place for the Director of Adult Services does not apply to this"
+                  + " case, because this condition is not met: the subject is an adult"),
           seating("adults-director", facts).whyNot());
     }
   }
@@ -91,7 +94,10 @@ class SeatResolverTest {
     @Test
     void neither_director_is_seated_and_the_reason_says_what_is_not_known() {
       assertEquals(
-          "childrens-director is not a member of the Case Review Panel for this case: the" + " council place depends on information that has not been recorded: the subject" + " is a child; the council place depends on information that has not been" + " recorded: the subject is an adult.",
+          "childrens-director is not a member of the Case Review Panel for this case: the"
+              + " council place depends on information that has not been recorded: the subject"
+              + " is a child; the council place depends on information that has not been"
+              + " recorded: the subject is an adult.",
           seating("childrens-director", Facts.none()).says());
     }
 
@@ -121,14 +127,16 @@ class SeatResolverTest {
     @Test
     void does_not_take_a_seat_that_allows_none() {
       assertEquals(
-          "police-deputy is not a member of the Case Review Panel for this case: the" + " Police place cannot be filled by a deputy.",
+          "police-deputy is not a member of the Case Review Panel for this case: the"
+              + " Police place cannot be filled by a deputy.",
           seating("police-deputy", facts).says());
     }
 
     @Test
     void from_another_agency_does_not_take_the_seat() {
       assertEquals(
-          "outside-deputy is not a member of the Case Review Panel for this case: the ICB" + " place can only be filled by that agency’s own staff.",
+          "outside-deputy is not a member of the Case Review Panel for this case: the ICB"
+              + " place can only be filled by that agency’s own staff.",
           seating("outside-deputy", facts).says());
     }
   }

@@ -39,8 +39,7 @@ class LongestTextTest {
 
   @Nested
   class For_a_narrative {
-    private final Optional<String> asks =
-        Optional.of("“Name” must be 20,000 characters or fewer");
+    private final Optional<String> asks = Optional.of("“Name” must be 20,000 characters or fewer");
 
     @Test
     void takes_lines_and_20000_characters() {

@@ -72,7 +72,9 @@ class MiltonKeynesQuorumTest {
       QuorumVerdict verdict = quorum.evaluate(ten);
       assertEquals(NOT_QUORATE, verdict.state());
       assertEquals(
-          "Not quorate: 4 of 5 required representatives are present. There is no" + " representative from the mental health trust. To become quorate you need a" + " representative from the mental health trust.",
+          "Not quorate: 4 of 5 required representatives are present. There is no"
+              + " representative from the mental health trust. To become quorate you need a"
+              + " representative from the mental health trust.",
           verdict.says());
     }
   }
@@ -94,7 +96,9 @@ class MiltonKeynesQuorumTest {
               together(members(3, "authority", "responsible-authority"), members(8, "other")));
       assertEquals(NOT_QUORATE, verdict.state());
       assertEquals(
-          "Not quorate. 3 of the 4 members needed from the responsible authorities are" + " present. To become quorate you need 1 more member from the responsible" + " authorities.",
+          "Not quorate. 3 of the 4 members needed from the responsible authorities are"
+              + " present. To become quorate you need 1 more member from the responsible"
+              + " authorities.",
           verdict.says());
     }
 
@@ -120,7 +124,8 @@ class MiltonKeynesQuorumTest {
       QuorumVerdict verdict = quorum.evaluate(present);
       assertEquals(NOT_QUORATE, verdict.state());
       assertEquals(
-          "Deputy of Member of fire is deputising for a member who is present, so the two" + " count as one.",
+          "Deputy of Member of fire is deputising for a member who is present, so the two"
+              + " count as one.",
           verdict.notCounted().get(0).message());
     }
   }
@@ -176,7 +181,8 @@ class MiltonKeynesQuorumTest {
     @Test
     void says_how_many_who_are_not_councillors_are_still_needed() {
       assertEquals(
-          "Not quorate. 2 of the 3 members needed other than councillors are present. To" + " become quorate you need 1 more member other than councillors.",
+          "Not quorate. 2 of the 3 members needed other than councillors are present. To"
+              + " become quorate you need 1 more member other than councillors.",
           read(Reading.OF_THOSE_NEEDED)
               .evaluate(together(members(4, "ward", "councillor"), members(2, "officer")))
               .says());
@@ -191,7 +197,8 @@ class MiltonKeynesQuorumTest {
       QuorumVerdict verdict = read(Reading.OF_THOSE_NEEDED).evaluate(present);
       assertEquals(NOT_QUORATE, verdict.state());
       assertEquals(
-          "Member of public health is attending online, which does not count towards this" + " quorum.",
+          "Member of public health is attending online, which does not count towards this"
+              + " quorum.",
           verdict.notCounted().get(0).message());
     }
 
@@ -253,7 +260,9 @@ class MiltonKeynesQuorumTest {
     @Test
     void shows_that_the_recommendation_would_not_be_met_and_does_not_bind() {
       assertEquals(
-          "Quorum is not set in the policy. Recommended: one from each of: the council," + " the ICB and the police. That would not be met. It will only apply if the" + " partnership adopts it.",
+          "Quorum is not set in the policy. Recommended: one from each of: the council,"
+              + " the ICB and the police. That would not be met. It will only apply if the"
+              + " partnership adopts it.",
           notAdopted.evaluate(List.of(COUNCIL, HEALTH)).says());
     }
 

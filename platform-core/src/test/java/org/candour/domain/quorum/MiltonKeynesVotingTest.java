@@ -57,7 +57,8 @@ class MiltonKeynesVotingTest {
       VoteVerdict verdict = fourAyes.evaluate(financial);
       assertEquals(State.NOT_CARRIED, verdict.state());
       assertEquals(
-          "Not carried: all 5 responsible authorities must vote in favour. 4 for, 0" + " against. Did not vote in favour: probation.",
+          "Not carried: all 5 responsible authorities must vote in favour. 4 for, 0"
+              + " against. Did not vote in favour: probation.",
           verdict.says());
     }
 

@@ -63,7 +63,9 @@ class ShareOfFilledTest {
     QuorumVerdict verdict = evaluate(QUORUM, 2, 7, filled(5, 7));
     assertFalse(verdict.allows());
     assertEquals(
-        "Not quorate. 2 present of the 3 needed: at least half of the 5 filled places for" + " the statutory partners. To become quorate you need 1 more person in places for" + " the statutory partners.",
+        "Not quorate. 2 present of the 3 needed: at least half of the 5 filled places for"
+            + " the statutory partners. To become quorate you need 1 more person in places for"
+            + " the statutory partners.",
         verdict.says());
   }
 

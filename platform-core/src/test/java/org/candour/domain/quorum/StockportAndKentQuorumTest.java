@@ -54,8 +54,7 @@ class StockportAndKentQuorumTest {
           new QuorumNotSet(Optional.of(recommended), false).evaluate(withoutSocialWork);
       assertEquals(State.NOT_SET, verdict.state());
       assertTrue(verdict.says().contains("That would not be met."));
-      assertEquals(
-          "does not count towards the quorum", verdict.notCounted().get(0).why());
+      assertEquals("does not count towards the quorum", verdict.notCounted().get(0).why());
     }
 
     @Test
@@ -68,7 +67,8 @@ class StockportAndKentQuorumTest {
     @Test
     void the_description_states_the_recommendation() {
       assertEquals(
-          "Quorum is not set in the policy. Recommended: one from each of: the council," + " the police and health.",
+          "Quorum is not set in the policy. Recommended: one from each of: the council,"
+              + " the police and health.",
           new QuorumNotSet(Optional.of(recommended), false).words());
     }
   }

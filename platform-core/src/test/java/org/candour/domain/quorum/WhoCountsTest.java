@@ -160,14 +160,17 @@ class WhoCountsTest {
     void are_quorate_when_each_is_met() {
       Attendee coordinator = holding("co-ordinator", member("council"));
       assertEquals(
-          "Quorate: 2 of 2 required representatives are present. 3 members are present; 3" + " needed.",
+          "Quorate: 2 of 2 required representatives are present. 3 members are present; 3"
+              + " needed.",
           evaluate(quorum, member("police"), coordinator, member("hospital")).says());
     }
 
     @Test
     void name_everything_that_is_missing() {
       assertEquals(
-          "Not quorate: 1 of 2 required representatives is present. Not present: the" + " Domestic Abuse Co-ordinator. 2 of the 3 members needed are present. To become" + " quorate you need the Domestic Abuse Co-ordinator and 1 more member.",
+          "Not quorate: 1 of 2 required representatives is present. Not present: the"
+              + " Domestic Abuse Co-ordinator. 2 of the 3 members needed are present. To become"
+              + " quorate you need the Domestic Abuse Co-ordinator and 1 more member.",
           evaluate(quorum, member("police"), member("council")).says());
     }
 

@@ -96,7 +96,9 @@ class DudleyDatesTest {
     @Test
     void a_meeting_on_the_last_day_of_its_window_leaves_one_day_and_the_explanation_shows_why() {
       assertEquals(
-          "20 March 2026: 15 working days after 27 February 2026 (counted as day 0), not" + " counting weekends. This is the earliest deadline. Also applies: 23 March 2026:" + " 2 working days after 19 March 2026 (counted as day 0), not counting weekends",
+          "20 March 2026: 15 working days after 27 February 2026 (counted as day 0), not"
+              + " counting weekends. This is the earliest deadline. Also applies: 23 March 2026:"
+              + " 2 working days after 19 March 2026 (counted as day 0), not counting weekends",
           both.explain());
     }
   }

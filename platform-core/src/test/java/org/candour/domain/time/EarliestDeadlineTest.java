@@ -37,7 +37,9 @@ class EarliestDeadlineTest {
 
     assertEquals(List.of(tuesday, sameTuesday), three.others());
     assertEquals(
-        "3 March 2026 at midday: 24 hours after 2 March 2026 at midday. This is the" + " earliest deadline. Also applies: 3 March 2026: 1 working day after 2 March 2026" + " (counted as day 0); 3 March 2026: 1 day after 2 March 2026",
+        "3 March 2026 at midday: 24 hours after 2 March 2026 at midday. This is the"
+            + " earliest deadline. Also applies: 3 March 2026: 1 working day after 2 March 2026"
+            + " (counted as day 0); 3 March 2026: 1 day after 2 March 2026",
         three.explain());
   }
 

@@ -38,7 +38,8 @@ class HoursDaysWeeksMonthsTest {
       assertTrue(limit.assumed());
       assertEquals(day("Sat 7 Mar 2026"), limit.day());
       assertEquals(
-          "7 March 2026 at 11:59pm: 24 hours from the start of 7 March 2026, because the" + " time is not known",
+          "7 March 2026 at 11:59pm: 24 hours from the start of 7 March 2026, because the"
+              + " time is not known",
           limit.words());
     }
 

@@ -165,7 +165,9 @@ class WorkingDaysTest {
 
       assertTrue(limit.provisional());
       assertEquals(
-          "5 January 2028: 5 working days after 29 December 2027 (counted as day 0), not" + " counting weekends. Provisional: bank holidays have only been published up to" + " 31 December 2027, so this date may change",
+          "5 January 2028: 5 working days after 29 December 2027 (counted as day 0), not"
+              + " counting weekends. Provisional: bank holidays have only been published up to"
+              + " 31 December 2027, so this date may change",
           limit.words());
     }
 

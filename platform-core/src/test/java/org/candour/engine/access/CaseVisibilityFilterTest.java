@@ -195,7 +195,8 @@ public class CaseVisibilityFilterTest {
     void and_they_are_told_that_it_is_left_out_and_by_which_rule() {
       assertEquals(
           List.of(
-              "“council-view” will be shown to you when both it and “police-view” have" + " been recorded."),
+              "“council-view” will be shown to you when both it and “police-view” have"
+                  + " been recorded."),
           police.unseen().stream().map(u -> u.why().says()).toList());
       assertEquals("NS-V-01", police.unseen().get(0).why().rule().orElseThrow().id().value());
     }

@@ -81,8 +81,7 @@ class RecurringDeadlinesTest {
           monthly.on("Wed 1 Apr 2026 9:00").by(PeopleFixtures.DIRECTOR).does(done("meeting"));
 
       assertEquals(List.of("OPEN 2026-05-02"), states(met.assessment()));
-      assertTrue(
-          met.due("meeting", "NS-D-02").says().startsWith("Up to date. Next due: 2 May"));
+      assertTrue(met.due("meeting", "NS-D-02").says().startsWith("Up to date. Next due: 2 May"));
       assertEquals(List.of(), met.flagged(EntryFlag.Kind.LATE));
     }
 

@@ -34,7 +34,8 @@ class EventOrderValidatorTest {
     void of_a_decision_before_the_referral_is_refused() {
       assertEquals(
           List.of(
-              "“What happens next” cannot be before the referral, which was on 2 March" + " 2026 at 9am. You entered 27 February 2026 at 2pm."),
+              "“What happens next” cannot be before the referral, which was on 2 March"
+                  + " 2026 at 9am. You entered 27 February 2026 at 2pm."),
           CaseScenario.messages(
               returned
                   .by(PeopleFixtures.MANAGER)
@@ -97,7 +98,8 @@ class EventOrderValidatorTest {
     void cannot_move_an_event_before_its_prerequisite() {
       assertEquals(
           List.of(
-              "“What happens next” cannot be before the referral, which was on 2 March" + " 2026 at 9am. You entered 1 January 1901 at 9am."),
+              "“What happens next” cannot be before the referral, which was on 2 March"
+                  + " 2026 at 9am. You entered 1 January 1901 at 9am."),
           refused(decided, decided.step("what-next").place().orElseThrow(), "Tue 1 Jan 1901 9:00"));
     }
 

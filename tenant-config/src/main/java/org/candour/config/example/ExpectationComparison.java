@@ -287,7 +287,7 @@ final class ExpectationComparison {
                 routine.messages(),
                 dues.messages())
             .collect(Collectors.joining(" "));
-    if (!all.contains(words)) {
+    if (!FormerWording.contains(all, words)) {
       now.put(List.of(), words);
       differences.add("Expected the words “" + words + "”, but it said: " + all.strip());
     }

@@ -187,7 +187,10 @@ class PlainPolicyTest {
       assertStates(
           "stockport",
           "body-learning-and-improvement-panel",
-          "ST-B-01. Who chairs. The chair depends on the case. The first of these that" + " applies is used: / The Service Director, Children's Safeguarding and" + " Prevention chairs when this applies: The criteria for a Serious Case Review" + " are likely to be met / Otherwise the Head of Safeguarding chairs.");
+          "ST-B-01. Who chairs. The chair depends on the case. The first of these that"
+              + " applies is used: / The Service Director, Children's Safeguarding and"
+              + " Prevention chairs when this applies: The criteria for a Serious Case Review"
+              + " are likely to be met / Otherwise the Head of Safeguarding chairs.");
     }
 
     @Test
@@ -229,7 +232,8 @@ class PlainPolicyTest {
       assertStates(
           "kent",
           "review-rapid-review-agency-summaries",
-          "KE-H-03. By when. It is due no later than working day 10, where day 1 is: the" + " notification was received.");
+          "KE-H-03. By when. It is due no later than working day 10, where day 1 is: the"
+              + " notification was received.");
     }
 
     @Test
@@ -237,7 +241,10 @@ class PlainPolicyTest {
       assertStates(
           "mk-together",
           "review-adult-rapid-review-recommendation",
-          "MK-E-06. What can come of it. This may be chosen: “No further action” (counts" + " as: no further action), only where none of these apply: / all of these (The" + " person died; The person was known to be sleeping rough; Where it happened: “In" + " Milton Keynes”)");
+          "MK-E-06. What can come of it. This may be chosen: “No further action” (counts"
+              + " as: no further action), only where none of these apply: / all of these (The"
+              + " person died; The person was known to be sleeping rough; Where it happened: “In"
+              + " Milton Keynes”)");
     }
 
     @Test
@@ -268,7 +275,10 @@ class PlainPolicyTest {
       assertStates(
           "mk-together",
           "review-child-rapid-review-tests",
-          "MK-E-04. Death of a looked-after child or a young care leaver. Regard is to be" + " had to this. It is met when all of these apply: / The person died / any of" + " these (The child was looked after; all of these (The person was a care leaver;" + " The person was not yet 25 (under 25 on “Date of death”, by “Date of birth”)))");
+          "MK-E-04. Death of a looked-after child or a young care leaver. Regard is to be"
+              + " had to this. It is met when all of these apply: / The person died / any of"
+              + " these (The child was looked after; all of these (The person was a care leaver;"
+              + " The person was not yet 25 (under 25 on “Date of death”, by “Date of birth”)))");
     }
 
     @Test

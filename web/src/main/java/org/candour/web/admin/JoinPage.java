@@ -22,7 +22,8 @@ public record JoinPage(
     boolean open,
     boolean signedIn) {
   private static final String ACCOUNT_BINDING_NOTICE =
-      "The account that you sign in with will become your account for this partnership." + " You can only use this link once.";
+      "The account that you sign in with will become your account for this partnership."
+          + " You can only use this link once.";
 
   private static final String NEEDS_CONFIRMATION =
       "The account you are signed in with is not verified for the email address that was invited."

@@ -27,7 +27,10 @@ public record PartnershipsPage(List<Row> rows) {
         tenantSummary.name(),
         day(tenantSummary.opened()),
         tenantSummary.closed().map(PartnershipsPage::day).orElse(""),
-        tenantSummary.link().map(link -> administrator(link, now)).orElse("Set in the service configuration"),
+        tenantSummary
+            .link()
+            .map(link -> administrator(link, now))
+            .orElse("Set in the service configuration"),
         tenantSummary.closed().isEmpty()
             && tenantSummary.link().filter(l -> l.taken().isEmpty()).isPresent());
   }

@@ -129,7 +129,10 @@ public class ClosureController {
         status,
         "calendar/closure.vm",
         CalendarUrls.below(
-                caller, closure.asked().isPresent() ? "Approve a change to non-working days" : "Remove non-working days")
+                caller,
+                closure.asked().isPresent()
+                    ? "Approve a change to non-working days"
+                    : "Remove non-working days")
             .failing(!wrong.isEmpty()),
         ClosurePage.of(closure, view, foretold, caller, formData, wrong));
   }

@@ -76,15 +76,15 @@ public record ClosureImpactSection(
         "",
         law.negate(),
         Change.BECOMES_OVERDUE);
-    addGroup(
-        groups, foretold, caller, "moved", "New due date", "", law.negate(), Change.MOVES);
+    addGroup(groups, foretold, caller, "moved", "New due date", "", law.negate(), Change.MOVES);
     addGroup(
         groups,
         foretold,
         caller,
         "law",
         "Deadlines set by law",
-        "These deadlines will move. The partnership should confirm that its non-working" + " days apply to them.",
+        "These deadlines will move. The partnership should confirm that its non-working"
+            + " days apply to them.",
         law,
         Change.values());
     addUnmovedGroup(groups, foretold, caller);

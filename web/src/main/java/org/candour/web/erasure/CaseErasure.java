@@ -44,7 +44,8 @@ record CaseErasure(CaseView view, Caller caller) {
         entry.place(),
         view.words().title(entry),
         "Entry " + entry.place() + ", " + entry.stamp().happened().words(),
-        "The answer will be treated as not known. Deadlines counted from it may be" + " removed, but decisions will not change.",
+        "The answer will be treated as not known. Deadlines counted from it may be"
+            + " removed, but decisions will not change.",
         "If an answer is wrong, correct it instead.",
         base + Urls.of("history", Long.toString(entry.place()), "erase"),
         base + "/history",

@@ -70,7 +70,8 @@ final class PeopleUrls {
     List<Link> tabs = new ArrayList<>();
     tabs.add(tab(caller, "People", "", activeTab));
     tabs.add(tab(caller, "Seats", "/seats", activeTab));
-    tabs.add(Link.to("Non-working days", Urls.of("p", caller.who().partnership().value(), "calendar")));
+    tabs.add(
+        Link.to("Non-working days", Urls.of("p", caller.who().partnership().value(), "calendar")));
     if (view.audits()) {
       tabs.add(tab(caller, "History", "/history", activeTab));
     }

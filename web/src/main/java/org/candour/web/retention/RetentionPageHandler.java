@@ -61,7 +61,8 @@ record RetentionPageHandler(
       return show(200, FormStage.CHECK, formData, List.of(), "");
     }
     if (!formData.is(SURE, "yes")) {
-      FieldError unsure = FieldError.input(SURE, "Confirm that you understand this cannot be undone");
+      FieldError unsure =
+          FieldError.input(SURE, "Confirm that you understand this cannot be undone");
       return show(422, FormStage.CHECK, formData, List.of(unsure), "");
     }
     return execute(
@@ -99,7 +100,10 @@ record RetentionPageHandler(
     return pages.show(
         status,
         checks ? "retention/check.vm" : "retention/record.vm",
-        Page.of(caller, MenuSection.CASES, checks ? "Permanently erase this record?" : "Retention period")
+        Page.of(
+                caller,
+                MenuSection.CASES,
+                checks ? "Permanently erase this record?" : "Retention period")
             .withBreadcrumbs(Link.to(RetentionListPage.TITLE, RetentionListPage.url(caller)))
             .failing(!wrong.isEmpty())
             .withBanner(done),

@@ -98,7 +98,8 @@ public record SamplePage(
   private static String method(SampleView view) {
     return "Each of the "
         + view.row().population().map(SamplesPage::cases).orElse("cases")
-        + " was given a number: the SHA-256 hash of the seed, a space and the case" + " reference. The sample is "
+        + " was given a number: the SHA-256 hash of the seed, a space and the case"
+        + " reference. The sample is "
         + (view.drawn().equals(Optional.of(1))
             ? "the case with the lowest number."
             : "the "
@@ -131,7 +132,8 @@ public record SamplePage(
     if (again.gone() > 0) {
       says.add(
           SamplesPage.cases(again.gone())
-              + " no longer eligible, because of a correction or because the case was" + " opened by mistake.");
+              + " no longer eligible, because of a correction or because the case was"
+              + " opened by mistake.");
     }
     return says;
   }

@@ -55,7 +55,9 @@ record ScrutinyNoteForm(FormData said) {
     String text = said.text(control());
     if (text.isBlank()) {
       wrong.add(
-          FieldError.input(control(), place().isEmpty() ? "Enter the note" : "Enter the partnership’s response"));
+          FieldError.input(
+              control(),
+              place().isEmpty() ? "Enter the note" : "Enter the partnership’s response"));
     } else if (TextInput.length(text) > FieldKind.LONGEST_NARRATIVE) {
       wrong.add(
           FieldError.input(

@@ -222,14 +222,20 @@ class SamplePagesTest {
         delimiter = '|',
         value = {
           "from-day| 31| from-month| 2| from: The start date must be a real date",
-          "from-day| ''| from-month| 2| from: The start date must have a day, a month and" + " a year",
-          "to-year| 2024| size| 1| to: The end date must be the same as or after the start" + " date",
+          "from-day| ''| from-month| 2| from: The start date must have a day, a month and"
+              + " a year",
+          "to-year| 2024| size| 1| to: The end date must be the same as or after the start"
+              + " date",
           "concept| invented| size| 1| concept: Select a type of review from the list",
           "size| 0| concept| ''| size: The number of cases must be a whole number from 1 to 50",
-          "size| 51| concept| ''| size: The number of cases must be a whole number from 1" + " to 50",
-          "size| ten| concept| ''| size: The number of cases must be a whole number from 1" + " to 50",
-          "size| 99999999999| concept| ''| size: The number of cases must be a whole" + " number from 1 to 50",
-          "seed| Ann Carter| size| 1| seed: The seed must be 1 to 40 letters (a to z)," + " numbers or hyphens, with no spaces",
+          "size| 51| concept| ''| size: The number of cases must be a whole number from 1"
+              + " to 50",
+          "size| ten| concept| ''| size: The number of cases must be a whole number from 1"
+              + " to 50",
+          "size| 99999999999| concept| ''| size: The number of cases must be a whole"
+              + " number from 1 to 50",
+          "seed| Ann Carter| size| 1| seed: The seed must be 1 to 40 letters (a to z),"
+              + " numbers or hyphens, with no spaces",
         })
     void says_what_is_wrong_at_its_field(
         String firstField, String firstValue, String other, String otherValue, String wrong) {
@@ -258,10 +264,12 @@ class SamplePagesTest {
       assertTrue(html.contains("14 January 2026 at 9:15am"));
       assertTrue(
           html.contains(
-              "23 cases referred from 1 January 2025 to 31 December 2025 with a review of" + " type “rapid review”"));
+              "23 cases referred from 1 January 2025 to 31 December 2025 with a review of"
+                  + " type “rapid review”"));
       assertTrue(
           html.contains(
-              "the SHA-256 hash of the seed, a space and the case reference. The sample is" + " the 7 cases with the lowest numbers."),
+              "the SHA-256 hash of the seed, a space and the case reference. The sample is"
+                  + " the 7 cases with the lowest numbers."),
           html);
       assertTrue(html.contains("gives the same 7 of 23 cases."));
       assertTrue(html.contains("The sorted list of references for all 23 cases"));
@@ -284,7 +292,8 @@ class SamplePagesTest {
     @Test
     void says_what_has_changed_and_names_no_other_cases() {
       String html = page(sample(7, 23, new Repeated(false, 24, 2, 1)));
-      assertTrue(html.contains("there were 23, and you can now see 24. The selection cannot be repeated"));
+      assertTrue(
+          html.contains("there were 23, and you can now see 24. The selection cannot be repeated"));
       assertTrue(html.contains("2 cases added since."));
       assertTrue(html.contains("1 case no longer eligible"));
     }

@@ -95,8 +95,7 @@ final class OidcProviderClient {
     } catch (IOException e) {
       throw new LoginFailedException(Why.SILENT, "the issuer's token endpoint did not respond", e);
     } catch (ParseException e) {
-      throw new LoginFailedException(
-          Why.UNPROVEN, "the issuer's token response cannot be read", e);
+      throw new LoginFailedException(Why.UNPROVEN, "the issuer's token response cannot be read", e);
     }
   }
 

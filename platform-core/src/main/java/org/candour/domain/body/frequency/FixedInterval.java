@@ -60,8 +60,7 @@ public record FixedInterval(Recurrence recurrence) implements Frequency {
   }
 
   private static ExpectedOccurrence fulfilled(DeadlineCalculation next) {
-    return new ExpectedOccurrence(
-        State.KEPT, next.day(), "Up to date. Next due: " + explain(next));
+    return new ExpectedOccurrence(State.KEPT, next.day(), "Up to date. Next due: " + explain(next));
   }
 
   private static String explain(DeadlineCalculation on) {

@@ -50,7 +50,9 @@ class HurdlesTest {
         table.all(NO).votes(council, AYE).votes(police, AYE).votes(fire, AYE).evaluate(voting);
     assertEquals(State.CARRIED, verdict.state());
     assertEquals(
-        "Carried: 3 for, 2 against (Member of health and Member of school). The weighted" + " vote in favour: 75 of 100, and 67 was needed. The members in favour: 3 of 5, and" + " 3 was needed.",
+        "Carried: 3 for, 2 against (Member of health and Member of school). The weighted"
+            + " vote in favour: 75 of 100, and 67 was needed. The members in favour: 3 of 5, and"
+            + " 3 was needed.",
         verdict.says());
   }
 
@@ -65,7 +67,8 @@ class HurdlesTest {
   void fails_on_the_weight_when_everybody_else_outnumbers_the_council() {
     VoteVerdict verdict = table.all(AYE).votes(council, NO).evaluate(voting);
     assertEquals(State.NOT_CARRIED, verdict.state());
-    assertTrue(verdict.says().contains("The weighted vote in favour: 50 of 100, and 67 is needed."));
+    assertTrue(
+        verdict.says().contains("The weighted vote in favour: 50 of 100, and 67 is needed."));
   }
 
   @Nested
@@ -121,7 +124,8 @@ class HurdlesTest {
   @Test
   void the_requirement_is_described() {
     assertEquals(
-        "Members vote; needed: at least two thirds of the weighted vote and more than half" + " of the members, of the membership.",
+        "Members vote; needed: at least two thirds of the weighted vote and more than half"
+            + " of the members, of the membership.",
         voting.words());
   }
 

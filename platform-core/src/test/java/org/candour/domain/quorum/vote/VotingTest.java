@@ -51,7 +51,8 @@ class VotingTest {
               .evaluate(majority(Among.PRESENT));
       assertEquals(State.CARRIED, verdict.state());
       assertEquals(
-          "Carried: 2 for, 1 against (Member of police). Needed: more than half of the" + " voting members present, so 2 of 3.",
+          "Carried: 2 for, 1 against (Member of police). Needed: more than half of the"
+              + " voting members present, so 2 of 3.",
           verdict.says());
       assertEquals(POLICE.person(), verdict.dissent().get(0).person());
     }
@@ -124,7 +125,8 @@ class VotingTest {
           table.all(AYE).votes(POLICE, ABSTAIN).silent(COUNCIL).evaluate(agreement);
       assertEquals(State.NOT_CARRIED, verdict.state());
       assertEquals(
-          "Not agreed yet: 2 for, 0 against, 1 abstained. No vote recorded for: Member of" + " council.",
+          "Not agreed yet: 2 for, 0 against, 1 abstained. No vote recorded for: Member of"
+              + " council.",
           verdict.says());
     }
 
@@ -148,7 +150,8 @@ class VotingTest {
           table.votes(COUNCIL, AYE).votes(POLICE, NO).evaluate(VotingNotSet.silent());
       assertEquals(State.NOT_SET, verdict.state());
       assertEquals(
-          "How this group decides is not set in the policy. Recorded: 1 for, 1 against" + " (Member of police).",
+          "How this group decides is not set in the policy. Recorded: 1 for, 1 against"
+              + " (Member of police).",
           verdict.says());
       assertEquals(1, verdict.dissent().size());
     }
@@ -157,10 +160,13 @@ class VotingTest {
     void shows_whether_a_recommendation_would_be_met_and_that_it_does_not_bind() {
       Voting voting = new VotingNotSet(Optional.of(new Unanimity(Electorate.members())), false);
       assertEquals(
-          "How this group decides is not set in the policy. Recorded: 4 for, 0 against." + " Recommended: agreement of all members present. That would be met. It will only" + " apply if the partnership adopts it.",
+          "How this group decides is not set in the policy. Recorded: 4 for, 0 against."
+              + " Recommended: agreement of all members present. That would be met. It will only"
+              + " apply if the partnership adopts it.",
           table.all(AYE).evaluate(voting).says());
       assertEquals(
-          "How this group decides is not set in the policy. Recommended: agreement of all" + " members present.",
+          "How this group decides is not set in the policy. Recommended: agreement of all"
+              + " members present.",
           voting.words());
     }
 
@@ -212,8 +218,10 @@ class VotingTest {
                   new Vote(new PersonId("bob"), "no-such-seat", AYE)));
       assertEquals(
           List.of(
-              "The vote for the place “Council (children)” is from a person who is not" + " recorded as present.",
-              "A vote for a place that this group does not have for this case is from a" + " person who is not recorded as present."),
+              "The vote for the place “Council (children)” is from a person who is not"
+                  + " recorded as present.",
+              "A vote for a place that this group does not have for this case is from a"
+                  + " person who is not recorded as present."),
           majority(Among.PRESENT).evaluate(poll).refused().stream().map(Reason::says).toList());
     }
 
@@ -230,7 +238,8 @@ class VotingTest {
       Attendee deputy = deputyOf(POLICE);
       assertEquals(
           List.of(
-              "Deputy of Member of police is deputising for a member who is present, so" + " the two count as one."),
+              "Deputy of Member of police is deputising for a member who is present, so"
+                  + " the two count as one."),
           refusals(table.with(deputy).votes(POLICE, AYE).votes(deputy, AYE)));
     }
 
@@ -273,7 +282,8 @@ class VotingTest {
     void cast_in_a_seat_that_is_not_theirs() {
       VotingScenario votes = table.cast(new Vote(POLICE.person(), "council", AYE));
       assertEquals(
-          List.of("Member of police is not attending for the place they voted for."), refusals(votes));
+          List.of("Member of police is not attending for the place they voted for."),
+          refusals(votes));
     }
 
     @Test

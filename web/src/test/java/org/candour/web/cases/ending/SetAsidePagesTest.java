@@ -52,7 +52,8 @@ class SetAsidePagesTest {
   @ParameterizedTest
   @MethodSource("org.candour.web.CasePageFixture#all")
   void show_a_field_error_if_the_other_case_does_not_exist(CasePageFixture scenes) {
-    Reason none = Reason.integrity("instead", "You do not have access to a case with that reference.");
+    Reason none =
+        Reason.integrity("instead", "You do not have access to a case with that reference.");
     SetAsideForm filled = form(scenes, "instead", "T-2", "reason", "Sent twice");
     String html = render(filled, "form", List.of(SetAsideForm.errors(none)));
     assertTrue(html.contains("href=\"#instead\">You do not have access to a case"), html);

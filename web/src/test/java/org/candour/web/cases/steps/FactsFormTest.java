@@ -82,7 +82,8 @@ class FactsFormTest {
     List<FieldError> wrong = form(view, slip).errors();
     assertEquals(1, wrong.size());
     assertTrue(messages(wrong).get(0).startsWith("fact-died-on: “"), messages(wrong).toString());
-    assertTrue(messages(wrong).get(0).contains("cannot be before “Date of birth”. Check both dates"));
+    assertTrue(
+        messages(wrong).get(0).contains("cannot be before “Date of birth”. Check both dates"));
     String asked = page(view, slip, wrong);
     assertEquals(
         List.of(),
