@@ -1077,7 +1077,7 @@ examples:
     rows:
       - { when: { at: 2026-03-02, refer: safeguarding-adult-review } }
       - { facts: { born: not known }, when: { at: 2026-03-02, refer: safeguarding-adult-review } }
-      - { facts: { incident-on: 2026-03-01 }, when: { at: 2026-03-02, refer: safeguarding-adult-review }, then: { refused: [DU-G-02], says: Refer a child's case as a Rapid Review } }
+      - { facts: { incident-on: 2026-03-01 }, when: { at: 2026-03-02, refer: safeguarding-adult-review }, then: { refused: [DU-G-02], says: Refer a child's case for a Rapid Review } }
 
   death-in-care-alone:
     name: The death of a looked-after child is entered by itself, and the notice is all that is owed
@@ -1086,7 +1086,7 @@ examples:
     facts: { died: yes, looked-after: yes, abuse: neither }
     rows:
       - { when: { at: 2026-03-02, by: dudley-council, refer: death-in-care }, then: { steps: { care-death-notice: open } } }
-      - { facts: { looked-after: no }, when: { at: 2026-03-02, by: dudley-council, refer: death-in-care }, then: { refused: [DU-E-03], says: Refer another case } }
+      - { facts: { looked-after: no }, when: { at: 2026-03-02, by: dudley-council, refer: death-in-care }, then: { refused: [DU-E-03], says: Refer any other case } }
       - { facts: { died: no }, when: { at: 2026-03-02, by: dudley-council, refer: death-in-care }, then: { refused: [DU-E-03] } }
 
   no-draft-before-imrs-are-asked-for:

@@ -1,15 +1,16 @@
-# The policy of Dudley's safeguarding partnership on learning reviews of children and adults, on its case file audits and
-# on the follow-up of its courses, as data. The framework has no ladder of disagreement, and says so.
+# Dudley's policy on children's and adults' learning reviews, case file audits and training evaluation. The source
+# document has no escalation route for disagreements, so none is set.
 
 partnership: dudley
 name: Dudley Safeguarding People Partnership
 version: 4
 in force from: 2021-02-23
-# The document says "April 2021": the month's last day is taken.
+# The document says "April 2021", so the last day of that month is used.
 to be reviewed by: 2021-04-30
 changes: >-
-  Fourth version. An agency can again confirm that its individual management review holds all its parts, in place of answering for each
-  part. A draft report without its overview or its summary is recorded and flagged, not refused.
+  Fourth version. Questions, guidance and rules are reworded in plain English. Each step has a name for the task and a name for its
+  completion. An agency can again confirm that its attached individual management review is complete, instead of answering each section. A
+  draft report without its overview or summary is recorded and flagged rather than refused.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020
@@ -17,7 +18,7 @@ documents:
 calendar:
   bank holidays: england-and-wales
   day of receipt: day 0
-  assumed: Limits are read as elapsed working days, so that the first day counted is the day after.
+  assumed: Deadlines are counted in full working days, so day 1 is the first working day after receipt.
 
 words:
   case reference: DU
@@ -70,24 +71,24 @@ facts:
   seriously-harmed: { name: The child was seriously harmed, takes: yes or no, personal: no }
   looked-after: { name: The child was looked after, takes: yes or no, personal: no }
   adult-name: { name: Name of the adult, takes: short text }
-  in-area: { name: The adult is in Dudley's area, takes: yes or no, personal: no }
+  in-area: { name: The adult is in the Dudley area, takes: yes or no, personal: no }
   adult-died: { name: The adult died, takes: yes or no, personal: no }
   adult-abuse: { name: Abuse or neglect of the adult, one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }, personal: no }
   adult-abuse-serious: { name: The abuse or neglect was serious, takes: yes or no, personal: no }
-  working-concern: { name: There is concern that agencies could have worked together better, takes: yes or no, personal: no }
-  care-needs: { name: The adult has needs for care and support, takes: yes or no, personal: no }
+  working-concern: { name: There is concern that agencies could have worked together more effectively, takes: yes or no, personal: no }
+  care-needs: { name: The adult has care and support needs, takes: yes or no, personal: no }
   sar-delayed: { name: The review is likely to take longer than six months, takes: yes or no, personal: no }
-  audit-of: { name: Who the audit is about, one of: { child: A child, adult: An adult }, personal: no }
-  audit-questions: { name: Questions of this audit, repeats: { question: { name: Question, takes: text } } }
+  audit-of: { name: Subject of the audit, one of: { child: A child, adult: An adult }, personal: no }
+  audit-questions: { name: Audit questions, repeats: { question: { name: Question, takes: text } } }
   course-name: { name: Name of the course, takes: short text, personal: no }
-  course-completed-on: { name: Day on which the course was completed, takes: date, event: the course was completed, personal: no }
+  course-completed-on: { name: Date the course was completed, takes: date, event: the course was completed, personal: no }
 
 bodies:
   rapid-review-meeting:
     name: Rapid Review meeting
     also called: [Rapid Review panel]
     rule: DU-A-01
-    says: Representatives of each safeguarding partner and any other person of relevance attend.
+    says: The meeting includes representatives from each safeguarding partner and any other relevant individuals.
     cites: Framework, The Rapid Review meeting
     level: refuse
     seats:
@@ -98,10 +99,10 @@ bodies:
     chair: not set
     quorum:
       rule: DU-C-01
-      says: At least one representative of each of health, the police and the local authority must be present.
+      says: The meeting is quorate only if health, the police and the local authority each have at least one representative present.
       cites: Framework, The Rapid Review meeting
       level: refuse
-      assumed: The clinical commissioning group has become the integrated care board, so the rule binds whichever body is the health partner.
+      assumed: The integrated care board has replaced the clinical commissioning group, so the rule applies to the current health partner.
       each of: [health-partner, police, local-authority]
       online: counts
     decides by: not set
@@ -110,15 +111,15 @@ bodies:
     name: SAR Panel
     also called: [SAR Rapid Review Panel, SAR Sub Group]
     rule: DU-A-02
-    says: The SAR Panel considers what is referred for a Safeguarding Adult Review, recommends to the Independent Chair, and oversees each review.
+    says: The SAR Panel considers referrals for a Safeguarding Adult Review, makes recommendations to the Independent Chair and oversees each review.
     cites: "Framework, Safeguarding Adult Reviews"
     level: refuse
-    assumed: The panel, the sub group and the rapid review panel are one body. The framework does not list its members.
+    assumed: The SAR Panel, the sub group and the rapid review panel are the same group. The framework does not list its members.
     seats:
       members: { name: Member of the SAR Panel, places: 20, deputy: yes }
     chair:
       rule: DU-B-01
-      says: The SAR Panel has a chair, who screens each referral beside the Business Manager.
+      says: The chair of the SAR Panel screens each referral with the Business Manager.
       cites: Framework, Referrals
       level: refuse
       post: sar-panel-chair
@@ -128,10 +129,10 @@ bodies:
   sar-committee:
     name: SAR Committee
     rule: DU-A-04
-    says: The SAR Committee gets the draft final report before the Safeguarding Adults Board does.
+    says: The draft final report is presented to the SAR Committee before it goes to the Safeguarding Adults Board.
     cites: Framework, Timescales
     level: refuse
-    assumed: The committee is a body of its own between the panel and the Board. The framework does not list its members.
+    assumed: The committee is separate from both the panel and the Board. The framework does not list its members.
     seats:
       members: { name: Member of the SAR Committee, places: 20 }
     chair: not set
@@ -142,7 +143,7 @@ bodies:
     name: Dudley Safeguarding Adults Board
     also called: [SAB, DSAB]
     rule: DU-A-03
-    says: A senior representative of each agency sits on the Board. It agrees the actions of a Safeguarding Adult Review, signs the report off and settles in what form it is published.
+    says: The Board has a senior representative from each agency. It agrees the actions from a Safeguarding Adult Review, signs off the report and decides whether to publish it in full or as a summary.
     cites: Framework, Process
     level: refuse
     assumed: The framework does not list the Board's members.
@@ -156,7 +157,7 @@ bodies:
     name: Dudley Safeguarding Children's Partnership Group
     also called: [DSCPG]
     rule: DU-A-06
-    says: The Children's Partnership Group ratifies what an audit of a child's case found, and the Safeguarding Adults Board what one of an adult's case found.
+    says: The Children's Partnership Group ratifies the findings of children's audits. The Safeguarding Adults Board ratifies the findings of adults' audits.
     cites: Framework, Learning Event
     level: refuse
     assumed: The framework does not list the group's members.
@@ -170,7 +171,7 @@ bodies:
     name: DSPP Executive
     also called: [DSPP]
     rule: DU-A-05
-    says: The partnership and its Executive oversee the actions of adults' reviews and see what audits found once it is ratified.
+    says: The partnership and its Executive oversee the actions from Safeguarding Adult Reviews, and receive audit findings once they have been ratified.
     cites: Framework, Process
     level: refuse
     assumed: The partnership acts through its Executive. The framework does not list its members.
@@ -183,7 +184,7 @@ bodies:
   quality-assurance-group:
     name: Quality Assurance and Performance Sub Group
     rule: DU-A-07
-    says: The Quality Assurance and Performance Sub Group gets the report of each audit and agrees its action plan.
+    says: The Quality Assurance and Performance Sub Group receives each audit report and agrees the action plan.
     cites: Framework, Feedback and Reporting
     level: refuse
     assumed: The framework does not list the sub group's members.
@@ -191,7 +192,7 @@ bodies:
       members: { name: Member of the sub group, places: 20 }
     chair:
       rule: DU-B-03
-      says: The sub group has a chair, to whom the leads of the other sub groups report how far the actions are.
+      says: The leads of the other sub groups report progress on actions to the chair of this sub group.
       cites: Framework, Feedback and Reporting
       level: refuse
       post: quality-assurance-chair
@@ -201,7 +202,7 @@ bodies:
   learning-group:
     name: Learning and Improvement Sub Group
     rule: DU-A-08
-    says: The Learning and Improvement Sub Group hears what came of case reviews and of their action plans.
+    says: The Learning and Improvement Sub Group receives reports on the impact of case reviews and their action plans.
     cites: Framework, Measuring Impact and Outcomes
     level: remind
     assumed: The framework does not list the sub group's members.
@@ -213,27 +214,29 @@ bodies:
 
 duties:
   annual-report:
-    duty: Annual report published, with what adults' reviews found and what was done about it
+    duty: Annual report published, with findings and actions from Safeguarding Adult Reviews
     who: business-manager
     rule: DU-P-05
-    says: The annual report holds the findings of adults' reviews, and what was done or will be done about them.
+    says: The annual report includes the findings of Safeguarding Adult Reviews and the action taken or planned in response.
     cites: Framework, Learning
     level: remind
     assumed: A year is a calendar year.
     at least: 1
     in each: year
 
-# What is owed in every case, whichever way it came in.
+# Duties that apply to every case, however it was referred.
 case duties:
   care-death-notice:
     duty: Notice of the death of a looked-after child
+    task: Notify the Secretary of State and Ofsted of the death
+    done: Secretary of State and Ofsted notified of the death
     who: local-authority
     when: { all of: [{ fact: died }, { fact: looked-after }] }
     rule: DU-E-03
     also carries: [DU-K-02]
     tells: [education-secretary, ofsted]
     even when closed: yes
-    set by case: The framework sets no day for this notice.
+    set by case: The framework does not set a deadline.
 
 reviews:
   death-in-care:
@@ -241,7 +244,7 @@ reviews:
     concept: notice of a death
     rule: DU-E-03
     for: [{ fact: died }, { fact: looked-after }]
-    otherwise: Refer another case as a Rapid Review, or for a Safeguarding Adult Review.
+    otherwise: Refer any other case for a Rapid Review or a Safeguarding Adult Review.
     tests: {}
     referral:
       rule: DU-E-03
@@ -252,7 +255,7 @@ reviews:
     concept: rapid review
     rule: DU-E-04
     also carries: [DU-G-01]
-    says: Every incident that was notified has a rapid review.
+    says: A rapid review is carried out for every notified incident.
     cites: Framework, Rapid Review
     level: refuse
     for: { born: born, on: incident-on, under age: 18, words: The person was a child, if not known: yes }
@@ -261,10 +264,10 @@ reviews:
       serious-incident:
         name: Child safeguarding practice review
         rule: DU-E-01
-        says: The child died or was seriously harmed, and abuse or neglect lay behind it or may have.
+        says: Abuse or neglect is known or suspected, and the child has died or been seriously harmed.
         cites: "Framework, Children's legislation"
         level: inform
-        assumed: A child is somebody under 18 on the day of the incident.
+        assumed: A child is a person under 18 on the date of the incident.
         strength: must meet
         all of:
           - { born: born, on: incident-on, under age: 18, words: The person was a child }
@@ -273,139 +276,151 @@ reviews:
       care-death:
         name: Death of a looked-after child
         rule: DU-E-03
-        says: When a looked-after child dies, the Secretary of State and Ofsted are told, with or without a sign of abuse or neglect.
+        says: The Secretary of State and Ofsted must be notified when a looked-after child dies, whether or not abuse or neglect is known or suspected.
         cites: Framework, Referral
         level: refuse
-        assumed: The notice is what has to follow, not a rapid review.
+        assumed: Only the notification is required. A rapid review does not automatically follow.
         strength: have regard
         all of: [{ fact: died }, { fact: looked-after }]
     referral:
       rule: DU-F-02
-      says: A referral goes to the Business Manager on the referral form.
+      says: Referrals are made to the Business Manager using the referral form.
       cites: Framework, Referral
       level: refuse
       facts: [child-name, born, incident-on, council-aware, abuse, died, seriously-harmed, looked-after]
       asks:
-        why-refer: { name: Why should the case be considered?, takes: text, rule: DU-F-02 }
+        why-refer: { name: Why should this case be considered for a review?, takes: text, rule: DU-F-02 }
         safeguarding-lead: { name: Who is your organisation's safeguarding lead?, takes: short text, rule: DU-F-01 }
         lead-agrees:
-          name: Does your safeguarding lead agree to the referral?
+          name: Has your safeguarding lead agreed this referral?
           takes: yes or no
           personal: no
           must be: yes
           rule: DU-F-01
-          says: Any organisation may refer, and its safeguarding lead agrees to it.
+          says: Any organisation can make a referral, with the agreement of its safeguarding lead.
           cites: Framework, Referral
           level: refuse
     steps:
       national-notification:
         duty: National Panel notified
+        task: Notify the national Panel
+        done: National Panel notified
         who: local-authority
         when: [{ fact: abuse, is: [known, suspected] }, { any of: [{ fact: died }, { fact: seriously-harmed }] }]
         rule: DU-E-02
-        says: The local authority notifies the national Panel of a serious incident, and always when abuse or neglect is a cause, contributed or is suspected.
+        says: The local authority notifies the national Panel of serious incidents. It must always do so if abuse or neglect caused or contributed to the incident, or is suspected.
         cites: Framework, Referral
         level: refuse
         also carries: [DU-K-01]
         tells: national-panel
         asks:
-          panel-reference: { name: The national Panel's reference, hint: "Its online form asks for the day, time and place of the incident, and for each child the age, the health and where they live.", takes: short text, personal: no }
-        set by case: The framework sets no day for this notice.
+          panel-reference: { name: National Panel reference, hint: "This is the reference for the serious incident notification. The Panel's online form asks for the date, time and place of the incident, and each child's age, health and address.", takes: short text, personal: no }
+        set by case: The framework does not set a deadline.
       scoping-sent:
         duty: Scoping template and letter sent
+        task: Request agency returns
+        done: Agency returns requested
         event: the scoping template was sent
         who: business-manager
         rule: DU-L-04
-        says: The scoping letter asks every agency to secure its records.
+        says: The scoping letter asks all agencies to secure their records.
         cites: Framework, Securing of records
         level: refuse
         tells: [every agency involved]
         asks:
           records-clause: { name: Does the letter ask agencies to secure their records?, takes: yes or no, personal: no, must be: yes, rule: DU-L-04 }
           letter-outline:
-            name: Does the letter outline the referral and say what the scoping is for?
+            name: Does the letter outline the referral and explain the purpose of the scoping?
             takes: yes or no
             personal: no
             must be: yes
             rule: DU-L-09
-            says: The letter briefly outlines the referral and explains what the scoping is for.
+            says: The letter briefly outlines the referral and explains the purpose of the scoping.
             cites: Framework, Initial scoping
             level: warn
         limits:
           - rule: DU-H-02
-            says: The scoping template and letter go out no later than the second working day after the referral came in.
+            says: The scoping template and letter are sent within 2 working days of receiving the referral.
             cites: Framework, Initial scoping
             level: remind
             within: 2 working days
             of: referral
       meeting-date-set:
         duty: Date of the Rapid Review meeting set
+        task: Book the Rapid Review meeting
+        done: Rapid Review meeting booked
         who: business-manager
         after: [scoping-sent]
         rule: DU-D-03
-        says: The date of the meeting is set as soon as the scoping templates have gone out.
+        says: The date of the meeting is set as soon as the scoping templates have been sent.
         cites: Framework, Setting the date
         level: remind
-        set by case: As soon as the templates have gone out.
+        set by case: As soon as the scoping templates have been sent.
       scoping-returned:
         duty: Scoping template returned
-        event: the scoping templates were in
+        task: Send your agency's return
+        done: Return received
+        event: the scoping templates were received
         who: each involved agency
         after: [scoping-sent]
         rule: DU-L-01
-        says: Every agency that was involved with the child or the family contributes.
+        says: All agencies that have been involved with the child or family must contribute.
         cites: Framework, Initial scoping
         level: remind
         answers: { return: Template returned, nothing-held: No information available, not-involved: Not involved }
         asks:
           basic-facts:
-            name: What are the basic facts that your agency holds?
+            name: What does your agency know about the child and family?
             takes: text
             for: return
             rule: DU-L-02
-            says: Scoping gathers the basic facts about the case, and how far each agency was involved with the child and the family.
+            says: Scoping gathers the basic facts about the case, including the extent of each agency's involvement with the child and family.
             cites: Framework, Initial scoping
             level: warn
-          involvement: { name: How far was your agency involved with the child and the family?, takes: text, for: return, rule: DU-L-02 }
+          involvement: { name: What involvement did your agency have with the child and family?, takes: text, for: return, rule: DU-L-02 }
           records-secured:
-            name: Have your records been secured?
+            name: Have you secured your records?
             takes: yes or no
             personal: no
             for: return
             rule: DU-L-03
-            says: Agencies move their records to a safe place that only a named representative can reach.
+            says: Agencies must move their records to a secure place where they can only be accessed through a nominated representative.
             cites: Framework, Securing of records
             level: warn
-          records-keeper: { name: Who is the named representative?, takes: short text, for: return, rule: DU-L-03 }
+          records-keeper: { name: Who is your nominated representative for access to the records?, takes: short text, for: return, rule: DU-L-03 }
         limits:
           - rule: DU-H-03
             says: Agencies return the template within 5 working days.
             cites: Framework, Initial scoping
             level: remind
-            assumed: The 5 working days run from the sending of the template.
+            assumed: The 5 working days run from the date the template is sent.
             within: 5 working days
             of: scoping-sent
       pack-shared:
         duty: Documents shared for the meeting
+        task: Send the papers for the meeting
+        done: Papers sent for the meeting
         who: business-manager
         after: [scoping-sent]
         rule: DU-M-01
-        says: Those at the meeting get the referral form, the local authority's notification and every scoping return.
+        says: Everyone attending the meeting receives the referral form, the local authority's serious incident notification and all scoping returns.
         cites: Framework, Documentation
         level: warn
         tells: rapid-review-meeting
         asks:
           referral-form: { name: Is the referral form in the pack?, takes: yes or no, personal: no, must be: yes, rule: DU-M-01 }
           notification: { name: Is the local authority's notification in the pack?, takes: yes or no, personal: no, must be: yes, rule: DU-M-01 }
-          returns: { name: Is every scoping return in the pack?, takes: yes or no, personal: no, must be: yes, rule: DU-M-01 }
+          returns: { name: Are all the scoping returns in the pack?, takes: yes or no, personal: no, must be: yes, rule: DU-M-01 }
         set by case: "Before the meeting, where possible."
       rapid-review:
         decision: Outcome of the Rapid Review
-        event: the Rapid Review meeting decided
+        task: Record the decision
+        done: Decision recorded
+        event: the Rapid Review meeting made its decision
         who: rapid-review-meeting
         after: [scoping-sent]
         rule: DU-I-01
-        says: The Rapid Review decides on a practice review, an alternative review or audit, or no review.
+        says: The Rapid Review meeting decides whether to hold a practice review, an alternative review or audit, or no review.
         cites: Framework, Child Safeguarding Practice Reviews
         level: refuse
         limits:
@@ -413,14 +428,14 @@ reviews:
             says: The Rapid Review meeting is held between 7 and 13 working days after receiving the referral.
             cites: Framework, Setting the date
             level: refuse unless a reason is given
-            assumed: Both days are included.
+            assumed: The meeting can be held on day 7, day 13 or any working day between them.
             between: 7 and 13 working days
             of: referral
           - rule: DU-H-01
-            says: From becoming aware of the incident, the partners have 15 working days to complete the Rapid Review.
+            says: The safeguarding partners must complete the Rapid Review within 15 working days of becoming aware of the incident.
             cites: Framework, Rapid Review
             level: warn
-            assumed: This is the outer limit. It may come before the meeting's own window has closed.
+            assumed: This is the final deadline, even if it falls before the latest date allowed for the meeting.
             within: 15 working days
             closed office days count: yes
             of: council-aware
@@ -434,7 +449,7 @@ reviews:
             name: What are the facts of the case?
             takes: text
             rule: DU-G-03
-            says: The meeting reviews the facts, immediate action, the potential for improvement, and decides.
+            says: The meeting reviews the facts, discusses any immediate action, considers the potential for improvement and decides whether to hold a review.
             cites: Framework, The Rapid Review meeting
             level: refuse
           immediate-danger:
@@ -442,26 +457,26 @@ reviews:
             takes: yes or no
             personal: no
             rule: DU-E-10
-            says: The meeting discusses whether immediate action is needed for children's safety.
+            says: The meeting discusses whether any immediate action is needed to ensure children's safety.
             cites: Framework, The Rapid Review meeting
             level: refuse
-          immediate-action: { name: "What immediate action is needed, and what is shared?", hint: Say “none” if there is none., takes: text, rule: DU-G-03 }
-          improvement-potential: { name: What potential is there for improvement?, takes: text, rule: DU-G-03 }
+          immediate-action: { name: "What immediate action is needed, and what learning should be shared now?", hint: Enter “none” if there is none., takes: text, rule: DU-G-03 }
+          improvement-potential: { name: What potential is there to improve how children are safeguarded?, takes: text, rule: DU-G-03 }
           alternative-considered:
-            name: Does an alternative learning review fit, such as a table-top review?
+            name: Would an alternative learning review, such as a table-top review, be appropriate?
             takes: text
             for: [alternative, none]
             rule: DU-E-08
             also carries: [DU-I-12]
-            says: When there is no practice review, the meeting considers an alternative form of learning review.
+            says: If the meeting decides against a practice review, it considers whether an alternative form of learning review is appropriate.
             cites: Framework, The Rapid Review meeting
             level: refuse
-          national-review: { name: "Is a national review needed, and why?", hint: The national Panel asks for this., takes: text }
-          learning-spread: { name: "What has been learned already, and how will it spread?", hint: The national Panel asks for this., takes: text }
-          agencies-missing: { name: "Which agencies were expected and are missing, and why?", hint: The national Panel asks for this., takes: text }
+          national-review: { name: "Is a national review needed, and why?", hint: This is needed for the report to the national Panel., takes: text }
+          learning-spread: { name: "What learning has already been identified, and how will it be shared?", hint: This is needed for the report to the national Panel., takes: text }
+          agencies-missing: { name: "Did any agency that you would expect to contribute not take part, and why?", hint: This is needed for the report to the national Panel., takes: text }
           template-agreed:
             name: Was the Rapid Review template completed and agreed at the meeting?
-            hint: "The national Panel asks in it who the child is, what happened, whether the children are safe, whether the criteria are met and why, a view on a national review, what is learned and how it spreads, which agencies took part, and who decided."
+            hint: The template covers the child's details, what happened, immediate safety, whether the criteria are met and why, your view on a national review, the learning and how it will be shared, the agencies involved and who made the decision.
             takes: yes or no
             personal: no
             must be: yes
@@ -471,6 +486,8 @@ reviews:
             level: refuse
       template-to-panel:
         duty: Template and letter sent to the national Panel
+        task: Send the report to the national Panel
+        done: Report sent to the national Panel
         event: the template was sent to the national Panel
         who: safeguarding-partner
         after: [rapid-review]
@@ -481,50 +498,56 @@ reviews:
         tells: national-panel
         limits:
           - rule: DU-H-05
-            says: The template reaches the national Panel within 2 working days of the meeting.
+            says: The template is sent to the national Panel within 2 working days of the meeting.
             cites: Framework, Sharing the outcome
             level: remind
-            assumed: The outer limit of 15 working days from becoming aware holds here too. The earlier of the two governs.
+            assumed: The deadline of 15 working days from becoming aware of the incident also applies. The earlier date is used.
             earliest of:
               - { within: 2 working days, of: rapid-review }
               - { within: 15 working days, closed office days count: yes, of: council-aware }
       others-informed:
-        duty: Other agencies told the outcome
+        duty: Other agencies notified of the outcome
+        task: Notify agencies of the outcome
+        done: Agencies notified of the outcome
         who: business-manager
         after: [rapid-review]
         rule: DU-K-04
-        says: Other agencies, the one that referred among them, are told the outcome.
+        says: Other agencies, including the referring agency, are informed of the outcome.
         cites: Framework, Sharing the outcome
         level: remind
         tells: [the agencies involved, the agency that referred]
-        notice says: There is an outcome.
+        notice says: The safeguarding partners have reached a decision.
         even when closed: yes
-        set by case: The framework sets no day for this.
+        set by case: The framework does not set a deadline.
       independent-chair:
-        endorsement: Independent Chair asked to endorse
+        endorsement: Independent Chair's endorsement
+        task: Consider whether to endorse the outcome
+        done: Independent Chair's response recorded
         on: rapid-review
         who: partnership-chair
         rule: DU-B-02
-        says: The outcome is put to the Independent Chair to endorse.
+        says: The Independent Chair is asked to endorse the outcome.
         cites: Framework, The Rapid Review meeting
         level: remind
-        assumed: Dudley has an Independent Chair, so this applies. It does not hold up what goes to the national Panel.
+        assumed: This applies because Dudley has an Independent Chair. The report can be sent to the national Panel before the Chair responds.
         outcomes:
           endorses: { name: Endorses the outcome, then: goes on }
           does-not-endorse: { name: Does not endorse the outcome, then: goes on }
         silence means: waits
         asks:
-          comment: { name: What does the Independent Chair say?, takes: text }
+          comment: { name: Independent Chair's comments, takes: text }
       national-panel:
         endorsement: National Panel's endorsement
+        task: Record the national Panel's response
+        done: National Panel's response recorded
         on: rapid-review
         who: national-panel
         after: [template-to-panel]
         rule: DU-I-02
-        says: The partnership tells the national Panel its decision and awaits its endorsement. Reviewers are commissioned once it is agreed.
+        says: The partnership informs the national Panel of its decision and awaits its endorsement before commissioning reviewers.
         cites: Framework, Child Safeguarding Practice Reviews
         level: refuse unless a reason is given
-        assumed: No limit is set for the answer. Going ahead without it needs a recorded reason.
+        assumed: There is no deadline for the Panel's response. A reason must be recorded to go ahead without it.
         outcomes:
           endorses: { name: Endorses the decision, then: goes on }
           accepts-as-complete: { name: Accepts the rapid review as the completed review, then: goes on, closes: yes }
@@ -532,75 +555,85 @@ reviews:
         silence means: waits
       reviewer-commissioned:
         duty: Reviewer commissioned
+        task: Commission a reviewer
+        done: Reviewer commissioned
         who: safeguarding-partner
         after: [{ rapid-review: cspr }, national-panel]
         rule: DU-I-02
-        set by case: The framework sets no day for commissioning.
+        set by case: The framework does not set a deadline.
       fuller-information:
-        duty: Fuller information asked for
+        duty: Further information requested
+        task: Request further information from agencies
+        done: Further information requested
         who: business-manager
         after: [{ rapid-review: [cspr, alternative] }, national-panel]
         rule: DU-G-05
-        says: Fuller information is asked for once the Rapid Review has seen that there is more to learn and that a practice review or an alternative review follows.
+        says: More detailed information is requested if the Rapid Review finds potential for learning and decides on a practice review or an alternative review.
         cites: "Framework, Initial Scoping"
         level: refuse unless a reason is given
-        assumed: It waits for the national Panel like the commissioning of a reviewer. Where the Panel accepts the rapid review as complete, nothing more is asked for.
-        set by case: The framework sets no day for this.
+        assumed: Like commissioning a reviewer, this follows the national Panel's response. No further information is requested if the Panel accepts the rapid review as complete.
+        set by case: The framework does not set a deadline.
       method-agreed:
-        duty: Method agreed with the reviewer
+        duty: Methodology agreed with the reviewer
+        task: Agree the methodology with the reviewer
+        done: Methodology agreed with the reviewer
         who: safeguarding-partner
         after: [reviewer-commissioned]
         rule: DU-G-06
-        says: The safeguarding partners agree with the reviewer how the review is carried out.
+        says: The safeguarding partners agree the methodology for the review with the reviewer.
         cites: Framework, Child Safeguarding Practice Reviews
         level: refuse
-        set by case: The framework sets no day for this.
+        set by case: The framework does not set a deadline.
       practice-report:
-        duty: Report of the practice review written
-        event: the report was written
+        duty: Practice review report completed
+        task: Complete the practice review report
+        done: Practice review report completed
+        event: the report was completed
         who: safeguarding-partner
         after: [method-agreed]
         rule: DU-M-06
-        says: Every practice review is reported on the standard template.
+        says: The standard report template is used for all practice reviews.
         cites: Framework, Child Safeguarding Practice Reviews
         level: refuse
-        assumed: The safeguarding partners say that it is written, since they supervise the reviewer.
+        assumed: The safeguarding partners confirm that the report is complete, because they supervise the reviewer.
         asks:
-          on-template: { name: Is it on the standard template?, takes: yes or no, personal: no, must be: yes, rule: DU-M-06 }
-          report-says: { name: What does the report say?, hint: "Write it here, or attach the report.", takes: text }
-        set by case: The framework sets no day for this.
+          on-template: { name: Does the report use the standard template?, takes: yes or no, personal: no, must be: yes, rule: DU-M-06 }
+          report-says: { name: What are the report's findings?, hint: Enter them here or attach the report., takes: text }
+        set by case: The framework does not set a deadline.
       practice-published:
-        duty: Report of the practice review published
+        duty: Practice review report published
+        task: Publish the practice review report
+        done: Practice review report published
         event: the report was published
         who: safeguarding-partner
         after: [practice-report]
         rule: DU-P-01
-        says: Reports of practice reviews are published in full as far as possible.
+        says: Practice review reports are published in full as far as possible.
         cites: "Framework, Children's legislation"
         level: refuse
         answers: { in-full: Published in full, in-part: Published in part }
         asks:
-          why-in-part: { name: Why is it not published in full?, takes: text, for: in-part, rule: DU-P-01 }
-        set by case: The framework sets no day for this.
+          why-in-part: { name: Why is the report not being published in full?, takes: text, for: in-part, rule: DU-P-01 }
+        set by case: The framework does not set a deadline.
 
   safeguarding-adult-review:
     name: Safeguarding Adult Review
     concept: adult review
     rule: DU-G-02
-    says: An adult's case is screened, signed off for scoping, scoped and considered by the SAR Panel, decided by the Independent Chair, reviewed, taken through the panel, the committee, the Board and the Executive, shared with the family, published and taught.
+    says: A referral is screened, signed off for scoping, scoped and considered by the SAR Panel, and the Independent Chair decides whether to hold a review. The report goes to the panel, the committee, the Board and the Executive. It is then shared with the family and published, and a learning event is held.
     cites: "Framework, Safeguarding Adult Reviews"
     level: refuse
-    assumed: The framework does not say that the terms of reference come before the reviewers or before the agencies' own reviews. The draft report is what waits for them. It does not wait for an agency that has not answered.
+    assumed: The framework does not require the terms of reference before reviewers are commissioned or individual management reviews are requested, so they are only required before the draft report. The draft report can go ahead while an agency's review is outstanding.
     for: { born: born, on: incident-on, from age: 18, words: The person was an adult, if not known: yes }
-    otherwise: Refer a child's case as a Rapid Review.
+    otherwise: Refer a child's case for a Rapid Review.
     tests:
       after-a-death:
         name: Duty to review a death
         rule: DU-E-05
-        says: An adult in the area died, abuse or neglect lay behind it or may have, and there is concern that agencies could have worked together better.
+        says: An adult in the area has died as a result of known or suspected abuse or neglect, and there is concern that agencies could have worked together more effectively.
         cites: Framework, Adult Legislation
         level: warn
-        assumed: An adult is somebody of 18 or over on the day of the incident. Needs for care and support are asked for, and the answer no only brings a warning.
+        assumed: An adult is a person aged 18 or over on the date of the incident. The referral asks about care and support needs, but answering no only gives a warning.
         strength: mandatory
         all of:
           - { fact: in-area }
@@ -611,10 +644,10 @@ reviews:
       alive:
         name: Duty to review serious abuse or neglect
         rule: DU-E-06
-        says: An adult in the area is alive and is known or suspected to have suffered serious abuse or neglect.
+        says: An adult in the area has not died, but is known or suspected to have experienced serious abuse or neglect.
         cites: Framework, Adult Legislation
         level: warn
-        assumed: Concern about joint work is no part of this limb as it is written. It is asked for, and the answer no only brings a warning.
+        assumed: As written, this criterion does not require concern about how agencies worked together. The referral asks about it, but answering no only gives a warning.
         strength: mandatory
         all of:
           - { fact: in-area }
@@ -625,38 +658,38 @@ reviews:
     referral:
       event: the referral was received
       rule: DU-F-03
-      says: Professionals refer an adult's case. A member of the public goes to the person's worker, who weighs what there is and refers for them.
+      says: Referrals are made by professionals. A member of the public should contact the worker involved in the person's care, who assesses the evidence and may refer on their behalf.
       cites: Framework, Referrals
       level: refuse
       facts: [adult-name, born, incident-on, in-area, adult-died, adult-abuse, adult-abuse-serious]
       asks:
-        raised-by: { name: Who raised the case?, one of: { professional: A professional, member-of-public: "A member of the public, through you as the person's worker" }, personal: no, rule: DU-F-03 }
-        evidence: { name: What speaks for a review?, hint: "If a member of the public raised it, say what you found when you weighed it.", takes: text, rule: DU-F-03 }
+        raised-by: { name: Who raised the case?, one of: { professional: A professional, member-of-public: "A member of the public, and I am referring on their behalf" }, personal: no, rule: DU-F-03 }
+        evidence: { name: What evidence supports a review?, hint: "If a member of the public raised the case, include your assessment of their concerns.", takes: text, rule: DU-F-03 }
         lead-consulted:
           name: Which safeguarding lead did you discuss it with?
           takes: short text
           rule: DU-F-04
-          says: Any professional may refer an adult's case, after talking it over with the safeguarding lead of their organisation.
+          says: Any professional can make a referral, after discussing it with their organisation's safeguarding lead.
           cites: Framework, Referrals
           level: refuse
         lead-consulted-on: { name: When did you discuss it?, takes: date, personal: no, rule: DU-F-04 }
         authorised-by:
-          name: Who checked the quality of the referral and authorised it?
-          one of: { safeguarding-lead: The safeguarding lead, senior-manager: A senior manager, nobody: Nobody yet }
+          name: Who quality assured and authorised the referral?
+          one of: { safeguarding-lead: The safeguarding lead, senior-manager: A senior manager, nobody: Not yet authorised }
           personal: no
           must be: [safeguarding-lead, senior-manager]
           rule: DU-F-06
-          says: The safeguarding lead or a senior manager of the agency checks the quality of a referral and authorises it before it is sent.
+          says: Referrals must be quality assured and authorised by the agency's safeguarding lead or a senior manager before they are submitted.
           cites: Framework, Referrals
           level: refuse
-        authoriser: { name: What is their name?, takes: short text, rule: DU-F-06 }
+        authoriser: { name: Name of the person who authorised it, takes: short text, rule: DU-F-06 }
         sent-how:
           name: How was the referral sent?
-          one of: { service: Through this service, secure-mail: By secure e-mail, other: Another way }
+          one of: { service: Through this service, secure-mail: By secure email, other: Another way }
           personal: no
           must be: [service, secure-mail]
           rule: DU-F-09
-          says: Every referral of an adult's case is sent by a secure way.
+          says: All referrals for a Safeguarding Adult Review must be submitted securely.
           cites: Framework, Referrals
           level: refuse
         care-needs: { rule: DU-E-05, must be: yes }
@@ -664,10 +697,12 @@ reviews:
     steps:
       screening:
         decision: Business Manager's screening
+        task: Screen the referral
+        done: Referral screened
         event: the Business Manager screened the referral
         who: business-manager
         rule: DU-F-07
-        says: The Business Manager and the chair of the SAR Panel screen a referral, and the Independent Chair signs it off for scoping.
+        says: Referrals are screened by the Business Manager and the chair of the SAR Panel, and signed off for scoping by the Independent Chair.
         cites: Framework, Referrals
         level: refuse
         options:
@@ -676,35 +711,41 @@ reviews:
         if they disagree: not set
         asks:
           missing-parts:
-            name: What is missing?
+            name: What information is missing?
             takes: text
             for: incomplete
             rule: DU-F-08
-            says: A referral that is not complete goes back to its sender.
+            says: Incomplete referrals are returned to the sender.
             cites: Framework, Referrals
             level: refuse
-            assumed: The sender refers again once it is complete, and the weeks run from that referral. The first one stays in the record with its date.
-        set by case: The framework sets no day for the screening.
+            assumed: The sender makes a new referral once it is complete, and the timescales run from that date. The original referral is kept on record.
+        set by case: The framework does not set a deadline.
       returned-to-sender:
-        duty: Incomplete referral returned to its sender
+        duty: Incomplete referral returned to the sender
+        task: Return the incomplete referral to the sender
+        done: Incomplete referral returned to the sender
         who: business-manager
         after: [{ screening: incomplete }]
         rule: DU-F-08
         tells: the agency that referred
-        set by case: The framework sets no day for this.
+        set by case: The framework does not set a deadline.
       panel-chair-screening:
         endorsement: Panel chair's screening
+        task: Screen the referral as panel chair
+        done: Referral screened by the panel chair
         on: screening
         who: chair of sar-panel
         after: [{ screening: complete }]
         rule: DU-B-01
         outcomes:
           agrees: { name: Agrees, then: goes on }
-          sends-back: { name: Sends it back to the Business Manager, then: goes back }
+          sends-back: { name: Returns it to the Business Manager, then: goes back }
         silence means: waits
       scoping-sign-off:
         decision: Independent Chair's sign-off for scoping
-        event: the Independent Chair signed the referral off
+        task: Decide whether to sign off the referral for scoping
+        done: Decision on scoping recorded
+        event: the Independent Chair signed off the referral
         who: partnership-chair
         after: [{ panel-chair-screening: agrees }]
         rule: DU-F-07
@@ -712,22 +753,26 @@ reviews:
           agreed: { name: Agreed for scoping }
           not-agreed: { name: Not agreed, counts as: no-further-action }
         if they disagree: not set
-        set by case: The framework sets no day for the sign-off.
+        set by case: The framework does not set a deadline.
       scoping-sent:
-        duty: Scoping asked for
-        event: scoping was asked for
+        duty: Scoping requested
+        task: Request agency returns
+        done: Agency returns requested
+        event: scoping was requested
         who: business-manager
         after: [{ scoping-sign-off: agreed }]
         rule: DU-F-07
         tells: [every agency involved]
-        set by case: The framework sets no day for this.
+        set by case: The framework does not set a deadline.
       scoping-returned:
         duty: Scoping returned
-        event: the scoping was in
+        task: Send your agency's return
+        done: Return received
+        event: the scoping returns were received
         who: each involved agency
         after: [scoping-sent]
         rule: DU-L-06
-        says: Every agency that was involved gives what it knows for the review's scoping.
+        says: All agencies that have been involved must provide information for scoping.
         cites: Framework, Referrals
         level: refuse
         answers: { return: Information returned, nothing-held: No information available, not-involved: Not involved }
@@ -736,11 +781,13 @@ reviews:
             says: All partners return their scoping within 20 working days.
             cites: Framework, Timescales
             level: remind
-            assumed: The 20 working days run from the day on which scoping was asked for, and lie inside the six to eight weeks.
+            assumed: The 20 working days run from the date scoping is requested, and are part of the six to eight weeks.
             within: 20 working days
             of: scoping-sent
       sar-recommendation:
-        decision: What the SAR Panel recommends
+        decision: SAR Panel's recommendation
+        task: Record the SAR Panel's recommendation
+        done: SAR Panel's recommendation recorded
         event: the SAR Panel held its rapid review
         who: sar-panel
         recommends: yes
@@ -750,13 +797,13 @@ reviews:
         says: The SAR Panel recommends a review or other steps, and the Independent Chair decides.
         cites: Framework, Referrals
         level: refuse
-        assumed: The framework names a review and other steps. A discretionary review is one in a case below the criteria. A case may also end without a review.
+        assumed: The framework mentions only a review or other steps. We have added a discretionary review, for cases that do not meet the criteria, and the option of no review.
         limits:
           - rule: DU-H-08
-            says: The panel meets within six to eight weeks of the request to decide on a review.
+            says: The panel meets to decide on a review within six to eight weeks of receiving the request.
             cites: Framework, Timescales
             level: remind
-            assumed: Six weeks are the aim and eight weeks the limit.
+            assumed: The target is six weeks and the deadline is eight weeks.
             within: 8 weeks
             target: 6 weeks
             of: referral
@@ -767,9 +814,11 @@ reviews:
           no-review: { name: No review, counts as: no-further-action }
         if they disagree: not set
         asks:
-          reasons: { name: Why does the panel recommend this?, takes: text, rule: DU-I-04 }
+          reasons: { name: What are the reasons for the panel's recommendation?, takes: text, rule: DU-I-04 }
       sar-decision:
         decision: Independent Chair's decision on a review
+        task: Decide whether to hold a review
+        done: Independent Chair's decision recorded
         event: the Independent Chair agreed the review
         who: partnership-chair
         after: [sar-recommendation]
@@ -790,63 +839,73 @@ reviews:
           no-review: { name: No review, counts as: no-further-action }
         if they disagree: not set
         asks:
-          reasons: { name: Why do you decide this?, takes: text, rule: DU-I-04 }
+          reasons: { name: What are the reasons for your decision?, takes: text, rule: DU-I-04 }
           why-discretionary:
-            name: What would a review teach in a case below the criteria?
+            name: The case does not meet the criteria. What could be learned from a review?
             takes: text
             for: discretionary-sar
             rule: DU-E-07
-            says: The Board may review other cases where that helps to learn and to prevent death or serious harm.
+            says: The Board may review other cases to promote learning and prevent future deaths or serious harm.
             cites: Framework, Adult Legislation
             level: refuse
-          which-steps: { name: Which other steps are taken?, takes: text, for: other-steps, rule: DU-I-04 }
+          which-steps: { name: What other steps will be taken?, takes: text, for: other-steps, rule: DU-I-04 }
       referrer-told:
-        duty: Referrer told the outcome
+        duty: Referrer notified of the outcome
+        task: Notify the referrer of the outcome
+        done: Referrer notified of the outcome
         who: business-manager
         after: [sar-decision]
         rule: DU-K-05
-        says: Whoever referred is told the outcome.
+        says: The referrer is informed of the outcome.
         cites: Framework, Referrals
         level: remind
         tells: the agency that referred
-        notice says: There is an outcome.
-        set by case: The framework sets no day for this.
+        notice says: The safeguarding partners have reached a decision.
+        set by case: The framework does not set a deadline.
       family-told:
-        duty: Family told that a review is commissioned
+        duty: Family notified of the review
+        task: Notify the family of the review
+        done: Family notified of the review
         who: partnership-chair
         after: [{ sar-decision: [sar, discretionary-sar] }]
         rule: DU-H-11
         also carries: [DU-K-06]
-        says: The Independent Chair, or a senior professional of a statutory partner whom the chair names, tells the family once a review is agreed.
+        says: Once a review is agreed, the Independent Chair or a nominated senior professional from a statutory partner notifies the family.
         cites: Framework, Timescales
         level: remind
         tells: the family
-        set by case: Once the review is agreed. The framework sets no day.
+        set by case: Once the review is agreed. The framework does not set a deadline.
       terms-of-reference:
         duty: Terms of reference drafted
+        task: Draft the terms of reference
+        done: Terms of reference drafted
         who: business-manager
         after: [{ sar-decision: [sar, discretionary-sar] }]
         rule: DU-G-08
-        says: The terms of reference are drafted from what the rapid review has shown.
+        says: The terms of reference are based on the learning identified in the rapid review.
         cites: Framework, Process
         level: refuse
-        set by case: The framework sets no day for this.
+        set by case: The framework does not set a deadline.
       reviewers-commissioned:
         duty: Reviewers commissioned
+        task: Commission the reviewers
+        done: Reviewers commissioned
         event: the reviewers were commissioned
         who: business-manager
         after: [{ sar-decision: [sar, discretionary-sar] }]
         rule: DU-G-02
         limits:
           - rule: DU-H-12
-            says: Reviewers are commissioned within three weeks of the commission of the review.
+            says: Reviewers are commissioned within three weeks of the review being commissioned.
             cites: Framework, Timescales
             level: remind
-            assumed: A review is commissioned on the day on which the Independent Chair agrees it.
+            assumed: A review is commissioned on the date the Independent Chair agrees it.
             within: 3 weeks
             of: sar-decision
       first-meeting:
         duty: First meeting of the reviewers and the SAR Panel
+        task: Hold the first meeting with the reviewers
+        done: First meeting with the reviewers held
         event: the reviewers and the SAR Panel first met
         who: business-manager
         after: [reviewers-commissioned]
@@ -859,7 +918,9 @@ reviews:
             within: 4 weeks
             of: reviewers-commissioned
       panel-meets:
-        duty: SAR Panel meets
+        duty: Monthly SAR Panel meeting
+        task: Hold the monthly SAR Panel meeting
+        done: Monthly SAR Panel meeting held
         who: business-manager
         after: [{ sar-decision: [sar, discretionary-sar] }]
         rule: DU-D-02
@@ -870,21 +931,25 @@ reviews:
         asks:
           sar-delayed:
             rule: DU-H-07
-            says: Where a review is likely to take longer, the adult or their advocate and others are told why in writing and kept up to date.
+            says: If the review is likely to take longer than six months, the adult or their advocate and others are given the reasons in writing and kept updated on progress.
             cites: Framework, Timescales
             level: remind
       delay-notice:
         duty: Written notice of a delay
+        task: Send written notice of the delay
+        done: Written notice of the delay sent
         who: business-manager
         when: { fact: sar-delayed }
         after: [{ sar-decision: [sar, discretionary-sar] }]
         rule: DU-H-07
         also carries: [DU-K-07]
         tells: [the adult or their advocate, others who are concerned]
-        set by case: The framework sets no day for the notice.
+        set by case: The framework does not set a deadline.
       imrs-asked:
-        duty: Individual management reviews asked for
-        event: individual management reviews were asked for
+        duty: Individual management reviews requested
+        task: Request individual management reviews
+        done: Individual management reviews requested
+        event: individual management reviews were requested
         who: business-manager
         after: [first-meeting]
         rule: DU-H-14
@@ -892,74 +957,82 @@ reviews:
         cites: Framework, Timescales
         level: refuse
         tells: [each agency involved]
-        set by case: After the first meeting. The framework sets no day.
+        set by case: After the first meeting. The framework does not set a deadline.
       interviews:
         duty: Interviews with key people held
+        task: Interview the key people involved
+        done: Interviews held
         who: sar-reviewer
         after: [first-meeting]
         rule: DU-H-14
-        set by case: After the first meeting. The framework sets no day.
+        set by case: After the first meeting. The framework does not set a deadline.
       imrs-returned:
         duty: Individual management review returned
-        event: the individual management reviews were in
+        task: Send your individual management review
+        done: Individual management review received
+        event: the individual management reviews were received
         who: each involved agency
         after: [imrs-asked]
         rule: DU-L-07
-        says: Each agency involved has its part in the case reviewed by a manager who is independent of the case.
+        says: Each agency involved arranges an individual management review by a manager who is independent of the case.
         cites: Framework, Process
         level: refuse
-        assumed: A manager is independent who neither took part in the case nor managed those who did.
+        assumed: A manager is independent if they were not involved in the case and did not manage anyone who was.
         asks:
           author-independent: { name: Is the author independent of the case?, takes: yes or no, personal: no, must be: yes, rule: DU-L-07 }
           terms-answered:
-            name: What does the review say on the terms of reference?
+            name: How does your review address the terms of reference?
             takes: text
-            or none: It stands in the attached review
+            or none: Covered in the attached review
             unless answered: format-kept
             rule: DU-L-08
-            says: "An individual management review has a set format: it answers the terms of reference, and has a chronology, a review of what was recorded, and interviews."
+            says: An individual management review must address the terms of reference and include a chronology, a review of recorded information and interviews with the key people involved.
             cites: Framework, Process
             level: refuse
-            assumed: Each part is written here or stands in the review that the agency attaches.
-          imr-chronology: { name: "What did your agency do, and when?", takes: chronology, or none: It stands in the attached review, unless answered: format-kept, rule: DU-L-08 }
-          records-reviewed: { name: What do your records show?, takes: text, or none: It stands in the attached review, unless answered: format-kept, rule: DU-L-08 }
-          people-interviewed: { name: "Who was interviewed, and what did they say?", takes: text, or none: It stands in the attached review, unless answered: format-kept, rule: DU-L-08 }
+            assumed: Each section can be entered on the form or included in an attached review.
+          imr-chronology: { name: Chronology of your agency's involvement, takes: chronology, or none: Covered in the attached review, unless answered: format-kept, rule: DU-L-08 }
+          records-reviewed: { name: What do your records show?, takes: text, or none: Covered in the attached review, unless answered: format-kept, rule: DU-L-08 }
+          people-interviewed: { name: "Who was interviewed, and what did they say?", takes: text, or none: Covered in the attached review, unless answered: format-kept, rule: DU-L-08 }
           format-kept:
-            name: "Does it hold all its parts: the points of the terms of reference, a chronology, a review of the records and interviews?"
-            hint: If you attach the whole review, you can answer this in place of the four questions above. Otherwise leave it blank.
+            name: Does the attached review address the terms of reference and include a chronology, a review of records and interviews?
+            hint: If you are attaching the full review, answer this instead of the four questions above. Otherwise, leave it blank.
             takes: yes or no
             personal: no
             must be: yes
             unless answered: terms-answered
             rule: DU-L-08
-        set by case: The SAR Panel sets the day.
+        set by case: The SAR Panel sets the deadline.
       draft-report:
         duty: Draft final report and draft summary presented to the SAR Panel
+        task: Present the draft report and summary to the SAR Panel
+        done: Draft report and summary presented to the SAR Panel
         event: the draft final report was presented to the SAR Panel
         who: sar-reviewer
         after: [terms-of-reference, imrs-asked]
         rule: DU-G-09
-        says: The overview report and the draft summary go to the SAR Panel, then to the Board, which agrees the actions, then to the partnership for oversight.
+        says: The overview report and draft summary are presented to the SAR Panel, then to the Board to agree the actions, and then to the partnership for oversight.
         cites: Framework, Process
         level: refuse
         must contain:
           overview-report:
             name: The overview report
             rule: DU-M-09
-            says: A review gives an overview report and a draft summary.
+            says: A review produces an overview report and a draft summary report.
             cites: Framework, Process
             level: warn
           draft-summary: { name: The draft summary, rule: DU-M-09 }
         limits:
           - rule: DU-H-15
-            says: The draft final report is presented to the SAR Panel five months from the commission.
+            says: The draft final report is presented to the SAR Panel five months after the review is commissioned.
             cites: Framework, Timescales
             level: remind
             within: 5 months
             target: yes
             of: sar-decision
       final-draft:
-        decision: SAR Panel agrees and recommends the final draft
+        decision: SAR Panel's agreement of the final draft
+        task: Agree and recommend the final draft
+        done: Final draft agreed and recommended
         event: the SAR Panel recommended the final draft
         who: sar-panel
         after: [draft-report]
@@ -971,37 +1044,41 @@ reviews:
         if they disagree: not set
         asks:
           sound-analysis:
-            name: "Does it say soundly what happened, why, and what has to be done?"
+            name: Does the report provide a sound analysis of what happened, why, and what action is needed?
             takes: yes or no
             personal: no
             must be: yes
             rule: DU-M-08
-            says: "A report analyses soundly what happened, why and what has to be done, is in plain English, and has findings of practical value."
+            says: The report should provide a sound analysis of what happened, why, and what action is needed. It should be written in plain English and contain findings of practical value.
             cites: Framework, Learning
             level: warn
-          plain-english: { name: Is it in plain English?, takes: yes or no, personal: no, must be: yes, rule: DU-M-08 }
-          practical-findings: { name: Do its findings help organisations and professionals in practice?, takes: yes or no, personal: no, must be: yes, rule: DU-M-08 }
-        set by case: Between the draft and the committee.
+          plain-english: { name: Is the report written in plain English?, takes: yes or no, personal: no, must be: yes, rule: DU-M-08 }
+          practical-findings: { name: Are the findings of practical value to organisations and professionals?, takes: yes or no, personal: no, must be: yes, rule: DU-M-08 }
+        set by case: After the draft report is presented and before the SAR Committee meets.
       committee-considers:
-        endorsement: SAR Committee considers the final draft
+        endorsement: SAR Committee's view on the final draft
+        task: Consider the final draft
+        done: SAR Committee's response recorded
         on: final-draft
         who: sar-committee
         rule: DU-I-07
         limits:
           - rule: DU-H-16
-            says: The report is presented to the SAR Committee five and a half months from the commission.
+            says: The report is presented to the SAR Committee five and a half months after the review is commissioned.
             cites: Framework, Timescales
             level: remind
-            assumed: Half a month is 15 days after five months.
+            assumed: Five and a half months means five months and 15 days.
             within: 5.5 months
             target: yes
             of: sar-decision
         outcomes:
           supports: { name: Supports the final draft, then: goes on }
-          sends-back: { name: Sends it back to the SAR Panel, then: goes back }
+          sends-back: { name: Returns it to the SAR Panel, then: goes back }
         silence means: waits
       actions-agreed:
-        decision: Board agrees the actions
+        decision: Board's agreement of the actions
+        task: Agree the actions
+        done: Actions agreed
         event: the Board agreed the actions
         who: adults-board
         after: [{ committee-considers: supports }]
@@ -1010,29 +1087,31 @@ reviews:
         if they disagree: not set
         asks:
           actions:
-            name: Which actions does the Board agree?
+            name: What actions has the Board agreed?
             takes: text
             rule: DU-I-06
-            says: The senior representatives on the Board agree the proposed actions before the partnership has oversight of them.
+            says: The senior representatives on the Board agree the proposed actions before they are presented to the partnership for oversight.
             cites: Framework, Process
             level: refuse
-        set by case: The framework sets no day of its own for this.
+        set by case: The framework does not set a deadline.
       sab-sign-off:
-        decision: Board signs the report off
-        event: the Board signed the report off
+        decision: Board's sign-off of the report
+        task: Sign off the report
+        done: Report signed off
+        event: the Board signed off the report
         who: adults-board
         after: [actions-agreed]
         rule: DU-G-02
         limits:
           - rule: DU-H-06
-            says: A review is complete six months after the decision to hold it.
+            says: A review should be completed within six months of the decision to hold it.
             cites: Framework, Timescales
             level: remind
-            assumed: It is complete when the Board has signed it off.
+            assumed: A review is complete when the Board has signed it off.
             within: 6 months
             of: sar-decision
           - rule: DU-H-17
-            says: The completed report is presented to the Board for its sign-off six months from the commission.
+            says: The completed report is presented to the Board for sign-off six months after the review is commissioned.
             cites: Framework, Timescales
             level: remind
             within: 6 months
@@ -1042,50 +1121,56 @@ reviews:
         if they disagree: not set
         asks:
           publication-form:
-            name: Is the full report published or a summary?
+            name: Will the full report or a summary be published?
             one of: { full: The full report, summary: A summary }
             personal: no
             rule: DU-H-18
             also carries: [DU-I-08]
-            says: The Board decides at its sign-off whether the full report is published or a summary.
+            says: At sign-off, the Board decides whether to publish the full report or a summary.
             cites: Framework, Timescales
             level: refuse
-            assumed: A summary is the least that is published.
+            assumed: As a minimum, a summary is published.
       executive-oversight:
-        duty: Agreed actions put before the Executive
+        duty: Agreed actions presented to the Executive
+        task: Present the agreed actions to the Executive
+        done: Agreed actions presented to the Executive
         who: business-manager
         after: [actions-agreed]
         rule: DU-I-06
         tells: dspp-executive
-        set by case: The framework sets no day for this.
+        set by case: The framework does not set a deadline.
       actions-monitored:
-        duty: Board told how far the actions are
+        duty: Progress on actions reported to the Board
+        task: Report progress on actions to the Board
+        done: Progress reported to the Board
         who: sar-panel
         after: [actions-agreed]
         rule: DU-N-01
         says: The Board monitors the actions with the help of the SAR Panel.
         cites: Framework, Process
         level: remind
-        assumed: The SAR Panel tells the Board how far they are.
+        assumed: The SAR Panel reports progress on the actions to the Board.
         tells: adults-board
-        set by case: The framework sets no day for this.
+        set by case: The framework does not set a deadline.
       shared-with-family:
         duty: Report shared with the family
+        task: Share the report with the family
+        done: Report sharing recorded
         who: business-manager
         after: [sab-sign-off]
         rule: DU-G-02
-        answers: { shared: Shared, nobody: Nobody to share it with }
+        answers: { shared: Shared, nobody: No family to share it with }
         tells: the family
         asks:
           why-nobody:
-            name: Why is it shared with nobody?
+            name: Why has the report not been shared?
             takes: text
             for: nobody
             rule: DU-P-06
-            says: The family sees the report before it is published.
+            says: The report is shared with the family before it is published.
             cites: Framework, Timescales
             level: refuse
-            assumed: Where there is no family the step is answered with the reason.
+            assumed: If there is no family to share it with, the reason is recorded instead.
         limits:
           - rule: DU-H-19
             says: The report is shared with the family within two weeks of the sign-off.
@@ -1094,7 +1179,9 @@ reviews:
             within: 2 weeks
             of: sab-sign-off
       publication-agreed:
-        decision: Partnership agrees to publication
+        decision: Partnership's agreement to publish
+        task: Decide whether to publish the report
+        done: Publication decision recorded
         event: the partnership agreed to publication
         who: dspp-executive
         after: [sab-sign-off]
@@ -1106,16 +1193,18 @@ reviews:
           agreed: { name: Agreed }
           not-agreed: { name: Not agreed, counts as: not-published }
         if they disagree: not set
-        set by case: The framework sets no day for this.
+        set by case: The framework does not set a deadline.
       publication:
         duty: Report published
+        task: Publish the report
+        done: Report published
         event: the report was published
         who: business-manager
         after: [{ publication-agreed: agreed }, shared-with-family]
         rule: DU-I-09
         limits:
           - rule: DU-H-20
-            says: The report is published seven months from the commission.
+            says: The report is published seven months after the review is commissioned.
             cites: Framework, Timescales
             level: remind
             within: 7 months
@@ -1123,12 +1212,14 @@ reviews:
             of: sar-decision
       learning-event:
         duty: Learning event held
+        task: Hold the learning event
+        done: Learning event held
         who: business-manager
         after: [sab-sign-off]
         rule: DU-G-02
         limits:
           - rule: DU-H-21
-            says: The learning event is held nine months from the commission.
+            says: The learning event is held nine months after the review is commissioned.
             cites: Framework, Timescales
             level: remind
             within: 9 months
@@ -1136,21 +1227,23 @@ reviews:
             of: sar-decision
       reported:
         duty: Review reported to the Learning and Improvement Sub Group
+        task: Report the review to the Learning and Improvement Sub Group
+        done: Review reported to the Learning and Improvement Sub Group
         who: business-manager
         after: [sab-sign-off]
         rule: DU-A-08
         also carries: [DU-N-05]
         tells: learning-group
-        set by case: The framework sets no day for this.
+        set by case: The framework does not set a deadline.
 
   case-file-audit:
     name: Multi-Agency Case File Audit
     concept: audit
     rule: DU-G-11
-    says: An audit goes from its scope and tool through the agencies' returns, a learning event, ratification and the Executive to its report, its plan and the website.
+    says: An audit starts with its scope and audit tool, followed by agency returns and a learning event. The findings are reported, ratified and shared with the Executive, an action plan is agreed and the learning is added to the website.
     cites: Framework, Multi Agency Case File Audits
     level: refuse
-    assumed: The report goes to the sub group and the agencies as a draft, then it is ratified, then it goes to the Executive.
+    assumed: A draft report goes to the sub group and the agencies. It is then ratified and shared with the Executive.
     referral:
       event: the audit was opened
       rule: DU-T-01
@@ -1161,83 +1254,93 @@ reviews:
       asks:
         audit-of: { rule: DU-A-06 }
         scope: { name: What is the scope of the audit?, takes: text, personal: no, rule: DU-T-01 }
-        timescale: { name: Which time does it look at?, takes: text, personal: no, rule: DU-T-01 }
-        deadline: { name: When must it be complete?, takes: date, personal: no, rule: DU-T-01 }
+        timescale: { name: What period does the audit cover?, takes: text, personal: no, rule: DU-T-01 }
+        deadline: { name: When must the audit be completed?, takes: date, personal: no, rule: DU-T-01 }
     steps:
       tool-sent:
         duty: Audit tool sent to the agencies
+        task: Send the audit tool to agencies
+        done: Audit tool sent to agencies
         event: the audit tool was sent
         who: business-manager
         rule: DU-T-03
-        says: Every agency gets the same questions, about the child or adult who is named.
+        says: Each agency is sent the same questions about the named child or adult.
         cites: Framework, Multi Agency Case File Audits
         level: refuse
         asks: { audit-questions: { rule: DU-T-03 } }
         tells: [every agency involved]
-        set by case: The framework sets no day for this.
+        set by case: The framework does not set a deadline.
       returns:
         duty: Audit form returned
-        event: the audit forms were in
+        task: Send your agency's audit form
+        done: Audit form received
+        event: the audit forms were received
         who: each involved agency
         after: [tool-sent]
         rule: DU-T-06
-        says: No part of the form is left blank. An agency that holds nothing says so.
+        says: No section of the form should be left blank. An agency that holds no information should state this clearly.
         cites: Framework, Multi Agency Case File Audits
         level: refuse
         answers: { return: Form returned, nothing-held: No information available }
         asks:
           audit-answers:
-            name: What do you answer to each question?
-            hint: "Answer from your own records. Where you hold nothing, write “no information available”."
+            name: Your answers to the audit questions
+            hint: Use only your agency's records. If you hold no information, enter “no information available”.
             repeats: { answer: { name: Answer, takes: text, more than yes or no: yes } }
             one for each: audit-questions
             for: return
             rule: DU-T-05
-            says: "Every question is answered, and by more than yes or no."
+            says: Every question must be answered in full, not simply with yes or no.
             cites: Framework, Multi Agency Case File Audits
             level: refuse
           urgent-concerns:
-            name: "Which immediate concerns did you find, with whom did you share them, and when?"
+            name: What immediate safeguarding concerns did you identify, who did you share them with, and when?
             takes: text
             or none: No immediate concerns
             for: return
             rule: DU-T-09
-            says: "Immediate concerns are shared promptly, and recorded on the form."
+            says: Any immediate safeguarding concerns must be shared promptly and recorded on the form.
             cites: Framework, Multi Agency Case File Audits
             level: refuse
           impact:
-            name: What shows the effect on the outcomes of the child or adult?
+            name: What evidence is there that your work improved outcomes for the child or adult?
             takes: text
             for: return
             rule: DU-T-07
-            says: Each agency gives evidence of the effect that its work had on outcomes.
+            says: Each agency provides evidence of the impact of its interventions on outcomes.
             cites: Framework, Multi Agency Case File Audits
             level: refuse
-        set by case: The audit's own deadline.
+        set by case: The deadline set for the audit.
         day set by: business-manager
       learning-event:
         duty: Learning event held
+        task: Hold the learning event
+        done: Learning event held
         event: the learning event was held
         who: business-manager
         after: [tool-sent]
         rule: DU-G-11
-        set by case: The framework sets no day for this.
+        set by case: The framework does not set a deadline.
       audit-report:
         duty: Audit report sent to the sub group and the agencies
+        task: Send the audit report
+        done: Audit report sent
         event: the audit report was sent
         who: business-manager
         after: [learning-event]
         rule: DU-T-11
-        says: The report holds findings, recommendations and a proposed action plan.
+        says: The report includes findings, recommendations and a proposed action plan.
         cites: Framework, Feedback and Reporting
         level: refuse
         also carries: [DU-N-04]
         tells: [quality-assurance-group, the agencies that contributed]
         asks:
-          parts-there: { name: "Does the report hold findings, recommendations and a proposed action plan?", takes: yes or no, personal: no, must be: yes, rule: DU-T-11 }
-        set by case: The framework sets no day for this.
+          parts-there: { name: "Does the report include findings, recommendations and a proposed action plan?", takes: yes or no, personal: no, must be: yes, rule: DU-T-11 }
+        set by case: The framework does not set a deadline.
       ratified-for-a-child:
         decision: Findings on a child's case ratified
+        task: Ratify the findings of the child's audit
+        done: Findings of the child's audit ratified
         event: the Children's Partnership Group ratified the findings
         who: childrens-group
         when: { fact: audit-of, is: child }
@@ -1245,9 +1348,11 @@ reviews:
         rule: DU-A-06
         options: { ratified: Ratified }
         if they disagree: not set
-        set by case: The framework sets no day for this.
+        set by case: The framework does not set a deadline.
       ratified-for-an-adult:
         decision: Findings on an adult's case ratified
+        task: Ratify the findings of the adult's audit
+        done: Findings of the adult's audit ratified
         event: the Board ratified the findings
         who: adults-board
         when: { fact: audit-of, is: adult }
@@ -1255,126 +1360,140 @@ reviews:
         rule: DU-A-06
         options: { ratified: Ratified }
         if they disagree: not set
-        set by case: The framework sets no day for this.
+        set by case: The framework does not set a deadline.
       executive-told:
         duty: Findings shared with the Executive
+        task: Share the findings with the Executive
+        done: Findings shared with the Executive
         who: business-manager
         after: [ratified-for-a-child, ratified-for-an-adult]
         rule: DU-I-10
-        says: What an audit found is ratified before the Executive sees it.
+        says: Audit findings are ratified before they are shared with the Executive.
         cites: Framework, Learning Event
         level: refuse
         tells: dspp-executive
-        set by case: The framework sets no day for this.
+        set by case: The framework does not set a deadline.
       plan-agreed:
         decision: Action plan agreed
+        task: Agree the action plan
+        done: Action plan agreed
         event: the sub group agreed the action plan
         who: quality-assurance-group
         after: [audit-report]
         rule: DU-I-11
-        says: The Quality Assurance and Performance Sub Group agrees the action plan of an audit.
+        says: The Quality Assurance and Performance Sub Group agrees the action plan for each audit.
         cites: Framework, Feedback and Reporting
         level: refuse
         options: { agreed: Agreed }
         if they disagree: not set
-        set by case: The framework sets no day for this.
+        set by case: The framework does not set a deadline.
       plan-begun:
-        duty: Action plan given to the leads of the sub groups
+        duty: Action plan sent to sub group leads
+        task: Send the action plan to sub group leads
+        done: Action plan sent to sub group leads
         who: business-manager
         after: [plan-agreed]
         rule: DU-I-11
         tells: the leads of the sub groups
-        set by case: The framework sets no day for this.
+        set by case: The framework does not set a deadline.
       plan-monitored:
-        duty: Progress of the plan reported
+        duty: Progress on the action plan reported
+        task: Report progress on the action plan
+        done: Progress on the action plan reported
         who: business-manager
         after: [plan-begun]
         rule: DU-N-02
         also carries: [DU-N-03]
-        says: The leads of the sub groups carry the plan out and report to the chair of the Quality Assurance and Performance Sub Group.
+        says: Sub group leads implement the action plan and report to the chair of the Quality Assurance and Performance Sub Group.
         cites: Framework, Feedback and Reporting
         level: remind
-        assumed: The Business Unit records what the leads report.
+        assumed: The Business Unit records the leads' updates.
         tells: [quality-assurance-chair, the group or board that ratified the findings]
-        set by case: The framework sets no day for this.
+        set by case: The framework does not set a deadline.
       on-website:
-        duty: Learning put on the partnership's website
+        duty: Learning added to the partnership's website
+        task: Add the learning to the website
+        done: Learning added to the website
         who: business-manager
         after: [executive-told]
         rule: DU-G-11
-        set by case: The framework sets no day for this.
+        set by case: The framework does not set a deadline.
 
   course-follow-up:
-    name: Follow-up of a training course
+    name: Training course follow-up
     concept: training evaluation
     rule: DU-O-06
-    says: The training programme is monitored, its quality assured and its effect evaluated.
+    says: The training programme is monitored and quality assured, and its impact is evaluated.
     cites: Framework, Disseminating and Embedding Learning
     level: inform
     referral:
-      event: the course was entered
+      event: the course was recorded
       by: learning-coordinator
       rule: DU-O-06
       facts: [course-name]
       asks:
         course-completed-on:
           rule: DU-H-22
-          says: A survey three months after a course was completed asks what came of it.
+          says: A follow-up survey three months after each course evaluates its impact on practice.
           cites: Framework, Disseminating and Embedding Learning
           level: refuse
     steps:
       participants-survey:
-        duty: Survey of those who took part
-        event: those who took part were surveyed
+        duty: Survey of participants
+        task: Survey the participants
+        done: Participants surveyed
+        event: the participants were surveyed
         who: learning-coordinator
         rule: DU-H-22
         within: 3 months
         of: course-completed-on
       managers-survey:
-        duty: Survey of their managers
+        duty: Survey of participants' managers
+        task: Survey the participants' managers
+        done: Managers surveyed
         who: learning-coordinator
         after: [participants-survey]
         rule: DU-O-07
-        says: A second survey asks managers what the team or the service noticed.
+        says: A further survey asks managers whether they have noticed an impact on the team or service.
         cites: Framework, Disseminating and Embedding Learning
         level: remind
-        set by case: The framework sets no day for the second survey.
+        set by case: The framework does not set a deadline.
 
 papers:
   rapid-review-papers:
-    name: Papers of the Rapid Review
+    name: Rapid Review papers
     review: child-rapid-review
     rule: DU-M-03
-    says: What is shared for the meeting is strictly confidential and goes only to those who attend.
+    says: Information shared for the meeting is strictly confidential and is only shared with those attending.
     cites: Framework, Documentation
     level: refuse
-    assumed: Those who attend are the members of the meeting and their deputies. What an agency returned itself stays open to it, and the Business Unit, which prepares the papers, sees them.
+    assumed: Those attending are the members and their deputies. The Business Unit can also see the papers because it prepares them, and each agency can see its own return.
     drawn from: [referral, scoping-returned]
     seen by: [{ who: rapid-review-meeting }, { who: business-manager }]
   practice-review-report:
-    name: Report of the practice review
+    name: Practice review report
     review: child-rapid-review
     rule: DU-M-05
     also carries: [DU-M-04]
     says: A draft report is marked as unpublished, is strictly confidential and is not shared with practitioners or the public.
     cites: Framework, Child Safeguarding Practice Reviews
     level: refuse
-    assumed: The partners whom it is shared with for comment are the members of the Rapid Review meeting.
+    assumed: Drafts are shared for comment with the members of the Rapid Review meeting.
     drawn from: practice-report
     draft until: practice-published
     seen by: [{ who: rapid-review-meeting }, { who: business-manager }, { who: each involved agency, after: practice-published }]
 
 rules:
   - rule: DU-K-01
-    says: The local authority tells the national Panel.
+    says: The local authority notifies the national Panel.
     cites: Framework, Referral
     level: remind
   - rule: DU-K-02
-    says: The Secretary of State and Ofsted are told of the death of a looked-after child.
+    says: The Secretary of State and Ofsted must be notified of the death of a looked-after child.
     cites: Framework, Referral
     level: remind
   - rule: DU-K-07
-    says: "The adult or their advocate, and others, are told in writing why a review is delayed."
+    says: The adult or their advocate, and others, are given the reasons for any delay in writing.
     cites: Framework, Timescales
     level: remind
   - rule: DU-M-04
@@ -1382,54 +1501,54 @@ rules:
     cites: Framework, Child Safeguarding Practice Reviews
     level: refuse
   - rule: DU-N-03
-    says: The group or board that ratified an audit's findings monitors how far its plan is.
+    says: The group or board that ratified the audit findings monitors progress against the action plan.
     cites: Framework, Feedback and Reporting
     level: remind
   - rule: DU-N-04
-    says: "The report of an audit goes to the Quality Assurance and Performance Sub Group, to the agencies that contributed and to the partnership."
+    says: The audit report goes to the Quality Assurance and Performance Sub Group, the contributing agencies and the partnership.
     cites: Framework, Feedback and Reporting
     level: remind
   - rule: DU-N-05
-    says: What case reviews and their action plans came to is reported to the Learning and Improvement Sub Group.
+    says: The impact of case reviews and their action plans is reported to the Learning and Improvement Sub Group.
     cites: Framework, Measuring Impact and Outcomes
     level: remind
   - rule: DU-G-01
-    says: A child's case goes from the referral through scoping and the Rapid Review meeting to the national Panel, and after its endorsement to a practice review, an alternative review or none.
+    says: A child's referral is followed by scoping, the Rapid Review meeting and a report to the national Panel. Once the Panel endorses the decision, any practice review or alternative review begins.
     cites: Framework, Rapid Reviews
     level: refuse
   - rule: DU-I-12
-    says: Without a practice review the meeting settles whether an alternative review fits.
+    says: If there is to be no practice review, the meeting decides whether an alternative review is appropriate.
     cites: Framework, The Rapid Review meeting
     level: refuse
   - rule: DU-I-05
-    says: The Independent Chair reviews what the rapid review of an adult's case came to.
+    says: The Independent Chair reviews the outcome of the SAR rapid review.
     cites: Framework, Referrals
     level: refuse
   - rule: DU-K-06
-    says: The family hears it from the Independent Chair or from a senior professional of a statutory partner.
+    says: The family is notified by the Independent Chair or a senior professional from a statutory partner.
     cites: Framework, Timescales
     level: remind
   - rule: DU-I-08
-    says: It is the Board that chooses between the full report and a summary.
+    says: The Board decides whether to publish the full report or a summary.
     cites: Framework, Timescales
     level: refuse
   - rule: DU-F-10
-    says: The Business Unit advises on referrals of adults' cases.
+    says: The Business Unit can advise on referrals for a Safeguarding Adult Review.
     cites: Framework, Referrals
     level: inform
   - rule: DU-E-13
-    says: An adult's review blames nobody and is no other way to complain.
+    says: A Safeguarding Adult Review does not blame any organisation or person, and is not an alternative to a complaint.
     cites: "Framework, Safeguarding Adult Reviews"
     level: inform
   - rule: DU-E-11
-    says: A rapid review done well may make a fuller review unnecessary, and the national Panel may accept it as complete.
+    says: A well-conducted rapid review may avoid the need for a further review, and the national Panel may accept it as the completed review.
     cites: Framework, Rapid Review
     level: inform
   - rule: DU-A-11
-    says: A standing group does the rapid review where there is one. Otherwise a meeting is called for it.
+    says: The rapid review is carried out by a standing group, if there is one. Otherwise, an extraordinary meeting is convened.
     cites: Framework, Setting the date
     level: inform
   - rule: DU-D-01
-    says: A meeting called for a rapid review may be held by telephone or video only when the time limits demand it.
+    says: An extraordinary meeting may be held by telephone or video only where this is essential to meet the timescales.
     cites: Framework, Setting the date
     level: inform

@@ -1,4 +1,4 @@
-# The policy of Kent's multi-agency partnership on rapid reviews, as data.
+# Kent's policy on rapid reviews and practice reviews.
 
 partnership: kent
 name: Kent Safeguarding Children Multi-Agency Partnership
@@ -14,7 +14,7 @@ documents:
 calendar:
   bank holidays: england-and-wales
   day of receipt: day 1
-  assumed: The timetable numbers days without naming a unit. They are read as working days with the day of receipt as day 1, since “within 9 days” falls on day 10.
+  assumed: The timetable does not say whether it uses working days. We have assumed that it does, with the day of receipt as day 1, because “within 9 days” falls on day 10.
 
 words:
   case reference: KE
@@ -76,28 +76,28 @@ facts:
   died: { name: The child died, takes: yes or no, personal: no }
   seriously-harmed:
     name: The child was seriously harmed
-    hint: Any one of physical harm, or grave or lasting damage to mental health or to intellectual, emotional, social or behavioural development. A child who recovers may still have been seriously harmed.
+    hint: This includes impairment of physical health, and serious or long-term impairment of mental health or of intellectual, emotional, social or behavioural development. A child who recovers may still have been seriously harmed.
     takes: yes or no
     personal: no
   place: { name: Where it happened, one of: { our-area: In Kent, elsewhere-in-england: Elsewhere in England, outside-england: Outside England }, personal: no }
   normally-resident: { name: Normally lives in Kent, takes: yes or no, personal: no }
   looked-after: { name: The child was looked after, takes: yes or no, personal: no }
-  improvements: { name: Shows or may show improvements that are needed, takes: yes or no, personal: no }
-  recurrent-themes: { name: Shows or may show themes that keep coming back, takes: yes or no, personal: no }
-  agencies-together: { name: Raises concern about how two or more agencies worked together, takes: yes or no, personal: no }
-  panel-suggested: { name: The national Panel considered it and points to a local review, takes: yes or no, personal: no }
-  one-agency: { name: There is concern about one agency's actions, takes: yes or no, personal: no }
-  no-agency: { name: "No agency was involved, and that is a concern", takes: yes or no, personal: no }
+  improvements: { name: "The case highlights, or may highlight, improvements needed to safeguard children", takes: yes or no, personal: no }
+  recurrent-themes: { name: "The case highlights, or may highlight, recurrent themes", takes: yes or no, personal: no }
+  agencies-together: { name: The case raises concerns about how two or more agencies worked together, takes: yes or no, personal: no }
+  panel-suggested: { name: The national Panel has concluded that a local review may be more appropriate, takes: yes or no, personal: no }
+  one-agency: { name: There is concern about the actions of a single agency, takes: yes or no, personal: no }
+  no-agency: { name: "No agency was involved, and this is a cause for concern", takes: yes or no, personal: no }
   several-areas: { name: "More than one local authority, police or health area was involved", takes: yes or no, personal: no }
   information-refused: { name: An agency disputes a formal request for information or has not complied with it, takes: yes or no, personal: no }
-  institutional-setting: { name: It happened in an institutional setting, hint: "Children's homes, secure homes, residential settings, custody and any detention.", takes: yes or no, personal: no }
+  institutional-setting: { name: The case raises safeguarding issues in an institutional setting, hint: "This includes children's homes, secure children's homes, other residential settings, custody and any other place of detention.", takes: yes or no, personal: no }
 
 bodies:
   rapid-review-group:
     name: Rapid Review Group
     also called: [RRG]
     rule: KE-A-01
-    says: Senior representatives of the local authority, the police and health are the members. The Partnership Team Manager sits with them.
+    says: The members are senior representatives of the local authority, the police and health, together with the Partnership Team Manager.
     cites: "Framework, Appendix B"
     level: refuse
     assumed: The Partnership Team Manager has no vote and does not count towards a quorum.
@@ -109,10 +109,10 @@ bodies:
     chair:
       rule: KE-B-01
       also carries: [KE-B-02]
-      says: The chair passes among the partners every year. The local authority chairs in the first year.
+      says: The chair rotates between the safeguarding partners each year. The local authority chairs in the first year.
       cites: Framework, Introduction
       level: remind
-      assumed: After the local authority come the police and then health.
+      assumed: The order of rotation is the local authority, the police, then health.
       rotates: [county-council, kent-police, icb]
       every: 1 year
       since: 2020-03-09
@@ -120,7 +120,7 @@ bodies:
     recommended quorum: { each of: [local-authority, police, health-partner], online: counts, adopted: no }
     decides by:
       rule: KE-J-01
-      says: When the Rapid Review Group disagrees, the Executive Board's chair settles it.
+      says: Any disagreement within the Rapid Review Group is referred to the Chair of the Executive Board.
       cites: "Framework, Decision making"
       level: refuse
       way: agreement of all present
@@ -130,10 +130,10 @@ bodies:
         who: partnership-scrutineer
         tells: [the Executive Board]
         rule: KE-Q-01
-        says: Every six months the scrutineer looks at the Rapid Review Group's process and decisions, and reports on them to the Executive Board.
+        says: Every six months the Independent Scrutineer reviews the Rapid Review Group's process and decisions, and reports to the Executive Board.
         cites: Framework, Decision making
         level: remind
-        assumed: The six months run from the last time.
+        assumed: The six months run from the previous review.
         every: 6 months
         from the last time: yes
 
@@ -141,7 +141,7 @@ bodies:
     name: Practice Review Group
     also called: [PRG]
     rule: KE-A-02
-    says: The safeguarding partners, senior managers of other agencies, a lay member, and whichever agency suits the case make up the Practice Review Group.
+    says: The members are the safeguarding partners, senior managers from relevant agencies, a lay member and any other agency appropriate to the case.
     cites: Framework, Introduction
     level: refuse
     seats:
@@ -160,17 +160,19 @@ ladders:
     rule: KE-J-01
     rungs: [{ who: board-chair }]
 
-# What is owed in every case, whichever group it goes to.
+# Duties that apply to every case, whichever group considers it.
 case duties:
   care-death-notice:
     duty: Notice of the death of a looked-after child
+    task: Notify the Secretary of State and Ofsted of the death
+    done: Secretary of State and Ofsted notified of the death
     who: local-authority
     when: { all of: [{ fact: died }, { fact: looked-after }] }
     rule: KE-E-05
     also carries: [KE-K-06]
     tells: [education-secretary, ofsted]
     even when closed: yes
-    set by case: The document sets no day for this notice.
+    set by case: The framework does not set a deadline.
 
 reviews:
   rapid-review:
@@ -178,16 +180,16 @@ reviews:
     concept: rapid review
     rule: KE-E-04
     also carries: [KE-E-10]
-    says: Every case that was notified has a rapid review by the Rapid Review Group. Other cases go to the Practice Review Group.
+    says: The Rapid Review Group carries out a rapid review of every case notified to the national Panel. Other cases go to the Practice Review Group.
     cites: Framework, Duty to notify
     level: refuse
     for: [{ fact: panel-notified }, { born: born, on: incident-on, under age: 18, words: The person was a child, if not known: yes }]
-    otherwise: Refer a child's case that was not notified to the Practice Review Group. An adult's case is for the Kent and Medway Safeguarding Adults Board.
+    otherwise: If a child's case was not notified to the national Panel, refer it to the Practice Review Group. Refer an adult's case to the Kent and Medway Safeguarding Adults Board.
     tests:
       notification:
         name: Duty to notify
         rule: KE-E-01
-        says: The child died or was seriously harmed in Kent, or outside England when normally living in Kent, and abuse or neglect lay behind it or may have.
+        says: Abuse or neglect is known or suspected, and the child died or was seriously harmed in Kent, or outside England while normally resident in Kent.
         cites: Framework, Duty to notify
         level: inform
         strength: must meet
@@ -198,17 +200,17 @@ reviews:
               - { fact: place, is: our-area }
               - all of: [{ fact: normally-resident }, { fact: place, is: outside-england }]
       must-weigh:
-        name: What must be weighed
+        name: Criteria that must be taken into account
         rule: KE-E-06
-        says: Improvements, recurrent themes, two or more agencies and a word of the national Panel must each be weighed.
+        says: The safeguarding partners must take into account any improvements needed, recurrent themes, concerns about how agencies worked together and the view of the national Panel.
         cites: Framework, Criteria
         level: refuse
         strength: must weigh
         any of: [{ fact: improvements }, { fact: recurrent-themes }, { fact: agencies-together }, { fact: panel-suggested }]
       have-regard:
-        name: What to have regard to
+        name: Other circumstances to consider
         rule: KE-E-07
-        says: Regard is had to concern about one agency, to no agency having been involved, to several areas and to an institutional setting.
+        says: The safeguarding partners should have regard to concerns about a single agency, a lack of agency involvement, the involvement of more than one area and issues in institutional settings.
         cites: Framework, Criteria
         level: refuse
         strength: have regard
@@ -216,117 +218,125 @@ reviews:
       care-death:
         name: Death of a looked-after child
         rule: KE-E-05
-        says: The death of a looked-after child is notified to the Secretary of State and Ofsted whatever its cause. A rapid review may not follow.
+        says: The Secretary of State and Ofsted must be notified when a looked-after child dies, whatever the cause. This does not always lead to a rapid review.
         cites: Framework, Duty to notify
         level: refuse
-        assumed: The notice is what has to follow. A rapid review follows where the local authority notified the national Panel as well.
+        assumed: Only the notification is required. A rapid review follows if the local authority has also notified the national Panel.
         strength: have regard
         all of: [{ fact: died }, { fact: looked-after }]
     referral:
       event: the notification was received
       rule: KE-F-02
-      says: The local authority also reports the case to the partnership within 5 working days, on its online form.
+      says: The local authority must also report the incident to the partnership within 5 working days, using the online form.
       cites: Framework, Duty to notify
       level: refuse
       by: [local-authority]
       facts: [child-name, born, incident-on, council-aware, panel-notified, abuse, died, seriously-harmed, place, normally-resident, looked-after]
       asks:
-        national-reference: { name: What is the national Panel's reference?, hint: "Its online form asks for the day, time and place of the incident, and for each child the age, the health and where they live.", takes: short text, personal: no, rule: KE-F-02 }
+        national-reference: { name: What is the national Panel's reference?, hint: "This is the reference for the serious incident notification. The Panel's online form asks for the date, time and place of the incident, and each child's age, health and address.", takes: short text, personal: no, rule: KE-F-02 }
         initial-assessment:
-          name: What are the key areas for the rapid review?
+          name: Which key areas should the rapid review consider?
           takes: text
           rule: KE-F-03
-          says: The notification gives a first assessment of the key areas for the rapid review.
+          says: The notification includes an initial assessment of the key areas for the rapid review to consider.
           cites: Framework, Duty to notify
           level: refuse
     steps:
       national-notification:
         duty: National Panel notified
+        task: Notify the national Panel
+        done: National Panel notified
         event: the national Panel was notified
         who: local-authority
         done by referral: yes
         rule: KE-F-01
-        says: Only the local authority notifies the national Panel.
+        says: The local authority is responsible for notifying the national Panel.
         cites: Framework, Duty to notify
         level: refuse
         tells: national-panel
         limits:
           - rule: KE-H-01
-            says: From becoming aware, the local authority has 5 working days to notify the national Panel and the partnership.
+            says: The local authority must notify the national Panel and the partnership within 5 working days of becoming aware of the incident.
             cites: Framework, Duty to notify
             level: remind
-            assumed: The body of the document counts from becoming aware and its timetable from the incident. Becoming aware is taken. The day of the notification to the partnership holds for both, unless another is recorded.
+            assumed: The main text counts from becoming aware of the incident, but the timetable counts from the incident itself. We have followed the main text. The date on which the partnership was notified is used for both notifications, unless a different date is recorded.
             within: 5 working days
             closed office days count: yes
             of: council-aware
       summaries-requested:
-        duty: Agency summaries asked for
-        event: the agency summaries were asked for
+        duty: Agency summaries requested
+        task: Request agency summaries
+        done: Agency summaries requested
+        event: the agency summaries were requested
         who: partnership-manager
         rule: KE-A-05
         also carries: [KE-L-05]
         tells: [practice-review-contact]
         limits:
           - rule: KE-H-02
-            says: The Partnership Team sends the request on day 1, when the notification is received.
+            says: The Partnership Team sends the request on day 1, on receipt of the notification.
             cites: Framework, Timetable
             level: remind
             by: day 1
             of: referral
       agency-summaries:
         duty: Agency summaries returned
-        event: the agency summaries were in
+        task: Send your agency summary
+        done: Agency summary received
+        event: the agency summaries were received
         who: each involved agency
         after: [summaries-requested]
         rule: KE-G-01
         also carries: [KE-L-01]
         answers:
           summary: Agency summary
-          death-forms: Child death overview forms instead
-          nothing-held: Nothing held
+          death-forms: Child death overview forms instead of a summary
+          nothing-held: No information held
           not-involved: Not involved
         asks:
           basic-facts:
-            name: What are the basic facts that your agency holds?
-            hint: Be concise. Long chronologies are not needed.
+            name: What does your agency know about the child and family?
+            hint: Give a concise summary of the facts. A detailed chronology is not needed.
             takes: text
             for: summary
             rule: KE-L-02
-            says: "A summary gives the basic facts, how far the agency was involved, the learning, what was done about it, and what else is recommended."
+            says: An agency summary covers the basic facts, the extent of the agency's involvement, the learning, action already taken and any further recommendations.
             cites: Framework, Initial scoping
             level: warn
-          involvement: { name: How far was your agency involved with the child and the family?, takes: text, for: summary, rule: KE-L-02 }
-          summary-learning: { name: "What learning does the case offer, repeated from earlier reviews and new?", takes: text, for: summary, rule: KE-L-02 }
-          summary-action: { name: What has your agency done about it so far?, takes: text, for: summary, rule: KE-L-02 }
-          summary-recommendations: { name: What else do you recommend?, takes: text, for: summary, rule: KE-L-02 }
+          involvement: { name: What involvement did your agency have with the child and family?, takes: text, for: summary, rule: KE-L-02 }
+          summary-learning: { name: "What learning have you identified, either new or repeated from previous reviews?", takes: text, for: summary, rule: KE-L-02 }
+          summary-action: { name: What action has your agency already taken?, takes: text, for: summary, rule: KE-L-02 }
+          summary-recommendations: { name: What further action do you recommend?, takes: text, for: summary, rule: KE-L-02 }
           died:
             for: death-forms
             must be: yes
             rule: KE-L-04
-            says: When the child did not die, agency summaries are required.
+            says: Agency summaries are required unless the notification is about a child's death.
             cites: Framework, Initial scoping
             level: refuse
           good-enough:
-            name: Are the forms detailed enough to work from?
+            name: Are the forms detailed enough to support a discussion and recommendations?
             takes: yes or no
             personal: no
             for: death-forms
             must be: yes
             rule: KE-L-03
-            says: For a death, the child death overview forms may stand in for a summary when they are detailed enough.
+            says: Where a child has died, the child death overview forms may be used instead of a summary if they contain enough detail.
             cites: Framework, Initial scoping
             level: refuse
-            assumed: The Partnership Team judges that with the chair of the group.
+            assumed: The Partnership Team decides this with the chair of the Rapid Review Group.
         limits:
           - rule: KE-H-03
-            says: Agency summaries are back within 9 days, on day 10.
+            says: Agencies return their summaries within 9 days, by day 10.
             cites: Framework, Timetable
             level: remind
-            assumed: The 9 days run from receipt of the notification, so a late request shortens the agencies' time.
+            assumed: The 9 days run from receipt of the notification, so agencies have less time if the request is sent late.
             by: day 10
             of: referral
       collated:
         duty: Summaries collated into a case report
+        task: Collate the agency summaries
+        done: Agency summaries collated
         who: partnership-manager
         after: [summaries-requested]
         rule: KE-G-01
@@ -334,19 +344,21 @@ reviews:
         asks: { information-refused: {} }
         limits:
           - rule: KE-H-04
-            says: The summaries are collated on day 11.
+            says: The Partnership Team collates the summaries on day 11.
             cites: Framework, Timetable
             level: remind
             by: day 11
             of: referral
       information-dispute:
-        decision: Whether the dispute about information is resolved
-        event: the group took up the dispute about information
+        decision: Dispute about an information request
+        task: Record the outcome of the information dispute
+        done: Outcome of the information dispute recorded
+        event: the group considered the information dispute
         who: rapid-review-group
         when: { fact: information-refused }
         after: [summaries-requested]
         rule: KE-J-02
-        says: When an agency disputes a formal request for information or does not comply, the Rapid Review Group seeks to resolve it with that agency's strategic safeguarding lead. Where that fails it goes to the safeguarding partners for formal action.
+        says: If an agency disputes or does not comply with a formal information request, the Rapid Review Group seeks to resolve this with the agency's strategic safeguarding lead. If it cannot be resolved promptly, it is escalated to the safeguarding partners for formal action.
         cites: Framework, Information sharing
         level: refuse
         options:
@@ -354,16 +366,20 @@ reviews:
           not-resolved: { name: Not resolved promptly }
         if they disagree: not set
         asks:
-          lead-spoken-with: { name: Which strategic safeguarding lead did the group speak with?, takes: short text, rule: KE-J-02 }
-        set by case: Promptly. The document sets no day.
+          lead-spoken-with: { name: Which strategic safeguarding lead did the group contact?, takes: short text, rule: KE-J-02 }
+        set by case: As soon as possible. The framework does not set a deadline.
       formal-action:
         duty: Formal action by the safeguarding partners
+        task: Take formal action on the information request
+        done: Formal action taken
         who: safeguarding-partner
         after: [{ information-dispute: not-resolved }]
         rule: KE-J-02
-        set by case: The document sets no day for this.
+        set by case: The framework does not set a deadline.
       papers-sent:
         duty: Report sent to the Rapid Review Group
+        task: Send the papers to the Rapid Review Group
+        done: Papers sent to the Rapid Review Group
         event: the report was sent
         who: partnership-manager
         after: [collated]
@@ -372,14 +388,16 @@ reviews:
         tells: rapid-review-group
         limits:
           - rule: KE-H-05
-            says: The report goes to the members on day 12.
+            says: The Partnership Team sends the report to members on day 12.
             cites: Framework, Timetable
             level: remind
             by: day 12
             of: referral
       decision:
-        decision: Whether there is to be a review
-        event: the Rapid Review Group decided
+        decision: Rapid review decision
+        task: Record the decision
+        done: Decision recorded
+        event: the Rapid Review Group made its decision
         who: rapid-review-group
         after: [national-notification, papers-sent]
         rule: KE-I-01
@@ -409,18 +427,18 @@ reviews:
           several-areas: { rule: KE-E-07 }
           institutional-setting: { rule: KE-E-07 }
           other-reviews:
-            name: Is there a safeguarding adult review or a domestic homicide review of the same events?
+            name: Is the case linked to a safeguarding adult review or a domestic homicide review?
             one of: { none: Neither, adult: A safeguarding adult review, domestic: A domestic homicide review, both: Both }
             personal: no
             rule: KE-E-11
-            says: Each case is weighed by itself, and links to adult and domestic homicide reviews are considered.
+            says: Each case is considered individually, with due regard to any linked safeguarding adult review or domestic homicide review.
             cites: Framework, Criteria
             level: refuse
           reasons:
-            name: Are the criteria met, and on what grounds?
+            name: Are the criteria for a local review met? Give your reasons
             takes: text
             rule: KE-I-04
-            says: Clear reasons are given for the decision and for the view on a national review.
+            says: Clear reasons must be given for the decision and for the recommendation on a national review.
             cites: Framework, Rapid Review meeting
             level: refuse
           national-review:
@@ -428,55 +446,55 @@ reviews:
             takes: yes or no
             personal: no
             rule: KE-I-03
-            says: The group decides on a practice review, an alternative learning review or neither, and gives its view on a national review.
+            says: The group decides whether to hold a practice review, an alternative learning review or no review, and recommends whether a national review is needed.
             cites: Framework, Rapid Review meeting
             level: refuse
-          national-review-reasons: { name: Why is or is not a national review needed?, takes: text, rule: KE-I-04 }
+          national-review-reasons: { name: What are the reasons for your view on a national review?, takes: text, rule: KE-I-04 }
           why-no-more-learning:
             name: Why is there no further learning to be gained?
             takes: text
             for: [alternative, none]
             rule: KE-I-05
-            says: When there is no practice review, the group says why there is nothing further to learn from one.
+            says: If the group decides against a practice review, it must explain why there is no further learning to be gained.
             cites: Framework, Rapid Review meeting
             level: refuse
           considered-against:
-            name: Was the case considered against the national criteria?
+            name: Was the case considered against the criteria in Working Together?
             takes: yes or no
             personal: no
             rule: KE-G-04
-            says: The record of the meeting holds eleven items, from the criteria considered to who decided.
+            says: The meeting must record the eleven points listed in the framework, including the criteria considered and who made the decision.
             cites: Framework, Rapid Review meeting
             level: refuse
-          children-safe: { name: How are the children kept safe now?, takes: text, rule: KE-G-04 }
-          case-facts: { name: What happened?, hint: Be concise. Long chronologies are not needed., takes: text, rule: KE-G-04 }
-          agencies-involved: { name: Which agencies took part?, takes: text, rule: KE-G-04 }
+          children-safe: { name: What immediate safeguarding arrangements are in place for any children involved?, takes: text, rule: KE-G-04 }
+          case-facts: { name: What happened?, hint: Give a concise summary of the facts. A detailed chronology is not needed., takes: text, rule: KE-G-04 }
+          agencies-involved: { name: Which agencies took part in the rapid review?, takes: text, rule: KE-G-04 }
           agencies-missing:
-            name: Which agencies were expected and are missing, and why?
-            hint: Say “none” if none is missing.
+            name: Did any agency that you would expect to contribute not take part, and why?
+            hint: Enter “none” if all the expected agencies took part.
             takes: text
             rule: KE-L-06
-            says: The absence of an agency that would be expected is explained.
+            says: The record must explain the absence of any agency that would usually be expected to contribute.
             cites: Framework, Rapid Review meeting
             level: refuse
-          who-decided: { name: Who took part in the decision?, takes: text, rule: KE-G-04 }
+          who-decided: { name: Who was involved in making the decision?, takes: text, rule: KE-G-04 }
           learning:
-            name: What learning does the case offer, repeated and new?
+            name: What learning has been identified, either new or repeated from previous reviews?
             takes: text
             rule: KE-G-03
-            says: The rapid review ends with the learning, the action taken so far, further recommendations and the decision.
+            says: The rapid review concludes with the learning identified, action already taken, any further recommendations and the decision.
             cites: "Framework, Appendix B"
             level: refuse
           learning-spread:
-            name: How will the learning spread?
+            name: How will the learning be shared?
             takes: text
             rule: KE-O-04
-            says: Immediate learning comes with a plan of how it spreads.
+            says: The meeting must record how any immediate learning will be shared.
             cites: Framework, Rapid Review meeting
             level: refuse
-          more-learning: { name: What further learning may the case hold?, hint: Say “none” if there is none., takes: text, rule: KE-G-04 }
-          action-taken: { name: What has been done so far?, takes: text, rule: KE-G-03 }
-          recommendations: { name: What else is recommended?, takes: text, rule: KE-G-03 }
+          more-learning: { name: What potential is there for additional learning?, hint: Enter “none” if there is none., takes: text, rule: KE-G-04 }
+          action-taken: { name: What action has already been taken?, takes: text, rule: KE-G-03 }
+          recommendations: { name: What further action is recommended?, takes: text, rule: KE-G-03 }
           minuted:
             name: Was the meeting minuted?
             takes: yes or no
@@ -488,12 +506,14 @@ reviews:
             level: refuse
       outcome-to-panel:
         duty: Outcome sent to the national Panel
+        task: Send the outcome to the national Panel
+        done: Outcome sent to the national Panel
         event: the outcome was sent to the national Panel
         who: chair of rapid-review-group
         after: [decision]
         rule: KE-B-03
         also carries: [KE-I-02, KE-K-05]
-        says: The chair of the Rapid Review Group alone passes its decisions to the national Panel.
+        says: The chair of the Rapid Review Group is responsible for sending its decisions to the national Panel.
         cites: "Framework, Strategic leadership and governance"
         level: refuse
         tells: national-panel
@@ -507,260 +527,288 @@ reviews:
             of: referral
         asks:
           covering-letter:
-            name: Are the covering letter and the supporting documents with it?
+            name: Have you included the covering letter and supporting documents?
             takes: yes or no
             personal: no
             must be: yes
             rule: KE-K-01
-            says: The outcome goes with supporting documents and a covering letter.
+            says: The outcome must be sent with supporting documents and a covering letter.
             cites: "Framework, Decision making"
             level: warn
         must contain:
           what-happened:
-            name: A brief account of what happened and its context
+            name: A brief overview of what happened and the context
             rule: KE-G-06
-            says: "A good report says what happened, why professionals decided as they did, how agencies worked together, whether that is common, what would have to be different, and how agencies learn from it."
+            says: A good report sets out what happened, why professionals made the decisions they did, how agencies worked together, whether any shortcomings are common in practice, what would need to be done differently and how agencies will learn from the case.
             cites: "Framework, Decision making"
             level: warn
-          why-decided: { name: Why professionals decided as they did, rule: KE-G-06 }
-          how-together: { name: How agencies worked together and where they fell short, rule: KE-G-06 }
-          common-practice: { name: Whether that is common in practice, rule: KE-G-06 }
-          done-differently: { name: What would have to be done differently, rule: KE-G-06 }
-          how-learned: { name: What has to happen so that agencies learn from it, rule: KE-G-06 }
+          why-decided: { name: Why professionals made the decisions they did, rule: KE-G-06 }
+          how-together: { name: "How agencies worked together, and any shortcomings", rule: KE-G-06 }
+          common-practice: { name: Whether any shortcomings are common in practice, rule: KE-G-06 }
+          done-differently: { name: What would need to be done differently, rule: KE-G-06 }
+          how-learned: { name: What needs to happen for agencies to learn from the case, rule: KE-G-06 }
       reviewer-commissioned:
         duty: Reviewer commissioned
+        task: Commission a reviewer
+        done: Reviewer commissioned
         who: safeguarding-partner
         after: [{ decision: lcspr }]
         rule: KE-B-04
-        says: Whether a reviewer is suitable includes any real or perceived conflict of interest.
+        says: The safeguarding partners must consider whether the reviewer has any real or perceived conflict of interest.
         cites: "Framework, Commissioning a reviewer"
         level: refuse
-        assumed: A conflict does not rule the reviewer out. The safeguarding partners then say why they commission them all the same.
+        assumed: A conflict of interest does not rule out a reviewer, but the safeguarding partners must record their reasons for going ahead.
         answers: { no-conflict: No conflict of interest, conflict: A real or perceived conflict of interest }
         asks:
-          despite-conflict: { name: Why do the safeguarding partners commission this reviewer all the same?, takes: text, for: conflict, rule: KE-B-04 }
+          despite-conflict: { name: Why is this reviewer being commissioned despite the conflict of interest?, takes: text, for: conflict, rule: KE-B-04 }
           knows-reviews:
-            name: "Do they know such reviews, and can they engage with practitioners, children and families?"
+            name: Does the reviewer have relevant professional knowledge, and the ability to engage with practitioners, children and families?
             takes: yes or no
             personal: no
             rule: KE-M-05
-            says: The safeguarding partners consider six points about a reviewer before they commission them.
+            says: The safeguarding partners consider six criteria before commissioning a reviewer.
             cites: "Framework, Commissioning a reviewer"
             level: refuse
-            assumed: Each point is considered. No answer by itself rules a reviewer out.
-          knows-research: { name: Do they know the research?, takes: yes or no, personal: no, rule: KE-M-05 }
-          sees-complexity: { name: Do they recognise how complex the circumstances are in which practitioners work?, takes: yes or no, personal: no, rule: KE-M-05 }
-          without-hindsight: { name: "Do they understand practice as it looked at the time, without hindsight?", takes: yes or no, personal: no, rule: KE-M-05 }
-          tells-findings: { name: Can they communicate findings well?, takes: yes or no, personal: no, rule: KE-M-05 }
-        set by case: The document sets no day for commissioning.
+            assumed: Each criterion must be considered, but no single answer rules out a reviewer.
+          knows-research: { name: Does the reviewer understand the relevant safeguarding research?, takes: yes or no, personal: no, rule: KE-M-05 }
+          sees-complexity: { name: Does the reviewer recognise the complex circumstances in which practitioners work together?, takes: yes or no, personal: no, rule: KE-M-05 }
+          without-hindsight: { name: "Can the reviewer understand practice from the viewpoint of those involved at the time, without hindsight?", takes: yes or no, personal: no, rule: KE-M-05 }
+          tells-findings: { name: Can the reviewer communicate findings effectively?, takes: yes or no, personal: no, rule: KE-M-05 }
+        set by case: The framework does not set a deadline.
       review-supervised:
-        duty: Progress and quality of the review looked at
+        duty: Progress and quality of the review checked
+        task: Check the review's progress and quality
+        done: Progress and quality checked
         who: safeguarding-partner
         after: [reviewer-commissioned]
         rule: KE-G-11
-        says: The safeguarding partners supervise the review, so that it makes progress and is of good quality.
+        says: The safeguarding partners supervise the review to make sure that its progress and quality are satisfactory.
         cites: Framework, Local Child Safeguarding Practice Reviews
         level: remind
-        answers: { asked: The reviewer was asked for information, not-asked: Nothing had to be asked }
+        answers: { asked: Information was requested from the reviewer, not-asked: No information was needed }
         asks:
           asked-in-writing:
-            name: Was the reviewer asked in writing?
+            name: Was the request made in writing?
             takes: yes or no
             personal: no
             for: asked
             must be: yes
             rule: KE-L-12
-            says: A request to the reviewer for information is made in writing.
+            says: Any request to the reviewer for information must be made in writing.
             cites: Framework, Local Child Safeguarding Practice Reviews
             level: refuse
-        set by case: The document sets no day for this.
+        set by case: The framework does not set a deadline.
       final-report:
-        duty: Final report finished
-        event: the final report was finished
+        duty: Final report completed
+        task: Complete the final report
+        done: Final report completed
+        event: the final report was completed
         who: rapid-review-group
         after: [reviewer-commissioned]
         rule: KE-G-12
-        says: The final report sums up the improvements that are recommended and looks into the underlying reasons.
+        says: The final report must include a summary of the recommended improvements and an analysis of any systemic or underlying reasons.
         cites: "Framework, Expectations of the final report"
         level: refuse
         asks:
           improvements-summary: { name: What improvements does the report recommend?, takes: text, rule: KE-G-12 }
-          underlying-reasons: { name: What underlying reasons does it find?, takes: text, rule: KE-G-12 }
-        set by case: The document sets no day for the report.
+          underlying-reasons: { name: What systemic or underlying reasons does the report identify?, takes: text, rule: KE-G-12 }
+        set by case: The framework does not set a deadline.
       recommendations-made:
         duty: Recommendations agreed
+        task: Agree the recommendations
+        done: Recommendations agreed
         who: rapid-review-group
         after: [final-report]
         rule: KE-H-09
         also carries: [KE-N-01]
-        says: Recommendations say what is to be done, by whom, by when, and what it changes for children.
+        says: Recommendations must be clear about what is required, from whom and by when, and focus on improving outcomes for children.
         cites: Framework, Recommendations
         level: refuse
         asks:
-          recommended: { name: What is to be done?, takes: text, rule: KE-H-09 }
-          recommended-to: { name: "By whom, alone or together?", takes: text, rule: KE-H-09 }
-          recommended-by: { name: By when?, takes: date, personal: no, rule: KE-H-09 }
-          recommended-outcome: { name: What does it change for children?, takes: text, rule: KE-H-09 }
-        set by case: The document sets no day for this.
+          recommended: { name: What action is required?, takes: text, rule: KE-H-09 }
+          recommended-to: { name: "Which agencies are responsible, individually or jointly?", takes: text, rule: KE-H-09 }
+          recommended-by: { name: When must it be completed?, takes: date, personal: no, rule: KE-H-09 }
+          recommended-outcome: { name: How will it improve outcomes for children?, takes: text, rule: KE-H-09 }
+        set by case: The framework does not set a deadline.
       action-plans:
-        duty: Action plans made
+        duty: Action plans produced
+        task: Produce the action plans
+        done: Action plans produced
         who: partnership-manager
         after: [recommendations-made]
         rule: KE-N-03
-        says: "Action plans of single agencies, and of several together, answer the recommendations."
+        says: Single-agency and multi-agency action plans are produced to address the recommendations.
         cites: Framework, Recommendations
         level: refuse
         asks:
-          every-recommendation: { name: Does every recommendation have an action of one agency or of several?, takes: yes or no, personal: no, must be: yes, rule: KE-N-03 }
-        set by case: The document sets no day for this.
+          every-recommendation: { name: Is every recommendation covered by a single-agency or multi-agency action?, takes: yes or no, personal: no, must be: yes, rule: KE-N-03 }
+        set by case: The framework does not set a deadline.
       progress-reported:
-        duty: Safeguarding partners told how far the actions are
+        duty: Progress on actions reported to the safeguarding partners
+        task: Report progress on actions to the safeguarding partners
+        done: Progress reported to the safeguarding partners
         who: partnership-manager
         after: [action-plans]
         rule: KE-N-04
         also carries: [KE-N-02]
-        says: The safeguarding partners get regular reports on how far agencies are with their actions.
+        says: The safeguarding partners receive regular reports on agencies' progress against their actions.
         cites: Framework, Recommendations
         level: remind
         tells: safeguarding-partner
-        set by case: The document says “regular” and sets no interval.
+        set by case: The framework asks for regular reports but does not say how often.
       staff-briefed:
         duty: Staff briefed on the learning
+        task: Brief your staff on the learning
+        done: Staff briefed on the learning
         who: each involved agency
         after: [final-report]
         rule: KE-O-02
-        says: Agencies see to it that their staff are fully briefed on the learning.
+        says: Agencies must make sure that their staff are fully briefed on the learning.
         cites: Framework, Embedding learning
         level: remind
-        answers: { briefed: Briefed, nobody: Nobody here needs it }
+        answers: { briefed: Briefed, nobody: Not relevant to our staff }
         asks:
           effect-on-practice:
-            name: What shows that the learning has an effect on frontline practice?
+            name: What evidence is there of an impact on frontline practice?
             takes: text
             for: briefed
             rule: KE-O-03
-            says: Agencies give evidence of how the learning affects frontline practice.
+            says: Agencies provide evidence of the impact of the learning on frontline practice.
             cites: Framework, Embedding learning
             level: warn
-        set by case: The document sets no day for this.
+        set by case: The framework does not set a deadline.
       publication:
-        decision: What is published
+        decision: Publication decision
+        task: Record the decision on publication
+        done: Publication decision recorded
         event: the group decided on publication
         who: rapid-review-group
         after: [final-report]
         rule: KE-P-01
-        says: "The report is published, unless the safeguarding partners find that inappropriate."
+        says: The report must be published unless the safeguarding partners consider it inappropriate to do so.
         cites: Framework, Publication of the final report
         level: refuse
-        assumed: The safeguarding partners decide it in the group that has the case.
-        options: { report: The report, improvements: Only what should improve }
+        assumed: The safeguarding partners make this decision in the group that is overseeing the case.
+        options: { report: The report, improvements: The improvements only }
         if they disagree: group-disagreement
         asks:
           why-no-report: { name: Why is it inappropriate to publish the report?, takes: text, for: improvements, rule: KE-P-01 }
           improvements-published:
-            name: What is published about the improvements?
+            name: What information about the improvements will be published?
             takes: text
             for: improvements
             rule: KE-P-02
-            says: "Where the report is not published, what should improve is, as far as the partners find that appropriate."
+            says: If the report is not published, the safeguarding partners must publish any information about the improvements that they consider appropriate.
             cites: Framework, Publication of the final report
             level: refuse
           impact-managed:
-            name: "How is the effect on children, family members, practitioners and others managed?"
+            name: How will the impact on children, family members, practitioners and others be managed?
             takes: text
             rule: KE-P-05
-            says: The partners consider how the effect of the publication on those closely affected is managed.
+            says: The safeguarding partners consider how best to manage the impact of publication on those closely affected by the case.
             cites: Framework, Publication of the final report
             level: warn
-        set by case: The document sets no day for this.
+        set by case: The framework does not set a deadline.
       publication-told:
-        duty: National Panel told what is published
+        duty: National Panel notified of the publication decision
+        task: Notify the national Panel of the publication decision
+        done: National Panel notified of the publication decision
         who: chair of rapid-review-group
         after: [publication]
         rule: KE-K-05
         tells: national-panel
-        set by case: The document sets no day for this.
+        set by case: The framework does not set a deadline.
       published:
         duty: Published
-        event: it was published
+        task: Publish the report or improvements
+        done: Report or improvements published
+        event: the report or improvements were published
         who: partnership-manager
         after: [publication]
         rule: KE-P-03
-        says: What is published names the reviewer.
+        says: The publication must name the reviewer.
         cites: Framework, Publication of the final report
         level: refuse
         asks:
-          reviewer-named: { name: Does it name the reviewer?, takes: yes or no, personal: no, must be: yes, rule: KE-P-03 }
+          reviewer-named: { name: Does the publication name the reviewer?, takes: yes or no, personal: no, must be: yes, rule: KE-P-03 }
           harms-nobody:
-            name: Is it written so that it harms no child and no adult at risk?
+            name: Is it written in a way that avoids harm to any child or adult at risk?
             takes: yes or no
             personal: no
             must be: yes
             rule: KE-P-06
-            says: A report is written so that what is published harms no child and no adult at risk who is involved.
+            says: Reports must be written so that publication does not harm the welfare of any child or adult at risk involved in the case.
             cites: Framework, Publication of the final report
             level: refuse
           can-be-read-until:
-            name: Until when can it be read?
-            hint: For at least a year.
+            name: Until what date will it be publicly available?
+            hint: It must be available for at least one year.
             takes: date
             personal: no
             rule: KE-P-04
-            says: What is published can be read for at least a year.
+            says: The publication must remain publicly available for at least one year.
             cites: Framework, Publication of the final report
             level: refuse
-        set by case: The document sets no day for this.
+        set by case: The framework does not set a deadline.
       board-informed:
         duty: Executive Board informed
+        task: Update the Executive Board
+        done: Executive Board updated
         who: partnership-manager
         after: [decision]
         rule: KE-K-04
-        says: The Executive Board is told of the group's decisions and of the national Panel's response.
+        says: The Executive Board is kept informed of the group's decisions and the national Panel's response.
         cites: "Framework, Decision making"
         level: remind
         tells: [Executive Board]
-        set by case: The document sets no day for this.
+        set by case: The framework does not set a deadline.
       others-informed:
-        duty: Other agencies told the outcome
+        duty: Other agencies notified of the outcome
+        task: Notify agencies of the outcome
+        done: Agencies notified of the outcome
         who: partnership-manager
         after: [decision]
         rule: KE-K-02
-        says: Other agencies, the one that referred among them, are told the outcome.
+        says: Other agencies, including the referring agency, are informed of the outcome.
         cites: "Framework, Decision making"
         level: remind
         tells: [the agencies involved, the agency that referred]
-        notice says: There is an outcome.
-        set by case: The document sets no day for this.
+        notice says: The safeguarding partners have reached a decision.
+        set by case: The framework does not set a deadline.
       inspectorates-told:
-        duty: Agency's own inspectorate told
+        duty: Agency's inspectorate notified
+        task: Notify your inspectorate, if required
+        done: Inspectorate notification recorded
         who: each involved agency
         after: [decision]
         rule: KE-K-03
-        says: Agencies tell their own inspectorates where they have to.
+        says: Agencies notify their own inspectorates as required.
         cites: "Framework, Decision making"
         level: remind
-        answers: { told: Told, not-needed: It does not have to be told }
+        answers: { told: Told, not-needed: Notification not required }
         asks:
-          inspectorate: { name: Which inspectorate did you tell?, takes: short text, for: told }
-        set by case: The document sets no day for this.
+          inspectorate: { name: Which inspectorate did you notify?, takes: short text, for: told }
+        set by case: The framework does not set a deadline.
       rationale-shared:
         duty: Rationale shared
+        task: Share the reasons for the decision
+        done: Reasons for the decision shared
         who: partnership-manager
         after: [decision]
         rule: KE-I-06
-        says: The rationale is shared with the partners it concerns and with families.
+        says: The reasons for the decision are shared with all relevant partners, including families.
         cites: Framework, Approach
         level: remind
-        assumed: It is shared in words that the partners agree, without documents.
+        assumed: The partners agree the wording to be shared. Case documents are not shared.
         tells: [the partners concerned, the family]
-        set by case: The document sets no day for this.
+        set by case: The framework does not set a deadline.
 
   death-in-care:
     name: Notice of the death of a looked-after child
     concept: notice of a death
     rule: KE-E-05
     for: [{ fact: died }, { fact: looked-after }]
-    otherwise: Refer another case as a Rapid Review if it was notified to the national Panel, and else to the Practice Review Group.
+    otherwise: If the case was notified to the national Panel, refer it for a Rapid Review. Otherwise, refer it to the Practice Review Group.
     tests: {}
     referral:
       rule: KE-E-05
@@ -770,25 +818,27 @@ reviews:
     name: Practice Review Group
     concept: learning review
     rule: KE-I-08
-    says: The Practice Review Group decides which cases that were not notified have a practice review.
+    says: The Practice Review Group decides whether to hold a practice review in cases that were not notified to the national Panel.
     cites: Framework, Introduction
     level: refuse
-    assumed: The document does not describe how it decides. No clock runs, and what follows from a practice review is the same as after a rapid review.
+    assumed: The framework does not describe how the group decides. There is no statutory deadline, and a practice review follows the same steps as it would after a rapid review.
     for: [{ none of: [{ fact: panel-notified }] }, { born: born, on: incident-on, under age: 18, words: The person was a child, if not known: yes }]
-    otherwise: Refer a child's case that was notified as a Rapid Review. An adult's case is for the Kent and Medway Safeguarding Adults Board.
+    otherwise: If a child's case was notified to the national Panel, refer it for a Rapid Review. Refer an adult's case to the Kent and Medway Safeguarding Adults Board.
     referral:
       rule: KE-E-10
       facts: [child-name, born, incident-on, council-aware, panel-notified, abuse, died, seriously-harmed, place, normally-resident, looked-after]
       by: [safeguarding-partner]
       asks:
         why-criteria:
-          name: Why do you believe that the criteria for a practice review are met?
+          name: Why do you think the case meets the criteria for a practice review?
           takes: text
           rule: KE-E-10
     steps:
       decision:
-        decision: Whether there is to be a practice review
-        event: the Practice Review Group decided
+        decision: Practice review decision
+        task: Record the decision
+        done: Decision recorded
+        event: the Practice Review Group made its decision
         who: practice-review-group
         rule: KE-I-08
         options:
@@ -796,7 +846,7 @@ reviews:
           alternative: { name: Alternative learning review, counts as: learning-review }
           none: { name: No review, counts as: no-further-action }
         if they disagree: not set
-        set by case: The document sets no day for this.
+        set by case: The framework does not set a deadline.
         asks:
           improvements: { rule: KE-E-06 }
           recurrent-themes: { rule: KE-E-06 }
@@ -807,151 +857,173 @@ reviews:
           several-areas: { rule: KE-E-07 }
           institutional-setting: { rule: KE-E-07 }
           other-reviews:
-            name: Is there a safeguarding adult review or a domestic homicide review of the same events?
+            name: Is the case linked to a safeguarding adult review or a domestic homicide review?
             one of: { none: Neither, adult: A safeguarding adult review, domestic: A domestic homicide review, both: Both }
             personal: no
             rule: KE-E-11
-          reasons: { name: "On what grounds?", takes: text, rule: KE-I-08 }
+          reasons: { name: What are the reasons for the decision?, takes: text, rule: KE-I-08 }
           why-no-more-learning: { name: Why is there no further learning to be gained?, takes: text, for: [alternative, none], rule: KE-I-05 }
       reviewer-commissioned:
         duty: Reviewer commissioned
+        task: Commission a reviewer
+        done: Reviewer commissioned
         who: safeguarding-partner
         after: [{ decision: lcspr }]
         rule: KE-B-04
         answers: { no-conflict: No conflict of interest, conflict: A real or perceived conflict of interest }
         asks:
-          despite-conflict: { name: Why do the safeguarding partners commission this reviewer all the same?, takes: text, for: conflict, rule: KE-B-04 }
+          despite-conflict: { name: Why is this reviewer being commissioned despite the conflict of interest?, takes: text, for: conflict, rule: KE-B-04 }
           knows-reviews:
-            name: "Do they know such reviews, and can they engage with practitioners, children and families?"
+            name: Does the reviewer have relevant professional knowledge, and the ability to engage with practitioners, children and families?
             takes: yes or no
             personal: no
             rule: KE-M-05
-          knows-research: { name: Do they know the research?, takes: yes or no, personal: no, rule: KE-M-05 }
-          sees-complexity: { name: Do they recognise how complex the circumstances are in which practitioners work?, takes: yes or no, personal: no, rule: KE-M-05 }
-          without-hindsight: { name: "Do they understand practice as it looked at the time, without hindsight?", takes: yes or no, personal: no, rule: KE-M-05 }
-          tells-findings: { name: Can they communicate findings well?, takes: yes or no, personal: no, rule: KE-M-05 }
-        set by case: The document sets no day for commissioning.
+          knows-research: { name: Does the reviewer understand the relevant safeguarding research?, takes: yes or no, personal: no, rule: KE-M-05 }
+          sees-complexity: { name: Does the reviewer recognise the complex circumstances in which practitioners work together?, takes: yes or no, personal: no, rule: KE-M-05 }
+          without-hindsight: { name: "Can the reviewer understand practice from the viewpoint of those involved at the time, without hindsight?", takes: yes or no, personal: no, rule: KE-M-05 }
+          tells-findings: { name: Can the reviewer communicate findings effectively?, takes: yes or no, personal: no, rule: KE-M-05 }
+        set by case: The framework does not set a deadline.
       review-supervised:
-        duty: Progress and quality of the review looked at
+        duty: Progress and quality of the review checked
+        task: Check the review's progress and quality
+        done: Progress and quality checked
         who: safeguarding-partner
         after: [reviewer-commissioned]
         rule: KE-G-11
-        answers: { asked: The reviewer was asked for information, not-asked: Nothing had to be asked }
+        answers: { asked: Information was requested from the reviewer, not-asked: No information was needed }
         asks:
           asked-in-writing:
-            name: Was the reviewer asked in writing?
+            name: Was the request made in writing?
             takes: yes or no
             personal: no
             for: asked
             must be: yes
             rule: KE-L-12
-        set by case: The document sets no day for this.
+        set by case: The framework does not set a deadline.
       final-report:
-        duty: Final report finished
-        event: the final report was finished
+        duty: Final report completed
+        task: Complete the final report
+        done: Final report completed
+        event: the final report was completed
         who: practice-review-group
         after: [reviewer-commissioned]
         rule: KE-G-12
         asks:
           improvements-summary: { name: What improvements does the report recommend?, takes: text, rule: KE-G-12 }
-          underlying-reasons: { name: What underlying reasons does it find?, takes: text, rule: KE-G-12 }
-        set by case: The document sets no day for the report.
+          underlying-reasons: { name: What systemic or underlying reasons does the report identify?, takes: text, rule: KE-G-12 }
+        set by case: The framework does not set a deadline.
       recommendations-made:
         duty: Recommendations agreed
+        task: Agree the recommendations
+        done: Recommendations agreed
         who: practice-review-group
         after: [final-report]
         rule: KE-H-09
         also carries: [KE-N-01]
         asks:
-          recommended: { name: What is to be done?, takes: text, rule: KE-H-09 }
-          recommended-to: { name: "By whom, alone or together?", takes: text, rule: KE-H-09 }
-          recommended-by: { name: By when?, takes: date, personal: no, rule: KE-H-09 }
-          recommended-outcome: { name: What does it change for children?, takes: text, rule: KE-H-09 }
-        set by case: The document sets no day for this.
+          recommended: { name: What action is required?, takes: text, rule: KE-H-09 }
+          recommended-to: { name: "Which agencies are responsible, individually or jointly?", takes: text, rule: KE-H-09 }
+          recommended-by: { name: When must it be completed?, takes: date, personal: no, rule: KE-H-09 }
+          recommended-outcome: { name: How will it improve outcomes for children?, takes: text, rule: KE-H-09 }
+        set by case: The framework does not set a deadline.
       action-plans:
-        duty: Action plans made
+        duty: Action plans produced
+        task: Produce the action plans
+        done: Action plans produced
         who: partnership-manager
         after: [recommendations-made]
         rule: KE-N-03
         asks:
-          every-recommendation: { name: Does every recommendation have an action of one agency or of several?, takes: yes or no, personal: no, must be: yes, rule: KE-N-03 }
-        set by case: The document sets no day for this.
+          every-recommendation: { name: Is every recommendation covered by a single-agency or multi-agency action?, takes: yes or no, personal: no, must be: yes, rule: KE-N-03 }
+        set by case: The framework does not set a deadline.
       progress-reported:
-        duty: Safeguarding partners told how far the actions are
+        duty: Progress on actions reported to the safeguarding partners
+        task: Report progress on actions to the safeguarding partners
+        done: Progress reported to the safeguarding partners
         who: partnership-manager
         after: [action-plans]
         rule: KE-N-04
         also carries: [KE-N-02]
         tells: safeguarding-partner
-        set by case: The document says “regular” and sets no interval.
+        set by case: The framework asks for regular reports but does not say how often.
       staff-briefed:
         duty: Staff briefed on the learning
+        task: Brief your staff on the learning
+        done: Staff briefed on the learning
         who: each involved agency
         after: [final-report]
         rule: KE-O-02
-        answers: { briefed: Briefed, nobody: Nobody here needs it }
+        answers: { briefed: Briefed, nobody: Not relevant to our staff }
         asks:
           effect-on-practice:
-            name: What shows that the learning has an effect on frontline practice?
+            name: What evidence is there of an impact on frontline practice?
             takes: text
             for: briefed
             rule: KE-O-03
-        set by case: The document sets no day for this.
+        set by case: The framework does not set a deadline.
       publication:
-        decision: What is published
+        decision: Publication decision
+        task: Record the decision on publication
+        done: Publication decision recorded
         event: the group decided on publication
         who: practice-review-group
         after: [final-report]
         rule: KE-P-01
-        options: { report: The report, improvements: Only what should improve }
+        options: { report: The report, improvements: The improvements only }
         if they disagree: not set
         asks:
           why-no-report: { name: Why is it inappropriate to publish the report?, takes: text, for: improvements, rule: KE-P-01 }
           improvements-published:
-            name: What is published about the improvements?
+            name: What information about the improvements will be published?
             takes: text
             for: improvements
             rule: KE-P-02
           impact-managed:
-            name: "How is the effect on children, family members, practitioners and others managed?"
+            name: How will the impact on children, family members, practitioners and others be managed?
             takes: text
             rule: KE-P-05
-        set by case: The document sets no day for this.
+        set by case: The framework does not set a deadline.
       publication-told:
-        duty: National Panel told what is published
+        duty: National Panel notified of the publication decision
+        task: Notify the national Panel of the publication decision
+        done: National Panel notified of the publication decision
         who: partnership-manager
         after: [publication]
         rule: KE-K-05
         tells: national-panel
-        set by case: The document sets no day for this.
+        set by case: The framework does not set a deadline.
       published:
         duty: Published
-        event: it was published
+        task: Publish the report or improvements
+        done: Report or improvements published
+        event: the report or improvements were published
         who: partnership-manager
         after: [publication]
         rule: KE-P-03
         asks:
-          reviewer-named: { name: Does it name the reviewer?, takes: yes or no, personal: no, must be: yes, rule: KE-P-03 }
+          reviewer-named: { name: Does the publication name the reviewer?, takes: yes or no, personal: no, must be: yes, rule: KE-P-03 }
           harms-nobody:
-            name: Is it written so that it harms no child and no adult at risk?
+            name: Is it written in a way that avoids harm to any child or adult at risk?
             takes: yes or no
             personal: no
             must be: yes
             rule: KE-P-06
           can-be-read-until:
-            name: Until when can it be read?
-            hint: For at least a year.
+            name: Until what date will it be publicly available?
+            hint: It must be available for at least one year.
             takes: date
             personal: no
             rule: KE-P-04
-        set by case: The document sets no day for this.
+        set by case: The framework does not set a deadline.
       rationale-shared:
         duty: Rationale shared
+        task: Share the reasons for the decision
+        done: Reasons for the decision shared
         who: partnership-manager
         after: [decision]
         rule: KE-I-06
         tells: [the partners concerned, the family]
-        set by case: The document sets no day for this.
+        set by case: The framework does not set a deadline.
 
 access:
   declare first:
@@ -959,33 +1031,33 @@ access:
       name: I have no conflict of interest in this case
       or dealt with: yes
       rule: KE-M-03
-      says: Everybody who takes part in a review is asked to declare any potential conflict of interest.
+      says: All participants in a review are asked to declare any potential conflict of interest.
       cites: "Framework, Approach to reviews"
       level: refuse
-      assumed: Who takes part sees nothing of a case before they have declared that they have none, or it is recorded how theirs was dealt with. The Partnership Team and the scrutineer are not asked.
+      assumed: Participants cannot see a case until they have declared that they have no conflict of interest, or it has been recorded how their conflict was managed. This does not apply to the Partnership Team or the Independent Scrutineer.
     confidentiality:
-      name: I have signed the confidentiality agreement and keep to it
+      name: I have signed the confidentiality agreement and will comply with it
       rule: KE-M-04
-      says: Everybody who takes part in a review signs a confidentiality agreement and keeps to it.
+      says: All participants in a review must sign and comply with a confidentiality agreement.
       cites: "Framework, Approach to reviews"
       level: refuse
-      assumed: Who takes part sees nothing of a case before they have said that they signed it.
+      assumed: Participants cannot see a case until they have confirmed that they have signed the agreement.
 
 rules:
   - rule: KE-K-05
-    says: The national Panel is told of every decision to commission a practice review and of every decision on its publication.
+    says: The national Panel is notified of all decisions on commissioning and publishing practice reviews.
     cites: "Framework, Strategic leadership and governance"
     level: remind
   - rule: KE-K-06
-    says: The Secretary of State and Ofsted are told of the death of a looked-after child.
+    says: The Secretary of State and Ofsted must be notified of the death of a looked-after child.
     cites: Framework, Duty to notify
     level: remind
   - rule: KE-L-05
-    says: Each agency's single point of contact commissions its summary and sends it back.
+    says: Each agency's single point of contact commissions its summary and returns it to the Partnership Team.
     cites: Framework, Timetable
     level: remind
   - rule: KE-N-01
-    says: "Recommendations say what is required of agencies, together and singly, and by when, and aim at better outcomes for children."
+    says: Recommendations must be clear about what is required of agencies, collectively and individually, and by when. They should focus on improving outcomes for children.
     cites: Framework, Recommendations
     level: refuse
   - rule: KE-N-02
@@ -993,15 +1065,15 @@ rules:
     cites: Framework, Recommendations
     level: remind
   - rule: KE-M-06
-    says: The Partnership Team makes the case report from the summaries.
+    says: The Partnership Team collates the summaries and produces a report on the case.
     cites: Framework, Timetable
     level: remind
   - rule: KE-M-01
-    says: The members get the notification form, the local authority's notification and every summary.
+    says: Members receive the notification form, the local authority's serious incident notification and all agency summaries.
     cites: Framework, Documentation
     level: warn
   - rule: KE-L-01
-    says: Every agency that was involved with the child or the family contributes.
+    says: All agencies that have been involved with the child or family must contribute.
     cites: Framework, Initial scoping
     level: remind
   - rule: KE-B-02
@@ -1009,23 +1081,23 @@ rules:
     cites: Framework, Introduction
     level: refuse
   - rule: KE-G-01
-    says: A rapid review goes from notification to request, summaries, case report, papers, the meeting with its decision, and word to the national Panel, in that order.
+    says: The stages of a rapid review are, in order, the notification, the request for summaries, agency summaries, the case report, the papers, the meeting and decision, and the report to the national Panel.
     cites: Framework, Timetable
     level: refuse
-    assumed: The case report does not wait for an agency that has not answered. Its absence is explained when the group decides. Papers handed round at the meeting are sent on that day.
+    assumed: The case report can be produced while a summary is outstanding. The group explains any omission when it makes its decision. Papers tabled at the meeting count as sent on that day.
   - rule: KE-I-02
     says: The decision is made locally before anything is sent to the national Panel.
     cites: "Framework, Decision making"
     level: refuse
   - rule: KE-E-08
-    says: Meeting the criteria does not by itself mean that there will be a review.
+    says: Meeting the criteria does not automatically mean that a review must be held.
     cites: Framework, Criteria
     level: inform
   - rule: KE-E-10
-    says: Cases that were notified go to the Rapid Review Group. Cases that are not notifiable but may meet the criteria go to the Practice Review Group.
+    says: Notified cases go to the Rapid Review Group. Cases that do not need to be notified but may meet the criteria for a review go to the Practice Review Group.
     cites: Framework, Introduction
     level: refuse
   - rule: KE-E-12
-    says: Children's homes, secure homes, residential settings, custody and any detention are institutional settings.
+    says: Institutional settings include children's homes, secure children's homes, other residential settings, custody and any other place of detention.
     cites: Framework, Criteria
     level: inform

@@ -1879,7 +1879,7 @@ examples:
       - { when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { steps: { care-death-notice: open, serious-incident-notification: not asked } } }
       - { facts: { subject: both }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { steps: { care-death-notice: open } } }
       - { name: A care leaver of 24, facts: { subject: adult, looked-after: no, care-leaver: yes, born: 2001-03-01 }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { steps: { care-death-notice: open } } }
-      - { name: A care leaver of 25, facts: { subject: adult, looked-after: no, care-leaver: yes, born: 2001-02-27 }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { refused: [MK-E-04], says: refer it as a rapid review } }
+      - { name: A care leaver of 25, facts: { subject: adult, looked-after: no, care-leaver: yes, born: 2001-02-27 }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { refused: [MK-E-04], says: refer it for a rapid review } }
       - { name: An adult who never was in care, facts: { subject: adult }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { refused: [MK-E-04] } }
       - { name: A child who was not looked after, facts: { looked-after: no }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { refused: [MK-E-04] } }
       - { name: Nobody died, facts: { died: no }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { refused: [MK-E-04] } }

@@ -1,5 +1,5 @@
-# The policy of MK Together on rapid reviews, as data. Every rule names where it stands in the partnership's own
-# documents. "assumed" marks a reading that the partnership has still to confirm.
+# MK Together's policy on reviews. Every rule cites its source in the partnership's own documents. "assumed" marks an
+# interpretation that the partnership has not yet confirmed.
 
 partnership: mk-together
 name: MK Together
@@ -16,7 +16,7 @@ documents:
 calendar:
   bank holidays: england-and-wales
   day of receipt: day 0
-  assumed: The documents do not say whether day 1 is the day of receipt or the day after. Counting receipt as day 0 gives both documents the same day 10 and day 15.
+  assumed: The documents do not say whether day 1 is the day of receipt or the day after. We count the day of receipt as day 0, so that day 10 and day 15 are the same in both documents.
 
 words:
   case reference: MK
@@ -87,10 +87,10 @@ outside:
   education-secretary: Secretary of State for Education
 
 appointment asks:
-  chairs-scrutiny: { name: Chairs a scrutiny committee of the council, takes: yes or no, personal: no }
-  substitute-notified: { name: Democratic Services was told of the substitute in writing before the start of the meeting, takes: yes or no, personal: no }
+  chairs-scrutiny: { name: Chairs one of the council's scrutiny committees, takes: yes or no, personal: no }
+  substitute-notified: { name: Democratic Services was notified of the substitute in writing before the start of the meeting, takes: yes or no, personal: no }
 
-# What is recorded of a case. Only what is marked "personal: no" may stand in the record itself.
+# Case details. Only those marked "personal: no" are stored in the audit trail itself.
 facts:
   subject:
     name: The person concerned
@@ -105,7 +105,7 @@ facts:
   died-on: { name: Date of death, takes: date, event: the person died, personal: no }
   seriously-harmed:
     name: The person was seriously harmed
-    hint: Grave or lasting impairment of mental health or of intellectual, emotional, social or behavioural development. Physical harm counts too.
+    hint: This means serious or long-term impairment of mental health or of intellectual, emotional, social or behavioural development. It also includes physical harm.
     takes: yes or no
     personal: no
   abuse:
@@ -119,57 +119,57 @@ facts:
   normally-resident: { name: Normally lives in Milton Keynes, takes: yes or no, personal: no }
   looked-after: { name: The child was looked after, takes: yes or no, personal: no }
   care-leaver: { name: The person was a care leaver, takes: yes or no, personal: no }
-  improvements: { name: Shows or may show that safeguarding needs to improve, takes: yes or no, personal: no }
-  recurrent-themes: { name: Shows or may show themes that keep coming back, takes: yes or no, personal: no }
-  agencies-together: { name: Raises concern about how two or more agencies worked together, takes: yes or no, personal: no }
-  panel-suggested: { name: The national Panel considered it and points to a local review, takes: yes or no, personal: no }
-  adult-in-area: { name: The adult is or was in the area of Milton Keynes, takes: yes or no, personal: no }
+  improvements: { name: "The case highlights, or may highlight, improvements needed to safeguard children", takes: yes or no, personal: no }
+  recurrent-themes: { name: "The case highlights, or may highlight, recurrent themes", takes: yes or no, personal: no }
+  agencies-together: { name: The case raises concerns about how two or more agencies worked together, takes: yes or no, personal: no }
+  panel-suggested: { name: The national Panel has concluded that a local review may be more appropriate, takes: yes or no, personal: no }
+  adult-in-area: { name: The adult is or was in the Milton Keynes area, takes: yes or no, personal: no }
   adult-abuse-serious: { name: The abuse or neglect of the adult was serious, takes: yes or no, personal: no }
-  care-needs: { name: The adult had needs for care and support, takes: yes or no, personal: no }
+  care-needs: { name: The adult had care and support needs, takes: yes or no, personal: no }
   worked-together: { name: There is reasonable cause for concern about how agencies worked together, takes: yes or no, personal: no }
   rough-sleeping: { name: The person was known to be sleeping rough, takes: yes or no, personal: no }
-  violent-death: { name: "Violence, abuse or neglect caused or seems to have caused the death", takes: yes or no, personal: no }
+  violent-death: { name: "The death resulted, or appears to have resulted, from violence, abuse or neglect", takes: yes or no, personal: no }
   by-whom:
     name: Who is thought to have caused the death
-    one of: { relative: A relative, partner: An intimate partner, household: A member of the same household, other: Somebody else }
+    one of: { relative: A relative, partner: An intimate partner, household: A member of the same household, other: Someone else }
     personal: no
   domestic-death: { name: The death may be related to domestic abuse, takes: yes or no, personal: no }
   coercion: { name: Controlling or coercive behaviour, takes: yes or no, personal: no }
   honour-based: { name: Honour-based abuse or female genital mutilation, takes: yes or no, personal: no }
   dhr-route:
-    name: How the death comes to the Community Safety Partnership
-    one of: { police-notice: Written notice of the police, referral: Referral by another partner or agency }
+    name: How the Community Safety Partnership was informed of the death
+    one of: { police-notice: Written notification from the police, referral: Referral by another partner or agency }
     personal: no
-  threshold-disputed: { name: The partners disagree on whether the threshold of a serious incident notification or a Safeguarding Adult Review is met, takes: yes or no, personal: no }
-  other-threshold-disputed: { name: "The partners disagree on whether another threshold is met, such as that of a Domestic Homicide Review", takes: yes or no, personal: no }
+  threshold-disputed: { name: The partners disagree about whether the threshold for a serious incident notification or a Safeguarding Adult Review is met, takes: yes or no, personal: no }
+  other-threshold-disputed: { name: "The partners disagree about whether another threshold is met, such as for a Domestic Homicide Review", takes: yes or no, personal: no }
   directed-by:
-    name: Who directed that it goes to the Review Group?
+    name: Who directed the referral to the Review Group?
     one of: { delegated-partners: The Delegated Safeguarding Partners, lead-partners: The Lead Safeguarding Partners, community-safety: The Community Safety Partnership }
     personal: no
   near-miss: { name: "A child, or an adult with care and support needs, could have died or been seriously harmed", takes: yes or no, personal: no }
-  group-incident: { name: An incident or situation with a group shows where the partnership has to develop, takes: yes or no, personal: no }
-  below-threshold: { name: "The partners agree that it is below the threshold for a statutory review, and that there is something to learn", takes: yes or no, personal: no }
+  group-incident: { name: An incident or situation involving a group of children or adults has identified areas for the partnership to develop, takes: yes or no, personal: no }
+  below-threshold: { name: "The partners agree that the threshold for a statutory review is not met, but there is an opportunity to learn", takes: yes or no, personal: no }
   birth:
-    name: The birth
-    one of: { live: Born alive, stillborn: Stillborn, planned-termination: Planned termination within the law }
+    name: Birth outcome
+    one of: { live: Live birth, stillborn: Stillborn, planned-termination: Lawful planned termination }
     personal: no
   place-of-death:
     name: Where the child died
     one of: { our-area: In Milton Keynes, elsewhere-in-the-uk: Elsewhere in the United Kingdom, abroad: Abroad }
     personal: no
-  agreed-with-partnership: { name: The other partnership concerned has agreed that the death is reviewed here, takes: yes or no, personal: no }
+  agreed-with-partnership: { name: The other partnership involved has agreed that the death will be reviewed in Milton Keynes, takes: yes or no, personal: no }
   actions-with-dasp: { name: Some of the actions sit with the Domestic Abuse Strategic Partnership Board, takes: yes or no, personal: no }
-  suicide-after-abuse: { name: Suicide of somebody known to have suffered domestic abuse, takes: yes or no, personal: no }
+  suicide-after-abuse: { name: A person known to have experienced domestic abuse died by suicide, takes: yes or no, personal: no }
 
 bodies:
   lcrp:
     name: Local Case Review Panel
     also called: [LCRP, Case Review Panel]
     rule: MK-A-11
-    says: The panel has a seat for each of the three safeguarding partners. The kind of case decides which director takes the council's seat.
+    says: The panel has a member from each of the three safeguarding partners. The type of case determines which director represents the council.
     cites: Handbook, Arrangements for commissioning and publishing reviews
     level: refuse
-    assumed: In a domestic homicide case either director may take the council's seat.
+    assumed: Either director may represent the council in a domestic homicide case.
     seats:
       council-children: { name: Council (children), agency: mkcc, held by: director-children, when: { fact: subject, is: [child, both] } }
       council-adults: { name: Council (adults), agency: mkcc, held by: director-adults, when: { fact: subject, is: [adult, both] } }
@@ -181,7 +181,7 @@ bodies:
     recommended quorum: { each of: [local-authority, health-partner, police], online: counts, adopted: no }
     decides by:
       rule: MK-J-03
-      says: The panel decides by agreement. When its members disagree, the question goes up instead of being voted down.
+      says: The panel decides by consensus. If members disagree, the decision is escalated rather than put to a vote.
       cites: Thresholds, Escalation of disagreement
       level: refuse
       way: agreement of all present
@@ -191,7 +191,7 @@ bodies:
         who: safeguarding-scrutineer
         tells: [mktsp]
         rule: MK-Q-01
-        says: Each year the scrutineer audits the rapid reviews for how robust their decisions are.
+        says: Each year the scrutineer audits rapid reviews to check that decision making is robust.
         cites: Handbook, Arrangements for commissioning and publishing reviews
         level: remind
         assumed: A year is a calendar year.
@@ -218,10 +218,10 @@ bodies:
     name: MK Together Safeguarding Partnership
     also called: [MKTSP, Safeguarding Adults Board, SAB]
     rule: MK-A-05
-    says: The partnership has 18 places. Five are the council's, and four of those go with a post.
+    says: The partnership has 18 members. Five are from the council, four of them in named roles.
     cites: Handbook, Safeguarding Partnership terms of reference
     level: refuse
-    assumed: The council's fifth place goes to no post in particular.
+    assumed: The council's fifth member can be in any role.
     seats:
       council-adults: { name: Director of Adult Services, agency: mkcc, held by: director-adults }
       council-children: { name: Director of Children's Services, agency: mkcc, held by: director-children }
@@ -239,7 +239,7 @@ bodies:
       secure-training: { name: Oakhill, agency: oakhill }
     chair:
       rule: MK-B-01
-      says: One of the three Delegated Safeguarding Partners chairs.
+      says: The partnership is chaired by one of the three Delegated Safeguarding Partners.
       cites: Handbook, Safeguarding Partnership terms of reference
       level: refuse
       one of: [director-children, chief-superintendent, icb-chief-nurse]
@@ -253,12 +253,12 @@ bodies:
     decides by: not set
     meetings:
       - { rule: MK-D-03, says: "The partnership meets four times a year, in January, April, July and October.", cites: "Handbook, Safeguarding Partnership terms of reference", level: remind, in: [January, April, July, October] }
-      - { rule: MK-D-04, says: "It usually meets online, and at least once a year in person.", cites: "Handbook, Safeguarding Partnership terms of reference", level: remind, assumed: A year is a calendar year., held: in person, at least: 1, in each: year }
+      - { rule: MK-D-04, says: "The partnership usually meets online, and meets in person at least once a year.", cites: "Handbook, Safeguarding Partnership terms of reference", level: remind, assumed: A year is a calendar year., held: in person, at least: 1, in each: year }
     agenda:
-      training: { name: Training and workforce, rule: MK-D-18, says: Training and workforce stands on the agenda of every meeting., cites: "Handbook, Training", level: refuse }
+      training: { name: Training and workforce, rule: MK-D-18, says: Training and workforce is a standing agenda item., cites: "Handbook, Training", level: refuse }
     duties:
       scrutiny-exercise:
-        duty: Scrutiny exercise on themes of reviews
+        duty: Scrutiny exercise on themes from reviews
         who: safeguarding-scrutineer
         rule: MK-Q-02
         says: The scrutineer carries out at least one scrutiny exercise a year on themes from child, adult and domestic homicide reviews.
@@ -298,7 +298,7 @@ bodies:
       online: counts
     decides by: not set
     meetings: { rule: MK-D-16, says: The Review Group meets at least six times a year., cites: "Handbook, Review terms of reference", level: remind, assumed: A year is a calendar year., at least: 6, in each: year }
-    duties: { review-highlights: { duty: Highlight report of the Review Group, who: review-group, tells: mktsp, rule: MK-N-10, says: Each working group sends a highlight report to the partnership every quarter., cites: "Handbook, Working Groups", level: remind, at least: 1, in each: quarter } }
+    duties: { review-highlights: { duty: Review Group highlight report, who: review-group, tells: mktsp, rule: MK-N-10, says: Each working group sends a highlight report to the partnership every quarter., cites: "Handbook, Working Groups", level: remind, at least: 1, in each: quarter } }
 
   assurance:
     name: Assurance Group
@@ -331,12 +331,12 @@ bodies:
       says: At least one person from each of the council, the integrated care board and the police must be present.
       cites: Handbook, Assurance terms of reference
       level: refuse
-      assumed: A line of the membership, on education, has slipped into this sentence. It adds nobody to the quorum.
+      assumed: The reference to education in the quorum appears to belong to the membership list. It is not treated as part of the quorum.
       each of: [local-authority, health-partner, police]
       online: counts
     decides by: not set
     meetings: { rule: MK-D-14, says: The Assurance Group meets at least six times a year., cites: "Handbook, Assurance terms of reference", level: remind, assumed: A year is a calendar year., at least: 6, in each: year }
-    duties: { assurance-highlights: { duty: Highlight report of the Assurance Group, who: assurance, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter } }
+    duties: { assurance-highlights: { duty: Assurance Group highlight report, who: assurance, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter } }
 
   delivery:
     name: Delivery Group
@@ -361,10 +361,10 @@ bodies:
       ambulance: { name: Ambulance service, agency: scas, deputy: yes }
     chair:
       rule: MK-B-06
-      says: The council's Director of Customer and Community Services chairs the Delivery Group. The police have the vice-chair.
+      says: The council's Director of Customer and Community Services chairs the Delivery Group. The police provide the vice-chair.
       cites: Handbook, Delivery terms of reference
       level: refuse
-      assumed: Whoever sits for the police is vice-chair, since no post of theirs is named.
+      assumed: No police role is named, so the police member is the vice-chair.
       post: director-customer
       vice: tvp
     quorum:
@@ -376,7 +376,7 @@ bodies:
       online: counts
     decides by: not set
     meetings: { rule: MK-D-15, says: The Delivery Group meets every month., cites: "Handbook, Delivery terms of reference", level: remind, at least: 1, in each: month }
-    duties: { delivery-highlights: { duty: Highlight report of the Delivery Group, who: delivery, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter } }
+    duties: { delivery-highlights: { duty: Delivery Group highlight report, who: delivery, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter } }
 
   child-death:
     name: Child Death Group
@@ -409,13 +409,13 @@ bodies:
       online: counts
     decides by: not set
     meetings: { rule: MK-D-17, says: The Child Death Group meets four times a year., cites: "Handbook, Child Death terms of reference", level: remind, assumed: A year is a calendar year., at least: 4, in each: year }
-    duties: { child-death-highlights: { duty: Highlight report of the Child Death Group, who: child-death, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter } }
+    duties: { child-death-highlights: { duty: Child Death Group highlight report, who: child-death, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter } }
 
   csp:
     name: Community Safety Partnership
     also called: [CSP, Safer MK]
     rule: MK-A-21
-    says: The core membership has fourteen lines. Five are the responsible authorities', whose representatives may send a deputy.
+    says: The core membership list has 14 entries. Five are the responsible authorities, whose representatives may send a deputy.
     cites: Handbook, Community Safety Partnership terms of reference
     level: refuse
     also carries: MK-C-13
@@ -444,46 +444,46 @@ bodies:
       vice: police-area-commander
     quorum:
       rule: MK-C-02
-      says: Representatives of at least four of the responsible authorities must be present. Nobody else counts.
+      says: Representatives of at least four of the responsible authorities must be present. Other members do not count towards the quorum.
       cites: Handbook, Community Safety Partnership terms of reference
       level: refuse
-      assumed: Whoever takes part online counts. The terms of reference ask voting members to attend in person only where possible.
+      assumed: Members attending online count towards the quorum. The terms of reference only ask voting members to attend in person where possible.
       at least: 4
       of: responsible-authority
       online: counts
     decides by:
       rule: MK-C-04
-      says: Only the representatives of the responsible authorities vote. The Cabinet member in the chair does not.
+      says: Only the representatives of the responsible authorities can vote. The Cabinet member who chairs the meeting cannot.
       cites: Handbook, Community Safety Partnership terms of reference
       level: refuse
-      assumed: The majority of those voting decides, as in a committee of the council.
+      assumed: Decisions are made by a majority of those voting, as in a council committee.
       way: majority of those voting
     business:
       financial:
         name: Financial matters
         decides by:
           rule: MK-C-03
-          says: A financial matter needs the vote of all five responsible authorities in favour.
+          says: Financial decisions need all five responsible authorities to vote in favour.
           cites: Handbook, Community Safety Partnership terms of reference
           level: refuse
-          assumed: An authority that is absent or abstains has not voted in favour.
+          assumed: An absence or abstention does not count as a vote in favour.
           way: all members in favour
     meetings: { rule: MK-D-05, says: "The Community Safety Partnership meets three times a year, in March, July and November.", cites: "Handbook, Community Safety Partnership terms of reference", level: remind, in: [March, July, November] }
     agenda:
-      plan-progress: { name: Progress of the plan, rule: MK-D-06, says: "Each of the three meetings has items of its own, and domestic homicide reviews stand on all of them.", cites: "Handbook, Community Safety Partnership terms of reference", level: remind, in: [July, November], public: yes }
+      plan-progress: { name: Progress against the plan, rule: MK-D-06, says: Each of the three meetings has its own agenda items. Domestic homicide reviews are a standing item., cites: "Handbook, Community Safety Partnership terms of reference", level: remind, in: [July, November], public: yes }
       youth-justice: { name: Annual report of the youth justice and support service, rule: MK-D-06, in: [July], public: yes }
       assessment: { name: Latest strategic assessment, rule: MK-D-06, in: [November], public: yes }
-      plan-agreed: { name: The plan to be agreed, rule: MK-D-06, in: [March], public: yes }
-      homicide-reviews: { name: Domestic homicide reviews, rule: MK-D-07, says: Meetings are in public but for what is likely to be exempt or confidential., cites: "Handbook, Community Safety Partnership terms of reference", level: refuse, assumed: What is said of a review names people and is taken as exempt., public: no, because: it is about people who could be known }
+      plan-agreed: { name: Agreement of the plan, rule: MK-D-06, in: [March], public: yes }
+      homicide-reviews: { name: Domestic homicide reviews, rule: MK-D-07, says: "Meetings are held in public, except for items that are likely to be exempt or confidential.", cites: "Handbook, Community Safety Partnership terms of reference", level: refuse, assumed: "Discussion of a review identifies individuals, so it is treated as exempt.", public: no, because: individuals could be identified }
 
   hcp:
     name: Health and Care Partnership
     also called: [HCP, Health and Wellbeing Board]
     rule: MK-A-24
-    says: The core membership has sixteen lines, the last for a councillor of each political group.
+    says: The core membership list has 16 entries, including a councillor from each political group.
     cites: Handbook, Health and Care Partnership terms of reference
     level: refuse
-    assumed: Three councillors stand for the groups, among them the portfolio holder for adult services, the leader of the main opposition and one of the minority opposition.
+    assumed: Three councillors represent the political groups. They are the portfolio holder for adult services, the leader of the main opposition group and a member of the minority opposition group.
     seats:
       council-leader: { name: Leader of the council, agency: mkcc, held by: council-leader, is: councillor, deputy: yes, not if: [{ rule: MK-A-25, fact: chairs-scrutiny }, { rule: MK-A-27, deputies only: yes, none of: [{ fact: substitute-notified }] }] }
       icb-chair: { name: Chair of the integrated care board, agency: icb, held by: icb-chair, deputy: yes }
@@ -508,15 +508,15 @@ bodies:
         deputy: yes
         not if:
           - rule: MK-A-25
-            says: A councillor who chairs one of the council's scrutiny committees does not sit on the partnership.
+            says: A councillor who chairs one of the council's scrutiny committees cannot be a member of the partnership.
             cites: Handbook, Health and Care Partnership terms of reference
             level: refuse
             fact: chairs-scrutiny
           - rule: MK-A-27
-            says: A councillor's substitute is valid only when Democratic Services was told in writing before the meeting began.
+            says: A councillor can only send a substitute if Democratic Services is notified in writing before the meeting starts.
             cites: Handbook, Health and Care Partnership terms of reference
             level: refuse
-            assumed: Whoever appoints the substitute declares it. What is told at the start or later is not told before it.
+            assumed: The person appointing the substitute confirms this. Notice given at or after the start of the meeting is too late.
             deputies only: yes
             none of: [{ fact: substitute-notified }]
     chair:
@@ -531,7 +531,7 @@ bodies:
       says: Six members must be present, of whom no more than half are councillors.
       cites: Handbook, Health and Care Partnership terms of reference
       level: refuse
-      assumed: Among those present six can be found of whom three are no councillors; further councillors do no harm. Whoever takes part online has no vote and does not count.
+      assumed: The meeting is quorate if at least six members are present and at least three of them are not councillors. Additional councillors do not affect the quorum. Members attending online cannot vote and do not count towards the quorum.
       at least: 6
       of whom at most: half
       in seats: councillor
@@ -543,15 +543,15 @@ bodies:
       says: Only core members vote.
       cites: Handbook, Health and Care Partnership terms of reference
       level: refuse
-      assumed: The majority of those voting decides, as in a committee of the council.
+      assumed: Decisions are made by a majority of those voting, as in a council committee.
       way: majority of those voting
       in the room only: yes
     meetings: { rule: MK-D-10, says: "The Health and Care Partnership meets four times a year, usually in March, June, September and December.", cites: "Handbook, Health and Care Partnership terms of reference", level: remind, assumed: A year is a calendar year., at least: 4, in each: year, usually in: [March, June, September, December] }
 
   dhr-panel:
-    name: Panel of a domestic homicide review
+    name: Domestic homicide review panel
     rule: MK-A-28
-    says: The chair of the Domestic Abuse Strategic Partnership Board and the Domestic Abuse Co-ordinator are members of every panel for a domestic homicide review.
+    says: The chair of the Domestic Abuse Strategic Partnership Board and the Domestic Abuse Co-ordinator are members of every domestic homicide review panel.
     cites: Thresholds, Domestic Abuse Strategic Partnership Board
     level: refuse
     seats:
@@ -563,9 +563,9 @@ bodies:
 
 ladders:
   threshold:
-    name: Disagreement on a threshold
+    name: Disagreement about a threshold
     rule: MK-J-01
-    says: A disagreement on a threshold goes to the Local Case Review Panel first. Only when the panel itself disagrees does it go further.
+    says: A disagreement about a threshold is first escalated to the Local Case Review Panel. It is only escalated further if the panel cannot agree.
     cites: Thresholds, Escalation of disagreement
     level: refuse
     rungs:
@@ -577,14 +577,16 @@ ladders:
       - { reviews: learning-exercise, rule: MK-E-10, unless: { fact: directed-by, is: [delegated-partners, lead-partners, community-safety] } }
 
   domestic-homicide-threshold:
-    name: Disagreement on the threshold of a domestic homicide
+    name: Disagreement about the threshold for a domestic homicide review
     rule: MK-J-01
     rungs: [{ who: csp-chair }]
 
-# What the council owes in every case, whichever of the reviews follows.
+# The council's duties in every case, whichever review follows.
 case duties:
   serious-incident-notification:
     duty: Serious incident notification
+    task: Submit the serious incident notification
+    done: Serious incident notification submitted
     event: the serious incident was notified
     who: local-authority
     when:
@@ -596,15 +598,15 @@ case duties:
             - { fact: place, is: our-area }
             - all of: [{ fact: normally-resident }, { fact: place, is: outside-england }]
     rule: MK-F-01
-    says: Only the council makes the serious incident notification.
+    says: The council is responsible for submitting the serious incident notification.
     cites: Thresholds, Escalation of disagreement
     level: refuse
-    assumed: It is owed where the test of a serious incident is met, and nowhere else.
+    assumed: A notification is only required if the criteria for a serious incident are met.
     also carries: [MK-K-01]
     tells: [ofsted, mk-together-team]
     limits:
       - rule: MK-H-02
-        says: From becoming aware, the council has 5 working days to notify Ofsted and the MK Together Team.
+        says: The council must notify Ofsted and the MK Together Team within 5 working days of becoming aware of the incident.
         cites: Thresholds, Appendix 1
         level: remind
         within: 5 working days
@@ -612,25 +614,27 @@ case duties:
         of: council-aware
   care-death-notice:
     duty: Notice of a death in care
+    task: Notify the Secretary of State and Ofsted of the death
+    done: Secretary of State and Ofsted notified of the death
     who: local-authority
     when:
       all of:
         - { fact: died }
         - any of:
             - all of: [{ fact: subject, is: [child, both] }, { fact: looked-after }]
-            - all of: [{ fact: care-leaver }, { born: born, on: died-on, under age: 25, words: The person was not yet 25 }]
+            - all of: [{ fact: care-leaver }, { born: born, on: died-on, under age: 25, words: The person was under 25 }]
     rule: MK-E-04
     also carries: [MK-K-09]
     tells: [education-secretary, ofsted]
     even when closed: yes
-    set by case: The documents set no time limit for this notice.
+    set by case: The policy does not set a deadline.
 
 reviews:
   child-rapid-review:
     name: Rapid Review (child)
     concept: rapid review
     rule: MK-G-01
-    says: A child's case is agreed to meet the threshold, notified and rapidly reviewed before a local child safeguarding practice review begins.
+    says: In a child's case, threshold agreement, notification and a rapid review come before any local child safeguarding practice review.
     cites: Thresholds, Appendix 1
     level: refuse
     for: { fact: subject, is: [child, both] }
@@ -638,10 +642,10 @@ reviews:
       serious-incident:
         name: Serious incident
         rule: MK-E-01
-        says: A child's abuse or neglect is known or suspected, the child died or was seriously harmed, and it happened in Milton Keynes, or outside England to a child who normally lives in Milton Keynes.
+        says: Abuse or neglect of a child is known or suspected, and the child died or was seriously harmed in Milton Keynes, or outside England while normally resident in Milton Keynes.
         cites: Thresholds, Threshold
         level: inform
-        assumed: A child who lives in Milton Keynes and is harmed elsewhere in England is for that other area.
+        assumed: If a child who lives in Milton Keynes is harmed elsewhere in England, that area is responsible for the case.
         strength: must meet
         all of:
           - { fact: abuse, is: [known, suspected] }
@@ -650,33 +654,33 @@ reviews:
               - { fact: place, is: our-area }
               - all of: [{ fact: normally-resident }, { fact: place, is: outside-england }]
       considerations:
-        name: What speaks for a local child safeguarding practice review
+        name: Criteria for a local child safeguarding practice review
         rule: MK-E-02
-        says: Improvements needed, recurrent themes, concern about agencies working together, or a word of the national Panel speak for a review.
+        says: A review may be appropriate if the case highlights improvements needed, recurrent themes or concerns about how agencies worked together, or if the national Panel has suggested a local review.
         cites: Thresholds, Threshold
         level: warn
-        assumed: The notification test must be met. These four inform the decision after the rapid review.
+        assumed: The criteria for notification must be met. These four further criteria inform the decision at the end of the rapid review.
         strength: must weigh
         any of: [{ fact: improvements }, { fact: recurrent-themes }, { fact: agencies-together }, { fact: panel-suggested }]
       care-death:
         name: Death of a looked-after child or a young care leaver
         rule: MK-E-04
-        says: When a looked-after child dies, or a care leaver up to the age of 24, that is notified whatever the cause.
+        says: The death of a looked-after child, or of a care leaver up to the age of 24, must be notified whatever the cause.
         cites: Thresholds, Threshold
         level: refuse
-        assumed: Up to 24 runs until the 25th birthday. The notice is what has to follow, not a rapid review.
+        assumed: “Up to the age of 24” means until their 25th birthday. Only the notification is required. A rapid review does not automatically follow.
         strength: have regard
         all of:
           - { fact: died }
           - any of:
               - { fact: looked-after }
-              - all of: [{ fact: care-leaver }, { born: born, on: died-on, under age: 25, words: The person was not yet 25 }]
+              - all of: [{ fact: care-leaver }, { born: born, on: died-on, under age: 25, words: The person was under 25 }]
     referral:
       rule: MK-F-02
       says: Any safeguarding partner or agency with safeguarding duties may refer a child's case. Children's Social Care refers to the MK Together Team directly.
       cites: Thresholds, Escalation of disagreement
       level: refuse
-      assumed: An agency may refer and the panel then looks at the threshold. Only the council makes the formal notification.
+      assumed: Any agency may refer a case, and the panel then considers the threshold. Only the council can submit the formal notification.
       facts: [subject, subject-name, born, incident-on, professional-aware, council-aware, died, died-on, seriously-harmed, abuse, place, normally-resident, looked-after, care-leaver, domestic-death, threshold-disputed, other-threshold-disputed]
       reason: MK-F-10
       asks:
@@ -684,7 +688,7 @@ reviews:
           name: Why are you referring this case?
           takes: text
           rule: MK-F-10
-          says: A referral says clearly why it is made, and as much as is known.
+          says: A referral should clearly state the reason for referring and give as much information as is known.
           cites: Handbook, Appendix 4
           level: refuse
         identified-through:
@@ -698,78 +702,88 @@ reviews:
             nhse: NHS England investigation
             patient-safety: Patient safety incident investigation
             internal-review: Internal incident review
-            other: Somewhere else
+            other: Another meeting or review
           personal: no
     steps:
       referral-form:
         duty: Referral form sent to the MK Together Team
+        task: Send the referral form to the MK Together Team
+        done: Referral form received
         who: mk-together-team
         done by referral: yes
         rule: MK-F-15
-        says: Every such incident comes to the panel through the MK Together Team.
+        says: All such incidents are referred to the panel through the MK Together Team.
         cites: Handbook, Appendix 4
         level: refuse
         limits:
           - rule: MK-H-01
-            says: The referral form reaches the MK Together Team within 24 hours of a professional becoming aware.
+            says: The referral form must be sent to the MK Together Team within 24 hours of a professional becoming aware of the incident.
             cites: Handbook, Appendix 4
             level: remind
-            assumed: The 24 hours are hours of the clock. The referral is the form. A late one is taken and shown as late.
+            assumed: The 24 hours include nights, weekends and bank holidays. The referral counts as the form. A late referral is accepted and marked as late.
             within: 24 hours
             of: professional-aware
       threshold-agreement:
         duty: Agreement that the threshold is met
+        task: Record whether the threshold is met
+        done: Threshold decision recorded
         event: the threshold was agreed
         who: mk-together-team
         rule: MK-F-06
-        says: Either a strategy meeting or the panel agrees that the threshold is met. Until one of them has, no rapid review begins.
+        says: A rapid review can only start once a strategy meeting or the panel has agreed that the threshold is met.
         cites: Thresholds, Appendix 1
         level: refuse
-        assumed: The clock of 15 working days still starts with the referral.
+        assumed: The 15 working days still run from the date of the referral.
         answers:
           strategy-meeting: Agreed by a strategy meeting
           panel: Agreed by the panel on a referred case
           not-met: Not met
         asks:
           panel-members:
-            name: Who of the panel agreed it?
+            name: Which panel members agreed it?
             takes: text
             for: panel
             rule: MK-I-05
-            says: It is for the panel to agree serious incident notifications. What it agreed names its members who did.
+            says: The panel is responsible for agreeing serious incident notifications. The record names the members who agreed.
             cites: Handbook, Appendix 4
             level: refuse
       begin:
-        duty: Rapid review begun and the day 1 notices sent
-        event: the rapid review began
+        duty: Rapid review started and day 1 notifications sent
+        task: Start the rapid review and notify the panel
+        done: Rapid review started and panel notified
+        event: the rapid review started
         who: mk-together-team
         after: [{ threshold-agreement: [strategy-meeting, panel] }]
         rule: MK-F-06
         also carries: [MK-K-02, MK-K-03]
         tells: [lcrp, safeguarding-scrutineer, chair of review-group]
-        notice says: A rapid review has begun.
+        notice says: A rapid review has started.
         limits:
           - rule: MK-H-03
-            says: On day 1 the MK Together Team tells the panel, the scrutineer and the chair of the Review Group, and begins the rapid review.
+            says: On day 1 the MK Together Team starts the rapid review and notifies the panel, the scrutineer and the chair of the Review Group.
             cites: Handbook, Appendix 4
             level: remind
             by: day 1
             of: referral
       strategy-minutes:
         duty: Strategy meeting minutes obtained
+        task: Obtain the strategy meeting minutes
+        done: Strategy meeting minutes obtained
         who: mk-together-team
         after: [{ threshold-agreement: [strategy-meeting, panel] }]
         rule: MK-G-08
-        says: In a child's case the MK Together Team obtains the strategy meeting's minutes or the like and logs what was decided and done.
+        says: In a child's case, the MK Together Team obtains the strategy meeting minutes or equivalent, and logs the decisions and actions.
         cites: Handbook, Appendix 4
         level: remind
         by: day 1
         of: referral
         target: yes
         asks:
-          decided: { name: What was decided and done?, takes: text }
+          decided: { name: What decisions and actions were recorded?, takes: text }
       national-panel-notice:
         duty: National Panel notified
+        task: Notify the national Panel
+        done: National Panel notified
         who: safeguarding-and-quality
         when:
           all of:
@@ -780,7 +794,7 @@ reviews:
                 - all of: [{ fact: normally-resident }, { fact: place, is: outside-england }]
         after: [{ threshold-agreement: [strategy-meeting, panel] }]
         rule: MK-K-04
-        says: The council's Safeguarding and Quality team notifies the national Panel by its online form.
+        says: The council's Safeguarding and Quality team notifies the national Panel using its online form.
         cites: Handbook, Appendix 4
         level: warn
         tells: national-panel
@@ -789,7 +803,7 @@ reviews:
             says: The national Panel is notified between day 2 and day 5.
             cites: Handbook, Appendix 4
             level: warn
-            assumed: The handbook's notice and the threshold document's are one event. The earlier of their two limits holds.
+            assumed: The handbook and the threshold document describe the same notification. The earlier of their two deadlines applies.
             between: day 2 and day 5
             of: referral
           - rule: MK-H-02
@@ -797,76 +811,84 @@ reviews:
             closed office days count: yes
             of: council-aware
         asks:
-          panel-reference: { name: The national Panel's reference, hint: "Its online form asks for the day, time and place of the incident, and for each child the age, the health and where they live.", takes: short text, personal: no }
+          panel-reference: { name: National Panel reference, hint: "This is the reference for the serious incident notification. The Panel's online form asks for the date, time and place of the incident, and each child's age, health and address.", takes: short text, personal: no }
       agency-information:
         duty: Agency information returned
-        event: the agencies' information was in
+        task: Send your agency's return
+        done: Return received
+        event: the agency information was received
         who: each involved agency
         after: [{ threshold-agreement: [strategy-meeting, panel] }]
         rule: MK-L-02
-        says: Each agency's member of the Review Group sees to it that the agency answers in time and well.
+        says: Each Review Group member is responsible for the timeliness and quality of their agency's response.
         cites: Handbook, Review terms of reference
         level: remind
-        assumed: So that they can see to it, they are told on the first working day on which it is overdue.
-        answers: { return: Information returned, nothing-held: Nothing held, not-involved: Not involved }
+        assumed: The member is notified on the first working day that their agency's return is overdue.
+        answers: { return: Information returned, nothing-held: No information held, not-involved: Not involved }
         reminders: { rule: MK-L-02, rungs: [{ working days before: 2 }, { working days after: 1, tells: review-group, of the agency that owes it: yes }] }
         also carries: [MK-L-05]
         asks:
-          what-is-known: { name: What does your agency know?, hint: "Write it here, attach files such as an individual management review, or do both.", takes: text, for: return }
-          chronology: { name: "What did your agency do, and when?", hint: One entry for each contact or event. Leave it out if the other answer says it all., takes: chronology, for: return }
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files such as an individual management review, or do both.", takes: text, for: return }
+          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, for: return }
         limits:
           - rule: MK-H-05
-            says: Agency information is pulled together within 10 working days of the referral.
+            says: Agency information is collated within 10 working days of the referral.
             cites: Thresholds, Appendix 1
             level: remind
             within: 10 working days
             of: referral
       facilitate:
         duty: Rapid review facilitated with the panel
+        task: Facilitate the rapid review with the panel
+        done: Rapid review facilitated
         who: mk-together-team
         after: [begin]
         rule: MK-G-09
         says: The MK Together Team facilitates the rapid review with the panel. The panel considers the information, and its recommendation goes to the scrutineer.
         cites: Handbook, Appendix 4
         level: refuse
-        assumed: Domestic homicides keep these days too, since the handbook puts all three kinds of case on one timetable.
+        assumed: These deadlines also apply to domestic homicides, because the handbook uses one timetable for all three types of case.
         limits:
           - rule: MK-H-10
             says: The rapid review is facilitated by day 10.
             cites: Handbook, Appendix 4
             level: remind
-            assumed: "The days are read from the handbook's chart in this order: facilitated on day 10, recommendation on day 12, scrutineer on day 14, outcome on day 15."
+            assumed: We have read the handbook's chart as facilitation by day 10, the recommendation by day 12, the scrutineer's response by day 14 and the outcome by day 15.
             by: day 10
             of: referral
       threshold-dispute:
-        decision: Whether a threshold is met that the partners disagree on
+        decision: Decision on a disputed threshold
+        task: Decide whether the disputed threshold is met
+        done: Decision on the disputed threshold recorded
         event: the panel decided on the threshold
         who: lcrp
         when: { any of: [{ fact: threshold-disputed }, { fact: other-threshold-disputed }] }
         rule: MK-J-02
-        says: A disagreement between partners on a threshold comes to the panel through the MK Together Team. The panel then decides whether one of the thresholds is met.
+        says: If partners disagree about a threshold, this is escalated to the panel through the MK Together Team. The panel decides whether the case meets one of the thresholds.
         cites: Thresholds, Escalation of disagreement
         level: refuse
-        options: { statutory-review: It meets that of a statutory review, learning-exercise: It meets that of a Collaborative Learning Exercise, neither: It meets neither }
+        options: { statutory-review: Meets the threshold for a statutory review, learning-exercise: Meets the threshold for a Collaborative Learning Exercise, neither: Does not meet either threshold }
         if they disagree: threshold
       recommendation:
-        decision: What kind of review the case needs
+        decision: Panel's recommendation
+        task: Record the panel's recommendation
+        done: Panel's recommendation recorded
         event: the panel made its recommendation
         who: lcrp
         after: [{ threshold-agreement: [strategy-meeting, panel] }, referral-form, begin]
         rule: MK-I-04
-        says: The panel decides whether a threshold is met and what kind of review follows.
+        says: The panel decides whether a threshold is met and what type of review is needed.
         cites: Thresholds, Local Case Review Panel
         level: refuse
         limits:
           - rule: MK-H-11
-            says: By day 12 the panel has considered the information and its recommendation is with the scrutineer.
+            says: The panel considers the information and sends its recommendation to the scrutineer by day 12.
             cites: Handbook, Appendix 4
             level: remind
             by: day 12
             of: referral
           - rule: MK-H-06
-            says: A child's rapid review is decided within 15 working days of the referral. Nobody may extend that.
+            says: A child's rapid review must be decided within 15 working days of the referral. This deadline cannot be extended.
             cites: Thresholds, Appendix 1
             level: refuse
             within: 15 working days
@@ -881,58 +903,60 @@ reviews:
         if they disagree: threshold
         asks:
           reasons:
-            name: Why does the panel recommend this?
+            name: What are the reasons for the panel's recommendation?
             takes: text
             rule: MK-I-01
             says: The panel refers a child's case for a local child safeguarding practice review, a Collaborative Learning Exercise or no further action.
             cites: Thresholds, Appendix 1
             level: refuse
           immediate-learning:
-            name: What must be learned at once?
-            hint: Say “none” if there is nothing.
+            name: What immediate learning needs to be implemented?
+            hint: Enter “none” if there is none.
             takes: text
             rule: MK-I-08
-            says: What is to be learned at once is agreed together with the decision.
+            says: The panel agrees any immediate learning when it makes its decision.
             cites: Thresholds, Appendix 1
             level: refuse
           good-practice:
             name: What good practice can be shared?
-            hint: Say “none” if there is nothing.
+            hint: Enter “none” if there is none.
             takes: text
             rule: MK-G-06
-            says: On every rapid review the panel names the learning to act on at once and the good practice to share. Either may be none.
+            says: In every rapid review, the panel identifies any immediate learning to implement and any good practice to share.
             cites: Thresholds, Local Case Review Panel
             level: refuse
-          children-safe: { name: How are the children kept safe now?, hint: The national Panel asks for this., takes: text }
-          national-review: { name: "Is a national review needed, and why?", hint: The national Panel asks for this., takes: text }
-          more-learning: { name: "What more could be learned, and who was expected and is missing?", hint: The national Panel asks for this., takes: text }
+          children-safe: { name: What immediate safeguarding arrangements are in place for any children involved?, hint: This is needed for the report to the national Panel., takes: text }
+          national-review: { name: "Is a national review needed, and why?", hint: This is needed for the report to the national Panel., takes: text }
+          more-learning: { name: "What more could be learned, and did any expected agency not contribute?", hint: This is needed for the report to the national Panel., takes: text }
           improvements: { rule: MK-E-02, for: lcspr }
           recurrent-themes: { rule: MK-E-02, for: lcspr }
           agencies-together: { rule: MK-E-02, for: lcspr }
           panel-suggested: { rule: MK-E-02, for: lcspr }
           why-complete:
-            name: Why is there nothing more to learn?
+            name: Why is there no further learning to be gained?
             takes: text
             for: learning-complete
             rule: MK-I-06
-            says: The panel may stop short of a full review when the rapid review has captured all the learning, and says why.
+            says: The panel may decide against a full review if the rapid review has identified all the learning. It must give its reasons.
             cites: Thresholds, Threshold
             level: refuse
       scrutineer:
-        endorsement: Scrutineer agrees or challenges
+        endorsement: Scrutineer's response
+        task: Agree or challenge the recommendation
+        done: Scrutineer's response recorded
         on: recommendation
         who: safeguarding-scrutineer
         rule: MK-I-07
-        says: The scrutineer agrees with the panel's recommendation or challenges it. The case is not passed on while there is neither.
+        says: The scrutineer agrees with or challenges the panel's recommendation before the case moves on.
         cites: Handbook, Appendix 4
         level: refuse unless a reason is given
-        assumed: A challenge is no veto. It goes back to whoever decided, the panel or the rung that settled a disagreement, which answers it before day 15. Silence is prompted, and may be passed over for a reason.
+        assumed: A challenge is not a veto. It goes back to the panel, or to the person or group that resolved an escalation, for a response before day 15. If the scrutineer does not respond they are reminded, and the case can move on if a reason is recorded.
         outcomes:
           agrees: { name: Agrees, then: goes on }
           challenges: { name: Challenges, then: goes back }
         silence means: waits
         asks:
-          challenge: { name: What do you challenge?, takes: text, for: challenges, rule: MK-I-07 }
+          challenge: { name: What is your challenge?, takes: text, for: challenges, rule: MK-I-07 }
         limits:
           - rule: MK-H-12
             says: The scrutineer agrees or challenges by day 14.
@@ -942,24 +966,28 @@ reviews:
             of: referral
       outcome-to-review-group:
         duty: Outcome passed to the Review Group
+        task: Send the outcome to the Review Group
+        done: Outcome sent to the Review Group
         who: mk-together-team
         after: [scrutineer, { recommendation: [lcspr, cle, learning-complete] }]
         rule: MK-G-10
-        says: After the decision the case goes to the Review Group, unless nothing further is to be done.
+        says: After the decision, the case is referred to the Review Group unless there is no further action.
         cites: Thresholds, Appendix 1
         level: refuse unless a reason is given
-        assumed: A case whose learning is complete goes to the Review Group too. What the scrutineer has not answered may be passed on for a reason.
+        assumed: A case also goes to the Review Group if the rapid review has identified all the learning. It can be sent without the scrutineer's response if a reason is recorded.
         tells: review-group
-        notice says: A rapid review has an outcome.
+        notice says: A rapid review has reached an outcome.
         limits:
           - rule: MK-H-13
-            says: On day 15 the outcome goes to the Review Group, the log is copied and, in a child's case, the national Panel is told.
+            says: By day 15 the outcome is sent to the Review Group, a copy of the log is shared and, in a child's case, the national Panel is notified.
             cites: Handbook, Appendix 4
             level: remind
             by: day 15
             of: referral
       log-copied:
         duty: Rapid review log copied
+        task: Send a copy of the rapid review log
+        done: Rapid review log sent
         who: mk-together-team
         after: [scrutineer]
         rule: MK-K-06
@@ -969,69 +997,83 @@ reviews:
         tells: [chair of review-group, national-panel]
         limits: [{ rule: MK-H-13, by: day 15, of: referral }]
       national-panel-outcome:
-        duty: National Panel told the outcome
+        duty: National Panel notified of the outcome
+        task: Send the outcome to the national Panel
+        done: Outcome sent to the national Panel
         who: mk-together-team
         after: [scrutineer]
         rule: MK-K-05
-        says: The national Panel is told the outcome of a child's rapid review.
+        says: The national Panel is notified of the outcome of a child's rapid review.
         cites: Handbook, Appendix 4
         level: remind
         tells: national-panel
         limits: [{ rule: MK-H-13, by: day 15, of: referral }]
       communications-and-legal:
-        duty: Communications and Legal told
+        duty: Communications and Legal teams notified
+        task: Notify the Communications and Legal teams
+        done: Communications and Legal teams notified
         who: mk-together-team
         after: [scrutineer]
         rule: MK-K-07
-        says: The council's Communications and Legal teams are told, for information.
+        says: The council's Communications and Legal teams are notified for information.
         cites: Handbook, Appendix 4
         level: remind
-        assumed: They are told in every case, not in children's only.
+        assumed: They are notified in all cases, not only children's cases.
         tells: [MKCC Communications, MKCC Legal]
         limits: [{ rule: MK-H-13, by: day 15, of: referral }]
       review-to-start:
         duty: Start of the review announced
+        task: Announce the start of the review
+        done: Start of the review announced
         who: mk-together-team
         after: [{ recommendation: lcspr }, scrutineer]
         rule: MK-K-08
-        says: The national Panel and the Lead Safeguarding Partners are told when a local child safeguarding practice review is to start.
+        says: The national Panel and the Lead Safeguarding Partners are informed of a decision to start a local child safeguarding practice review.
         cites: Thresholds, Appendix 1
         level: remind
         tells: [national-panel, lsp]
       reviewer:
         duty: Reviewer appointed
+        task: Appoint a reviewer
+        done: Reviewer appointed
         event: the reviewer was appointed
         who: mk-together-team
         after: [{ recommendation: lcspr }, outcome-to-review-group]
         rule: MK-B-09
-        says: A statutory review is led by somebody with the experience and qualifications for it, who is independent of the partnership.
+        says: Statutory reviews are carried out by a suitably experienced and qualified person who is independent of the partnership.
         cites: Thresholds, Purpose of a statutory review
         level: refuse
-        assumed: Whoever works for an agency of the partnership is not independent of it.
+        assumed: A person who works for one of the partnership's agencies is not independent.
         asks:
-          reviewer-independent: { name: Is the reviewer independent of every agency of the partnership?, takes: yes or no, personal: no, must be: yes, rule: MK-B-09 }
-          reviewer-qualified: { name: Does the reviewer have the experience and the qualifications?, takes: yes or no, personal: no, must be: yes, rule: MK-B-09 }
+          reviewer-independent: { name: Is the reviewer independent of all the partnership's agencies?, takes: yes or no, personal: no, must be: yes, rule: MK-B-09 }
+          reviewer-qualified: { name: Is the reviewer suitably experienced and qualified?, takes: yes or no, personal: no, must be: yes, rule: MK-B-09 }
       terms-of-reference:
         decision: Terms of reference
+        task: Agree the terms of reference
+        done: Terms of reference agreed
         event: the Review Group agreed the terms of reference
         who: review-group
         after: [{ recommendation: lcspr }, outcome-to-review-group]
         rule: MK-G-13
-        says: The Review Group agrees the terms of reference of each review, with a model that is proportionate. Work on the review begins after that.
+        says: The Review Group agrees the terms of reference and a proportionate review model before work on the review starts.
         cites: Handbook, Review terms of reference
         level: refuse
         options: { agreed: Agreed }
         if they disagree: not set
         asks:
-          model: { name: Which model is proportionate?, takes: text, rule: MK-G-13 }
+          model: { name: Which review model will be used?, takes: text, rule: MK-G-13 }
       review-work:
-        duty: Work on the review begun
-        event: work on the review began
+        duty: Work on the review started
+        task: Start work on the review
+        done: Work on the review started
+        event: work on the review started
         who: mk-together-team
         after: [{ terms-of-reference: agreed }, reviewer]
         rule: MK-G-13
       final-report:
         decision: Final report
+        task: Sign off the final report
+        done: Final report signed off
         event: the Review Group signed off the final report
         who: review-group
         after: [review-work]
@@ -1041,10 +1083,10 @@ reviews:
         level: refuse
         limits:
           - rule: MK-H-14
-            says: The aim is a final report within six months of the review being initiated.
+            says: The aim is to complete the final report within six months of the review being initiated.
             cites: Handbook, Appendix 4
             level: warn
-            assumed: A review is initiated on the day of the panel's decision for it.
+            assumed: A review is initiated on the date the panel decides to hold it.
             within: 6 months
             of: recommendation
             target: yes
@@ -1052,6 +1094,8 @@ reviews:
         if they disagree: not set
       action-plan:
         decision: Action plan
+        task: Sign off the action plan
+        done: Action plan decision recorded
         event: the Review Group signed off the action plan
         who: review-group
         after: [final-report]
@@ -1068,76 +1112,88 @@ reviews:
             says: When a review concludes, a learning bulletin and an action plan are completed.
             cites: Thresholds, Appendix 1
             level: refuse
-            assumed: Where no actions are needed, the reason for that stands in place of the plan.
+            assumed: If no actions are needed, the reason is recorded instead of a plan.
           smart:
-            name: "Does every action say exactly what is to be done, by whom, by when, and how you will know that it worked?"
+            name: Does every action state what will be done, by whom, by when, and how its impact will be measured?
             takes: yes or no
             personal: no
             for: signed-off
             must be: yes
             rule: MK-N-08
-            says: An action plan is specific, measurable, achievable, relevant and time-bound.
+            says: Action plans must be specific, measurable, achievable, relevant and time-bound (SMART).
             cites: Handbook, Review terms of reference
             level: refuse
-      learning-bulletin: { duty: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11 }
+      learning-bulletin: { duty: Learning bulletin completed, task: Complete the learning bulletin, done: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11 }
       learning:
         duty: Action plan handed to the Delivery Group
-        event: the action plan went to the Delivery Group
+        task: Hand over the action plan to the Delivery Group
+        done: Action plan handover recorded
+        event: the action plan was handed to the Delivery Group
         who: mk-together-team
         after: [action-plan, learning-bulletin]
         rule: MK-G-11
         also carries: [MK-N-02]
         tells: delivery
       progress-reported:
-        duty: Progress of the actions reported to the Assurance Group
+        duty: Progress on actions reported to the Assurance Group
+        task: Report progress on actions to the Assurance Group
+        done: Progress reported to the Assurance Group
         event: the Delivery Group reported on the actions
         who: delivery
         after: [{ action-plan: signed-off }, learning]
         rule: MK-N-04
-        says: The Delivery Group reports to the Assurance Group how far the actions are.
+        says: The Delivery Group reports progress on the actions to the Assurance Group.
         cites: Thresholds, Appendix 1
         level: remind
         also carries: [MK-N-05]
         tells: assurance
-        set by case: The documents set no day for this.
+        set by case: The policy does not set a deadline.
       practice-tested:
-        decision: How it is tested that practice has improved
-        event: the Assurance Group decided what is tested
+        decision: Testing whether practice has improved
+        task: Decide how to test whether practice has improved
+        done: Approach to testing agreed
+        event: the Assurance Group decided what to test
         who: assurance
         after: [progress-reported]
         rule: MK-I-12
-        says: The Assurance Group decides what is tested, and how, to see that practice has improved.
+        says: The Assurance Group decides what to test, and how, to check that practice has improved.
         cites: Thresholds, Assurance Group
         level: remind
         options: { decided: Decided }
         if they disagree: not set
-        set by case: The documents set no day for this.
+        set by case: The policy does not set a deadline.
         asks:
-          what-is-tested: { name: "What is tested, and how?", takes: text, rule: MK-I-12 }
+          what-is-tested: { name: "What will be tested, and how?", takes: text, rule: MK-I-12 }
       partnership-considers:
-        decision: The partnership considers the report
+        decision: Partnership's consideration of the report
+        task: Consider the final report
+        done: Final report considered by the partnership
         event: the partnership considered the report
         who: mktsp
         after: [final-report]
         rule: MK-G-17
-        says: The partnership considers every completed report. None is published before that.
+        says: The partnership considers every completed report before it is published.
         cites: Handbook, Arrangements for commissioning and publishing reviews
         level: refuse
         options: { considered: Considered }
         if they disagree: not set
       report-to-national-panel:
         duty: Final report sent to the national Panel
-        event: the final report went to the national Panel
+        task: Send the final report to the national Panel
+        done: Final report sent to the national Panel
+        event: the final report was sent to the national Panel
         who: mk-together-team
         after: [final-report]
         rule: MK-H-15
-        says: The national Panel has the final report of a child's review at least seven working days before it is published.
+        says: The final report of a child's review must be sent to the national Panel at least seven working days before publication.
         cites: Handbook, Appendix 4
         level: refuse
         also carries: [MK-P-02]
         tells: national-panel
       publication:
         duty: Report published
+        task: Publish the report
+        done: Report published
         event: the report was published
         who: mk-together-team
         after: [partnership-considers, report-to-national-panel]
@@ -1148,7 +1204,7 @@ reviews:
     name: Rapid Review (adult)
     concept: rapid review
     rule: MK-G-02
-    says: An adult's case is agreed to meet the threshold and rapidly reviewed before a Safeguarding Adult Review begins. There is no notification stage.
+    says: In an adult's case, threshold agreement and a rapid review come before any Safeguarding Adult Review. There is no notification stage.
     cites: Thresholds, Appendix 2
     level: refuse
     for: { fact: subject, is: [adult, both] }
@@ -1156,7 +1212,7 @@ reviews:
       adult-review:
         name: Safeguarding Adult Review
         rule: MK-E-05
-        says: An adult in the area with needs for care and support, cause for concern about how agencies worked together, and a death from abuse or neglect or, if alive, serious abuse or neglect, known or suspected.
+        says: The case involves an adult in the area with care and support needs, and there is reasonable cause for concern about how agencies worked together. It is known or suspected that the adult either died as a result of abuse or neglect, or is alive and has experienced serious abuse or neglect.
         cites: Thresholds, Threshold
         level: inform
         strength: must meet
@@ -1167,12 +1223,12 @@ reviews:
           - { fact: abuse, is: [known, suspected] }
           - any of: [{ fact: died }, { fact: adult-abuse-serious }]
       rough-sleeper:
-        name: Death of somebody known to sleep rough
+        name: Death of a person known to be sleeping rough
         rule: MK-E-06
-        says: The death in the area of somebody known to sleep rough always leads to a Safeguarding Adult Review, whatever else is or is not known.
+        says: A Safeguarding Adult Review must be carried out whenever a person known to be sleeping rough in the area has died.
         cites: Thresholds, Threshold
         level: refuse
-        assumed: No other outcome is open in such a case, not even that the rapid review has captured all the learning.
+        assumed: No other outcome is allowed in these cases, even if the rapid review has identified all the learning.
         strength: mandatory
         all of: [{ fact: died }, { fact: rough-sleeping }, { fact: place, is: our-area }]
     referral:
@@ -1195,43 +1251,51 @@ reviews:
           cites: Thresholds, Appendix 2
           level: refuse
     steps:
-      referral-form: { duty: Referral form sent to the MK Together Team, who: mk-together-team, done by referral: yes, rule: MK-F-15, limits: [{ rule: MK-H-01, within: 24 hours, of: professional-aware }] }
+      referral-form: { duty: Referral form sent to the MK Together Team, task: Send the referral form to the MK Together Team, done: Referral form received, who: mk-together-team, done by referral: yes, rule: MK-F-15, limits: [{ rule: MK-H-01, within: 24 hours, of: professional-aware }] }
       begin:
-        duty: Rapid review begun and the day 1 notices sent
-        event: the rapid review began
+        duty: Rapid review started and day 1 notifications sent
+        task: Start the rapid review and notify the panel
+        done: Rapid review started and panel notified
+        event: the rapid review started
         who: mk-together-team
         rule: MK-G-05
-        says: The MK Together Team begins the rapid review and tells the panel.
+        says: The MK Together Team starts the rapid review and informs the panel.
         cites: Thresholds, Appendix 2
         level: remind
         also carries: [MK-K-02, MK-K-03]
         tells: [lcrp, safeguarding-scrutineer, chair of review-group]
-        notice says: A rapid review has begun.
+        notice says: A rapid review has started.
         limits: [{ rule: MK-H-03, by: day 1, of: referral }]
       agency-information:
         duty: Agency information returned
-        event: the agencies' information was in
+        task: Send your agency's return
+        done: Return received
+        event: the agency information was received
         who: each involved agency
         rule: MK-L-02
         also carries: [MK-L-05]
-        answers: { return: Information returned, nothing-held: Nothing held, not-involved: Not involved }
+        answers: { return: Information returned, nothing-held: No information held, not-involved: Not involved }
         reminders: { rule: MK-L-02, rungs: [{ working days before: 2 }, { working days after: 1, tells: review-group, of the agency that owes it: yes }] }
         asks:
-          what-is-known: { name: What does your agency know?, hint: "Write it here, attach files such as an individual management review, or do both.", takes: text, for: return }
-          chronology: { name: "What did your agency do, and when?", hint: One entry for each contact or event. Leave it out if the other answer says it all., takes: chronology, for: return }
-        set by case: The documents set no day for agency information in an adult's case.
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files such as an individual management review, or do both.", takes: text, for: return }
+          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, for: return }
+        set by case: The policy does not set a deadline.
         day set by: mk-together-team
-      facilitate: { duty: Rapid review facilitated with the panel, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }] }
+      facilitate: { duty: Rapid review facilitated with the panel, task: Facilitate the rapid review with the panel, done: Rapid review facilitated, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }] }
       threshold-dispute:
-        decision: Whether a threshold is met that the partners disagree on
+        decision: Decision on a disputed threshold
+        task: Decide whether the disputed threshold is met
+        done: Decision on the disputed threshold recorded
         event: the panel decided on the threshold
         who: lcrp
         when: { any of: [{ fact: threshold-disputed }, { fact: other-threshold-disputed }] }
         rule: MK-J-02
-        options: { statutory-review: It meets that of a statutory review, learning-exercise: It meets that of a Collaborative Learning Exercise, neither: It meets neither }
+        options: { statutory-review: Meets the threshold for a statutory review, learning-exercise: Meets the threshold for a Collaborative Learning Exercise, neither: Does not meet either threshold }
         if they disagree: threshold
       recommendation:
-        decision: What kind of review the case needs
+        decision: Panel's recommendation
+        task: Record the panel's recommendation
+        done: Panel's recommendation recorded
         event: the panel made its recommendation
         who: lcrp
         after: [referral-form, begin]
@@ -1242,13 +1306,13 @@ reviews:
             says: An adult's rapid review is concluded within 15 working days of receipt, unless the panel extends it.
             cites: Thresholds, Appendix 2
             level: remind
-            assumed: The threshold document says 15 days. They are read as working days, because the handbook puts adults and children on one timetable.
+            assumed: The threshold document says 15 days. We have assumed working days, because the handbook uses one timetable for adults and children.
             within: 15 working days
             of: referral
             extension:
               by: lcrp
               rule: MK-H-09
-              says: Only the panel may extend the rapid review of an adult or of a domestic homicide. No limit is set.
+              says: Only the panel can extend the rapid review of an adult's case or a domestic homicide. There is no maximum extension.
               cites: Thresholds, Appendix 2
               level: refuse
         options:
@@ -1271,45 +1335,53 @@ reviews:
         if they disagree: threshold
         asks:
           reasons:
-            name: Why does the panel recommend this?
+            name: What are the reasons for the panel's recommendation?
             takes: text
             rule: MK-I-02
             says: The panel refers an adult's case for a Safeguarding Adult Review, a Collaborative Learning Exercise or no further action.
             cites: Thresholds, Appendix 2
             level: refuse
-          immediate-learning: { name: What must be learned at once?, hint: Say “none” if there is nothing., takes: text, rule: MK-I-08 }
-          good-practice: { name: What good practice can be shared?, hint: Say “none” if there is nothing., takes: text, rule: MK-G-06 }
-          why-complete: { name: Why is there nothing more to learn?, takes: text, for: learning-complete, rule: MK-I-06 }
+          immediate-learning: { name: What immediate learning needs to be implemented?, hint: Enter “none” if there is none., takes: text, rule: MK-I-08 }
+          good-practice: { name: What good practice can be shared?, hint: Enter “none” if there is none., takes: text, rule: MK-G-06 }
+          why-complete: { name: Why is there no further learning to be gained?, takes: text, for: learning-complete, rule: MK-I-06 }
       scrutineer:
-        endorsement: Scrutineer agrees or challenges
+        endorsement: Scrutineer's response
+        task: Agree or challenge the recommendation
+        done: Scrutineer's response recorded
         on: recommendation
         who: safeguarding-scrutineer
         rule: MK-I-07
         outcomes: { agrees: { name: Agrees, then: goes on }, challenges: { name: Challenges, then: goes back } }
         silence means: waits
-        asks: { challenge: { name: What do you challenge?, takes: text, for: challenges, rule: MK-I-07 } }
+        asks: { challenge: { name: What is your challenge?, takes: text, for: challenges, rule: MK-I-07 } }
         limits: [{ rule: MK-H-12, by: day 14, of: referral }]
       outcome-to-review-group:
         duty: Outcome passed to the Review Group
+        task: Send the outcome to the Review Group
+        done: Outcome sent to the Review Group
         who: mk-together-team
         after: [scrutineer, { recommendation: [sar, cle, learning-complete] }]
         rule: MK-G-10
         tells: review-group
-        notice says: A rapid review has an outcome.
+        notice says: A rapid review has reached an outcome.
         limits: [{ rule: MK-H-13, by: day 15, of: referral }]
-      log-copied: { duty: Rapid review log copied, who: mk-together-team, after: [scrutineer], rule: MK-K-06, tells: [chair of review-group], limits: [{ rule: MK-H-13, by: day 15, of: referral }] }
-      communications-and-legal: { duty: Communications and Legal told, who: mk-together-team, after: [scrutineer], rule: MK-K-07, tells: [MKCC Communications, MKCC Legal], limits: [{ rule: MK-H-13, by: day 15, of: referral }] }
+      log-copied: { duty: Rapid review log copied, task: Send a copy of the rapid review log, done: Rapid review log sent, who: mk-together-team, after: [scrutineer], rule: MK-K-06, tells: [chair of review-group], limits: [{ rule: MK-H-13, by: day 15, of: referral }] }
+      communications-and-legal: { duty: Communications and Legal teams notified, task: Notify the Communications and Legal teams, done: Communications and Legal teams notified, who: mk-together-team, after: [scrutineer], rule: MK-K-07, tells: [MKCC Communications, MKCC Legal], limits: [{ rule: MK-H-13, by: day 15, of: referral }] }
       reviewer:
         duty: Reviewer appointed
+        task: Appoint a reviewer
+        done: Reviewer appointed
         event: the reviewer was appointed
         who: mk-together-team
         after: [{ recommendation: sar }, outcome-to-review-group]
         rule: MK-B-09
         asks:
-          reviewer-independent: { name: Is the reviewer independent of every agency of the partnership?, takes: yes or no, personal: no, must be: yes, rule: MK-B-09 }
-          reviewer-qualified: { name: Does the reviewer have the experience and the qualifications?, takes: yes or no, personal: no, must be: yes, rule: MK-B-09 }
+          reviewer-independent: { name: Is the reviewer independent of all the partnership's agencies?, takes: yes or no, personal: no, must be: yes, rule: MK-B-09 }
+          reviewer-qualified: { name: Is the reviewer suitably experienced and qualified?, takes: yes or no, personal: no, must be: yes, rule: MK-B-09 }
       terms-of-reference:
         decision: Terms of reference
+        task: Agree the terms of reference
+        done: Terms of reference agreed
         event: the Review Group agreed the terms of reference
         who: review-group
         after: [{ recommendation: sar }, outcome-to-review-group]
@@ -1317,15 +1389,19 @@ reviews:
         options: { agreed: Agreed }
         if they disagree: not set
         asks:
-          model: { name: Which model is proportionate?, takes: text, rule: MK-G-13 }
+          model: { name: Which review model will be used?, takes: text, rule: MK-G-13 }
       review-work:
-        duty: Work on the review begun
-        event: work on the review began
+        duty: Work on the review started
+        task: Start work on the review
+        done: Work on the review started
+        event: work on the review started
         who: mk-together-team
         after: [{ terms-of-reference: agreed }, reviewer]
         rule: MK-G-13
       final-report:
         decision: Final report
+        task: Sign off the final report
+        done: Final report signed off
         event: the Review Group signed off the final report
         who: review-group
         after: [review-work]
@@ -1339,6 +1415,8 @@ reviews:
         if they disagree: not set
       action-plan:
         decision: Action plan
+        task: Sign off the action plan
+        done: Action plan decision recorded
         event: the Review Group signed off the action plan
         who: review-group
         after: [final-report]
@@ -1352,38 +1430,46 @@ reviews:
             takes: text
             for: no-actions
             rule: MK-G-11
-          smart: { name: "Does every action say exactly what is to be done, by whom, by when, and how you will know that it worked?", takes: yes or no, personal: no, for: signed-off, must be: yes, rule: MK-N-08 }
-      learning-bulletin: { duty: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11 }
+          smart: { name: "Does every action state what will be done, by whom, by when, and how its impact will be measured?", takes: yes or no, personal: no, for: signed-off, must be: yes, rule: MK-N-08 }
+      learning-bulletin: { duty: Learning bulletin completed, task: Complete the learning bulletin, done: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11 }
       learning:
         duty: Action plan handed to the Delivery Group
-        event: the action plan went to the Delivery Group
+        task: Hand over the action plan to the Delivery Group
+        done: Action plan handover recorded
+        event: the action plan was handed to the Delivery Group
         who: mk-together-team
         after: [action-plan, learning-bulletin]
         rule: MK-G-11
         also carries: [MK-N-02]
         tells: delivery
       progress-reported:
-        duty: Progress of the actions reported to the Assurance Group
+        duty: Progress on actions reported to the Assurance Group
+        task: Report progress on actions to the Assurance Group
+        done: Progress reported to the Assurance Group
         event: the Delivery Group reported on the actions
         who: delivery
         after: [{ action-plan: signed-off }, learning]
         rule: MK-N-04
         also carries: [MK-N-05]
         tells: assurance
-        set by case: The documents set no day for this.
+        set by case: The policy does not set a deadline.
       practice-tested:
-        decision: How it is tested that practice has improved
-        event: the Assurance Group decided what is tested
+        decision: Testing whether practice has improved
+        task: Decide how to test whether practice has improved
+        done: Approach to testing agreed
+        event: the Assurance Group decided what to test
         who: assurance
         after: [progress-reported]
         rule: MK-I-12
         options: { decided: Decided }
         if they disagree: not set
-        set by case: The documents set no day for this.
+        set by case: The policy does not set a deadline.
         asks:
-          what-is-tested: { name: "What is tested, and how?", takes: text, rule: MK-I-12 }
+          what-is-tested: { name: "What will be tested, and how?", takes: text, rule: MK-I-12 }
       partnership-considers:
-        decision: The partnership considers the report
+        decision: Partnership's consideration of the report
+        task: Consider the final report
+        done: Final report considered by the partnership
         event: the partnership considered the report
         who: mktsp
         after: [final-report]
@@ -1392,6 +1478,8 @@ reviews:
         if they disagree: not set
       publication:
         duty: Report published
+        task: Publish the report
+        done: Report published
         event: the report was published
         who: mk-together-team
         after: [partnership-considers]
@@ -1401,20 +1489,20 @@ reviews:
     name: Rapid Review (domestic homicide)
     concept: rapid review
     rule: MK-G-03
-    says: A domestic homicide is referred and rapidly reviewed before the review itself begins.
+    says: In a domestic homicide case, a referral and a rapid review come before the full review.
     cites: Thresholds, Appendix 3
     level: refuse
-    assumed: A rapid review is held for domestic homicides too. The threshold document has one, though the handbook names it for the other two only.
+    assumed: A rapid review is also held for domestic homicides. The threshold document requires one, although the handbook only mentions it for children and adults.
     for: { fact: domestic-death }
     tests:
       domestic-homicide:
         name: Domestic homicide
         rule: MK-E-07
         also carries: [MK-E-08]
-        says: Somebody aged 16 or over died, and a relative, an intimate partner or a member of the same household caused it or seems to have, by violence, abuse or neglect.
+        says: The death of a person aged 16 or over has, or appears to have, resulted from violence, abuse or neglect by a relative, an intimate partner or a member of the same household.
         cites: Thresholds, Threshold
         level: inform
-        assumed: A former partner counts as a partner. What is included counts as abuse by one of those three, and a suicide whoever abused them.
+        assumed: A partner includes a former partner. Coercive control, honour-based abuse and female genital mutilation count if a relative, partner or household member was responsible. A suicide counts regardless of who was responsible for the abuse.
         strength: must meet
         all of:
           - { fact: died }
@@ -1426,7 +1514,7 @@ reviews:
               - { fact: suicide-after-abuse }
     referral:
       rule: MK-F-05
-      says: Any partner or agency may refer a death that has not been notified yet, when it believes that there are important lessons for working together.
+      says: Any partner or agency may refer a death that has not already been notified, if it believes there are important lessons for inter-agency working.
       cites: Thresholds, Escalation of disagreement
       level: refuse
       facts: [subject, subject-name, born, died, died-on, looked-after, care-leaver, violent-death, by-whom, domestic-death, coercion, honour-based, suicide-after-abuse, professional-aware, dhr-route, other-threshold-disputed]
@@ -1435,58 +1523,66 @@ reviews:
         reason: { name: Why are you referring this case?, takes: text, rule: MK-F-10 }
         dhr-route: { rule: MK-F-05 }
         written-notice:
-          name: Have the police given notice in writing?
+          name: Have the police notified the partnership in writing?
           takes: yes or no
           personal: no
           when: { fact: dhr-route, is: police-notice }
           must be: yes
           rule: MK-F-04
-          says: The police tell the Community Safety Partnership in writing of a death that may be related to domestic abuse. That starts the review.
+          says: The police must inform the Community Safety Partnership in writing of a death that may be related to domestic abuse. This starts the review.
           cites: Thresholds, Escalation of disagreement
           level: refuse
         already-notified:
-          name: Has this death been notified already?
+          name: Has this death already been notified?
           takes: yes or no
           personal: no
           when: { fact: dhr-route, is: referral }
           must be: no
           rule: MK-F-05
-        lessons: { name: What lessons for working together may there be?, takes: text, when: { fact: dhr-route, is: referral }, rule: MK-F-05 }
+        lessons: { name: What lessons might there be for inter-agency working?, takes: text, when: { fact: dhr-route, is: referral }, rule: MK-F-05 }
     steps:
-      referral-form: { duty: Referral form sent to the MK Together Team, who: mk-together-team, done by referral: yes, rule: MK-F-15, limits: [{ rule: MK-H-01, within: 24 hours, of: professional-aware }] }
+      referral-form: { duty: Referral form sent to the MK Together Team, task: Send the referral form to the MK Together Team, done: Referral form received, who: mk-together-team, done by referral: yes, rule: MK-F-15, limits: [{ rule: MK-H-01, within: 24 hours, of: professional-aware }] }
       begin:
-        duty: Rapid review begun and the day 1 notices sent
-        event: the rapid review began
+        duty: Rapid review started and day 1 notifications sent
+        task: Start the rapid review and notify the panel
+        done: Rapid review started and panel notified
+        event: the rapid review started
         who: mk-together-team
         rule: MK-G-05
         also carries: [MK-K-02, MK-K-03]
         tells: [lcrp, safeguarding-scrutineer, chair of review-group, csp-chair]
-        notice says: A rapid review has begun.
+        notice says: A rapid review has started.
         limits: [{ rule: MK-H-03, by: day 1, of: referral }]
       agency-information:
         duty: Agency information returned
-        event: the agencies' information was in
+        task: Send your agency's return
+        done: Return received
+        event: the agency information was received
         who: each involved agency
         rule: MK-L-02
         also carries: [MK-L-05]
-        answers: { return: Information returned, nothing-held: Nothing held, not-involved: Not involved }
+        answers: { return: Information returned, nothing-held: No information held, not-involved: Not involved }
         reminders: { rule: MK-L-02, rungs: [{ working days before: 2 }, { working days after: 1, tells: review-group, of the agency that owes it: yes }] }
         asks:
-          what-is-known: { name: What does your agency know?, hint: "Write it here, attach files such as an individual management review, or do both.", takes: text, for: return }
-          chronology: { name: "What did your agency do, and when?", hint: One entry for each contact or event. Leave it out if the other answer says it all., takes: chronology, for: return }
-        set by case: The documents set no day for agency information in a domestic homicide.
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files such as an individual management review, or do both.", takes: text, for: return }
+          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, for: return }
+        set by case: The policy does not set a deadline.
         day set by: mk-together-team
-      facilitate: { duty: Rapid review facilitated with the panel, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }] }
+      facilitate: { duty: Rapid review facilitated with the panel, task: Facilitate the rapid review with the panel, done: Rapid review facilitated, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }] }
       threshold-dispute:
-        decision: Whether a threshold is met that the partners disagree on
+        decision: Decision on a disputed threshold
+        task: Decide whether the disputed threshold is met
+        done: Decision on the disputed threshold recorded
         event: the panel decided on the threshold
         who: lcrp
         when: { fact: other-threshold-disputed }
         rule: MK-J-02
-        options: { statutory-review: It meets that of a statutory review, learning-exercise: It meets that of a Collaborative Learning Exercise, neither: It meets neither }
+        options: { statutory-review: Meets the threshold for a statutory review, learning-exercise: Meets the threshold for a Collaborative Learning Exercise, neither: Does not meet either threshold }
         if they disagree: domestic-homicide-threshold
       recommendation:
-        decision: What kind of review the case needs
+        decision: Panel's recommendation
+        task: Record the panel's recommendation
+        done: Panel's recommendation recorded
         event: the panel made its recommendation
         who: lcrp
         after: [referral-form, begin]
@@ -1494,10 +1590,10 @@ reviews:
         limits:
           - { rule: MK-H-11, by: day 12, of: referral }
           - rule: MK-H-08
-            says: The rapid review of a domestic homicide is done within 15 working days of the referral, unless the panel extends it.
+            says: The rapid review of a domestic homicide is completed within 15 working days of the referral, unless the panel extends it.
             cites: Thresholds, Appendix 3
             level: remind
-            assumed: The threshold document says 15 days. They are read as working days, because the handbook puts all three kinds of case on one timetable.
+            assumed: The threshold document says 15 days. We have assumed working days, because the handbook uses one timetable for all three types of case.
             within: 15 working days
             of: referral
             extension: { by: lcrp, rule: MK-H-09 }
@@ -1508,46 +1604,52 @@ reviews:
         if they disagree: domestic-homicide-threshold
         asks:
           reasons:
-            name: Why does the panel recommend this?
+            name: What are the reasons for the panel's recommendation?
             takes: text
             rule: MK-I-03
-            says: The panel agrees whether there is to be a statutory review, or instead a Collaborative Learning Exercise, or nothing further.
+            says: The panel agrees whether to progress to a statutory review or a Collaborative Learning Exercise, or to take no further action.
             cites: Thresholds, Local Case Review Panel
             level: refuse
-            assumed: The panel also decides on domestic homicides. The chair of the Community Safety Partnership is told.
-          immediate-learning: { name: What must be learned at once?, hint: Say “none” if there is nothing., takes: text, rule: MK-I-08 }
-          good-practice: { name: What good practice can be shared?, hint: Say “none” if there is nothing., takes: text, rule: MK-G-06 }
+            assumed: The panel also makes the decision in domestic homicide cases. The chair of the Community Safety Partnership is informed.
+          immediate-learning: { name: What immediate learning needs to be implemented?, hint: Enter “none” if there is none., takes: text, rule: MK-I-08 }
+          good-practice: { name: What good practice can be shared?, hint: Enter “none” if there is none., takes: text, rule: MK-G-06 }
           parallel-reviews:
-            name: Which other reviews run beside this one?
+            name: Are any other reviews running in parallel? Give details
             takes: text
             rule: MK-G-07
-            says: In a domestic homicide the rapid review looks at reviews running beside it, at culture and race, and at the scope.
+            says: In a domestic homicide case, the rapid review considers parallel reviews, racial and cultural factors, and scope.
             cites: Thresholds, Appendix 3
             level: refuse
-          racial-and-cultural-factors: { name: Which racial and cultural factors matter?, takes: text, rule: MK-G-07 }
-          scope: { name: What should the review's scope be?, takes: text, rule: MK-G-07 }
+          racial-and-cultural-factors: { name: Which racial and cultural factors are relevant?, takes: text, rule: MK-G-07 }
+          scope: { name: What should the scope of the review be?, takes: text, rule: MK-G-07 }
       scrutineer:
-        endorsement: Scrutineer agrees or challenges
+        endorsement: Scrutineer's response
+        task: Agree or challenge the recommendation
+        done: Scrutineer's response recorded
         on: recommendation
         who: safeguarding-scrutineer
         rule: MK-I-07
         outcomes: { agrees: { name: Agrees, then: goes on }, challenges: { name: Challenges, then: goes back } }
         silence means: waits
-        asks: { challenge: { name: What do you challenge?, takes: text, for: challenges, rule: MK-I-07 } }
+        asks: { challenge: { name: What is your challenge?, takes: text, for: challenges, rule: MK-I-07 } }
         limits: [{ rule: MK-H-12, by: day 14, of: referral }]
       outcome-to-review-group:
         duty: Outcome passed to the Review Group
+        task: Send the outcome to the Review Group
+        done: Outcome sent to the Review Group
         who: mk-together-team
         after: [scrutineer, { recommendation: [dhr, cle] }]
         rule: MK-G-10
         tells: review-group
-        notice says: A rapid review has an outcome.
+        notice says: A rapid review has reached an outcome.
         limits: [{ rule: MK-H-13, by: day 15, of: referral }]
-      log-copied: { duty: Rapid review log copied, who: mk-together-team, after: [scrutineer], rule: MK-K-06, tells: [chair of review-group], limits: [{ rule: MK-H-13, by: day 15, of: referral }] }
-      communications-and-legal: { duty: Communications and Legal told, who: mk-together-team, after: [scrutineer], rule: MK-K-07, tells: [MKCC Communications, MKCC Legal], limits: [{ rule: MK-H-13, by: day 15, of: referral }] }
+      log-copied: { duty: Rapid review log copied, task: Send a copy of the rapid review log, done: Rapid review log sent, who: mk-together-team, after: [scrutineer], rule: MK-K-06, tells: [chair of review-group], limits: [{ rule: MK-H-13, by: day 15, of: referral }] }
+      communications-and-legal: { duty: Communications and Legal teams notified, task: Notify the Communications and Legal teams, done: Communications and Legal teams notified, who: mk-together-team, after: [scrutineer], rule: MK-K-07, tells: [MKCC Communications, MKCC Legal], limits: [{ rule: MK-H-13, by: day 15, of: referral }] }
       review-panel:
-        duty: Panel of the review confirmed
-        event: the review's panel was confirmed
+        duty: Review panel confirmed
+        task: Confirm the review panel
+        done: Review panel confirmed
+        event: the review panel was confirmed
         who: mk-together-team
         after: [{ recommendation: dhr }, outcome-to-review-group]
         rule: MK-A-28
@@ -1556,15 +1658,19 @@ reviews:
           coordinator-on-panel: { name: Is the Domestic Abuse Co-ordinator a member?, takes: yes or no, personal: no, must be: yes, rule: MK-A-28 }
       reviewer:
         duty: Reviewer appointed
+        task: Appoint a reviewer
+        done: Reviewer appointed
         event: the reviewer was appointed
         who: mk-together-team
         after: [{ recommendation: dhr }, outcome-to-review-group]
         rule: MK-B-09
         asks:
-          reviewer-independent: { name: Is the reviewer independent of every agency of the partnership?, takes: yes or no, personal: no, must be: yes, rule: MK-B-09 }
-          reviewer-qualified: { name: Does the reviewer have the experience and the qualifications?, takes: yes or no, personal: no, must be: yes, rule: MK-B-09 }
+          reviewer-independent: { name: Is the reviewer independent of all the partnership's agencies?, takes: yes or no, personal: no, must be: yes, rule: MK-B-09 }
+          reviewer-qualified: { name: Is the reviewer suitably experienced and qualified?, takes: yes or no, personal: no, must be: yes, rule: MK-B-09 }
       terms-of-reference:
         decision: Terms of reference
+        task: Agree the terms of reference
+        done: Terms of reference agreed
         event: the Review Group agreed the terms of reference
         who: review-group
         after: [{ recommendation: dhr }, outcome-to-review-group]
@@ -1572,15 +1678,19 @@ reviews:
         options: { agreed: Agreed }
         if they disagree: not set
         asks:
-          model: { name: Which model is proportionate?, takes: text, rule: MK-G-13 }
+          model: { name: Which review model will be used?, takes: text, rule: MK-G-13 }
       review-work:
-        duty: Work on the review begun
-        event: work on the review began
+        duty: Work on the review started
+        task: Start work on the review
+        done: Work on the review started
+        event: work on the review started
         who: mk-together-team
         after: [{ terms-of-reference: agreed }, reviewer, review-panel]
         rule: MK-G-13
       final-report:
         decision: Final report
+        task: Sign off the final report
+        done: Final report signed off
         event: the Review Group signed off the final report
         who: review-group
         after: [review-work]
@@ -1594,6 +1704,8 @@ reviews:
         if they disagree: not set
       action-plan:
         decision: Action plan
+        task: Sign off the action plan
+        done: Action plan decision recorded
         event: the Review Group signed off the action plan
         who: review-group
         after: [final-report]
@@ -1607,28 +1719,34 @@ reviews:
             takes: text
             for: no-actions
             rule: MK-G-11
-          smart: { name: "Does every action say exactly what is to be done, by whom, by when, and how you will know that it worked?", takes: yes or no, personal: no, for: signed-off, must be: yes, rule: MK-N-08 }
+          smart: { name: "Does every action state what will be done, by whom, by when, and how its impact will be measured?", takes: yes or no, personal: no, for: signed-off, must be: yes, rule: MK-N-08 }
           actions-with-dasp: { for: signed-off, rule: MK-N-06 }
-      learning-bulletin: { duty: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11 }
+      learning-bulletin: { duty: Learning bulletin completed, task: Complete the learning bulletin, done: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11 }
       learning:
         duty: Action plan handed to the Delivery Group
-        event: the action plan went to the Delivery Group
+        task: Hand over the action plan to the Delivery Group
+        done: Action plan handover recorded
+        event: the action plan was handed to the Delivery Group
         who: mk-together-team
         after: [action-plan, learning-bulletin]
         rule: MK-G-11
         also carries: [MK-N-02]
         tells: delivery
       progress-reported:
-        duty: Progress of the actions reported to the Assurance Group
+        duty: Progress on actions reported to the Assurance Group
+        task: Report progress on actions to the Assurance Group
+        done: Progress reported to the Assurance Group
         event: the Delivery Group reported on the actions
         who: delivery
         after: [{ action-plan: signed-off }, learning]
         rule: MK-N-04
         also carries: [MK-N-05]
         tells: assurance
-        set by case: The documents set no day for this.
+        set by case: The policy does not set a deadline.
       dasp-reports:
-        duty: Progress of the domestic abuse board's actions reported to the Delivery Group
+        duty: Progress on the domestic abuse board's actions reported to the Delivery Group
+        task: Report progress on the board's actions to the Delivery Group
+        done: Progress on the board's actions reported to the Delivery Group
         who: dasp-chair
         when: { fact: actions-with-dasp, if not known: no }
         after: [{ action-plan: signed-off }]
@@ -1637,20 +1755,24 @@ reviews:
         cites: Thresholds, Domestic Abuse Strategic Partnership Board
         level: remind
         tells: delivery
-        set by case: The documents set no day for this.
+        set by case: The policy does not set a deadline.
       practice-tested:
-        decision: How it is tested that practice has improved
-        event: the Assurance Group decided what is tested
+        decision: Testing whether practice has improved
+        task: Decide how to test whether practice has improved
+        done: Approach to testing agreed
+        event: the Assurance Group decided what to test
         who: assurance
         after: [progress-reported]
         rule: MK-I-12
         options: { decided: Decided }
         if they disagree: not set
-        set by case: The documents set no day for this.
+        set by case: The policy does not set a deadline.
         asks:
-          what-is-tested: { name: "What is tested, and how?", takes: text, rule: MK-I-12 }
+          what-is-tested: { name: "What will be tested, and how?", takes: text, rule: MK-I-12 }
       partnership-considers:
-        decision: The partnership considers the report
+        decision: Partnership's consideration of the report
+        task: Consider the final report
+        done: Final report considered by the partnership
         event: the partnership considered the report
         who: mktsp
         after: [final-report]
@@ -1659,6 +1781,8 @@ reviews:
         if they disagree: not set
       publication:
         duty: Report published
+        task: Publish the report
+        done: Report published
         event: the report was published
         who: mk-together-team
         after: [partnership-considers]
@@ -1668,15 +1792,15 @@ reviews:
     name: Collaborative Learning Exercise
     concept: learning exercise
     rule: MK-G-04
-    says: A Collaborative Learning Exercise goes from the referral to the Review Group and then to learning. There is no rapid review.
+    says: A referral for a Collaborative Learning Exercise goes directly to the Review Group, which identifies the learning. There is no rapid review.
     cites: Thresholds, Appendix 4
     level: refuse
     for: { fact: subject, is: [child, adult, both] }
     tests:
       learning-to-be-had:
-        name: Something to learn together
+        name: Threshold for a Collaborative Learning Exercise
         rule: MK-E-09
-        says: A near miss, a group's incident or situation that shows where to develop, or the partners' agreement that it is below the threshold and there is something to learn. Any one is enough.
+        says: The threshold is met if there was a near miss, if an incident or situation involving a group has identified areas for development, or if partners agree that there is an opportunity to learn from a case below the statutory threshold.
         cites: Thresholds, Threshold
         level: inform
         strength: must meet
@@ -1691,79 +1815,89 @@ reviews:
           name: Which member of the Review Group did you discuss it with?
           takes: short text
           rule: MK-F-08
-          says: A professional first discusses the case with their own agency's member of the Review Group, and refers it on the form when both agree.
+          says: The professional first discusses the case with their agency's representative on the Review Group. If they agree, the case is referred using the form.
           cites: Thresholds, Appendix 4
           level: refuse
-        group-member-agrees: { name: Does that member agree?, takes: yes or no, personal: no, must be: yes, rule: MK-F-08 }
+        group-member-agrees: { name: Do they agree with the referral?, takes: yes or no, personal: no, must be: yes, rule: MK-F-08 }
         statutory-instead:
-          name: Should it have been considered for a statutory review?
-          hint: If so, refer it to the Local Case Review Panel as a rapid review.
+          name: Should this case be considered for a statutory review instead?
+          hint: If so, refer it to the Local Case Review Panel for a rapid review.
           takes: yes or no
           personal: no
           must be: no
           rule: MK-F-09
-          says: What should have been considered for a statutory review is referred to the panel instead.
+          says: A case that should be considered for a statutory review is referred to the panel instead.
           cites: Thresholds, Appendix 4
           level: refuse
         threshold-disputed:
           rule: MK-E-10
-          says: A case on which the partners disagreed about the threshold for a serious incident notification or a Safeguarding Adult Review does not go to the Review Group, unless the Delegated or Lead Safeguarding Partners or the Community Safety Partnership direct it.
+          says: If partners have disagreed about the threshold for a serious incident notification or a Safeguarding Adult Review, the case must not be referred to the Review Group unless the Delegated or Lead Safeguarding Partners or the Community Safety Partnership direct it.
           cites: Thresholds, Purpose of a Collaborative Learning Exercise
           level: refuse
-          assumed: A disagreement on the threshold of a domestic homicide bars nothing.
+          assumed: A disagreement about the threshold for a domestic homicide review does not prevent a referral.
         directed-by: { when: { fact: threshold-disputed }, rule: MK-E-10 }
     steps:
       suitability:
-        decision: Whether the case suits the Review Group
-        event: the chair of the Review Group decided
+        decision: Suitability for the Review Group
+        task: Decide whether the case is suitable for the Review Group
+        done: Decision on suitability recorded
+        event: the chair of the Review Group made a decision
         who: chair of review-group
         rule: MK-I-09
-        says: The chair of the Review Group decides whether a case suits the group, and answers whoever referred it.
+        says: The chair of the Review Group decides whether a case is suitable for the group, and gives feedback to the referrer.
         cites: Thresholds, Appendix 4
         level: refuse
         options: { accepted: Accepted, declined: { name: Declined, counts as: no-further-action } }
         if they disagree: not set
         asks:
-          feedback: { name: What do you answer whoever referred it?, takes: text, rule: MK-I-09 }
+          feedback: { name: What is your feedback to the referrer?, takes: text, rule: MK-I-09 }
       referrer-answered:
-        duty: Whoever referred it told whether the group takes it
+        duty: Referrer notified of the decision
+        task: Notify the referrer of the decision
+        done: Referrer notified of the decision
         who: chair of review-group
         after: [suitability]
         rule: MK-K-10
-        says: The chair of the Review Group tells whoever referred a case what they decided.
+        says: The chair of the Review Group informs the referrer of their decision.
         cites: Thresholds, Appendix 4
         level: remind
         tells: the agency that referred
-        set by case: The documents set no day for this.
+        set by case: The policy does not set a deadline.
       referral-to-members:
         duty: Referral sent to the members of the Review Group
-        event: the members had the referral
+        task: Send the referral to Review Group members
+        done: Referral sent to Review Group members
+        event: the referral was sent to members
         who: mk-together-team
         after: [{ suitability: accepted }]
         rule: MK-G-12
-        says: An accepted referral goes to the members of the Review Group for their information. The group then holds a desktop exercise.
+        says: An accepted referral is sent to Review Group members to collate information. The group then carries out a desktop exercise.
         cites: Thresholds, Appendix 4
         level: refuse
         tells: review-group
-        notice says: A case was referred for a learning exercise.
+        notice says: A case has been referred for a learning exercise.
       agency-information:
         duty: Agency information returned
-        event: the agencies' information was in
+        task: Send your agency's return
+        done: Return received
+        event: the agency information was received
         who: each involved agency
         after: [{ suitability: accepted }]
         rule: MK-L-02
         also carries: [MK-L-05]
-        answers: { return: Information returned, nothing-held: Nothing held, not-involved: Not involved }
+        answers: { return: Information returned, nothing-held: No information held, not-involved: Not involved }
         reminders: { rule: MK-L-02, rungs: [{ working days before: 2 }, { working days after: 1, tells: review-group, of the agency that owes it: yes }] }
         asks:
-          what-is-known: { name: What does your agency know?, hint: "Write it here, attach files such as an individual management review, or do both.", takes: text, for: return }
-          chronology: { name: "What did your agency do, and when?", hint: One entry for each contact or event. Leave it out if the other answer says it all., takes: chronology, for: return }
-        set by case: The documents set no day for agency information in an exercise.
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files such as an individual management review, or do both.", takes: text, for: return }
+          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, for: return }
+        set by case: The policy does not set a deadline.
         day set by: mk-together-team
-      desktop-exercise: { duty: Desktop exercise held, event: the desktop exercise was held, who: review-group, after: [referral-to-members], rule: MK-G-12 }
+      desktop-exercise: { duty: Desktop exercise held, task: Hold the desktop exercise, done: Desktop exercise held, event: the desktop exercise was held, who: review-group, after: [referral-to-members], rule: MK-G-12 }
       learning:
         duty: Action plan handed to the Delivery Group
-        event: the action plan went to the Delivery Group
+        task: Hand over the action plan to the Delivery Group
+        done: Action plan handover recorded
+        event: the action plan was handed to the Delivery Group
         who: mk-together-team
         after: [desktop-exercise]
         rule: MK-N-09
@@ -1773,25 +1907,29 @@ reviews:
         answers: { plan: Handed over, no-plan: No plan was needed }
         tells: delivery
       progress-reported:
-        duty: Progress of the actions reported to the Assurance Group
+        duty: Progress on actions reported to the Assurance Group
+        task: Report progress on actions to the Assurance Group
+        done: Progress reported to the Assurance Group
         event: the Delivery Group reported on the actions
         who: delivery
         after: [{ learning: plan }]
         rule: MK-N-04
         also carries: [MK-N-05]
         tells: assurance
-        set by case: The documents set no day for this.
+        set by case: The policy does not set a deadline.
       practice-tested:
-        decision: How it is tested that practice has improved
-        event: the Assurance Group decided what is tested
+        decision: Testing whether practice has improved
+        task: Decide how to test whether practice has improved
+        done: Approach to testing agreed
+        event: the Assurance Group decided what to test
         who: assurance
         after: [progress-reported]
         rule: MK-I-12
         options: { decided: Decided }
         if they disagree: not set
-        set by case: The documents set no day for this.
+        set by case: The policy does not set a deadline.
         asks:
-          what-is-tested: { name: "What is tested, and how?", takes: text, rule: MK-I-12 }
+          what-is-tested: { name: "What will be tested, and how?", takes: text, rule: MK-I-12 }
 
   death-in-care:
     name: Notice of a death in care
@@ -1802,64 +1940,68 @@ reviews:
         - { fact: died }
         - any of:
             - all of: [{ fact: subject, is: [child, both] }, { fact: looked-after }]
-            - all of: [{ fact: care-leaver }, { born: born, on: died-on, under age: 25, words: The person was not yet 25 }]
-    otherwise: If the death may be for a review, refer it as a rapid review.
+            - all of: [{ fact: care-leaver }, { born: born, on: died-on, under age: 25, words: The person was under 25 }]
+    otherwise: If the death may need a review, refer it for a rapid review.
     tests: {}
     referral:
       rule: MK-E-04
       facts: [subject, subject-name, born, died, died-on, looked-after, care-leaver, abuse, place, normally-resident, council-aware]
 
   single-agency-learning:
-    name: Learning of a single agency
+    name: Single-agency learning
     concept: single-agency learning
     rule: MK-E-13
-    says: An agency that looks into a case by itself considers whether the threshold of a statutory review or of a Collaborative Learning Exercise is met.
+    says: An agency carrying out its own review must consider whether the threshold for a statutory review or a Collaborative Learning Exercise is met.
     cites: Thresholds, Single agency learning
     level: refuse
-    assumed: The agency that carries it out is named as involved, and its own chair or reviewer answers. Until then the learning is not finished.
+    assumed: The agency carrying out the review is recorded as involved, and its chair or reviewer responds. The case cannot be completed until they do.
     tests: {}
     referral:
       rule: MK-E-13
       facts: [subject, subject-name, born, abuse, council-aware, died, died-on, seriously-harmed, place, normally-resident, looked-after, care-leaver]
     steps:
       threshold-considered:
-        duty: Whether a threshold is met
+        duty: Thresholds considered
+        task: Confirm whether the case meets a threshold
+        done: Threshold response received
         event: the agency considered whether a threshold is met
         who: each involved agency
         rule: MK-E-13
-        answers: { statutory-review: That of a statutory review is met, learning-exercise: That of a Collaborative Learning Exercise is met, not-met: Neither is met }
+        answers: { statutory-review: Meets the threshold for a statutory review, learning-exercise: Meets the threshold for a Collaborative Learning Exercise, not-met: Does not meet either threshold }
         asks:
           of-value:
-            name: Can the partnership learn from it?
-            hint: Good practice, joint work, or anything else worth sharing.
+            name: Is any of the learning relevant to the partnership?
+            hint: For example, good practice or recommendations about joint working.
             takes: yes or no
             personal: no
             for: not-met
             rule: MK-F-13
-            says: Where no threshold is met, the agency considers whether the partnership can learn from it.
+            says: If no threshold is met, the agency must consider whether any of the learning is relevant to the partnership.
             cites: Thresholds, Single agency learning
             level: refuse
-        set by case: The documents set no day for this.
+        set by case: The policy does not set a deadline.
       presented:
         duty: Report presented to the Assurance Group
+        task: Present the report to the Assurance Group, if needed
+        done: Presentation to the Assurance Group recorded
         who: mk-together-team
         after: [threshold-considered]
-        answers: { presented: It was presented, not-needed: "A threshold is met, or it is of no value to the partnership" }
+        answers: { presented: Report presented, not-needed: "Not needed, because a threshold is met or the learning is not relevant to the partnership" }
         rule: MK-F-14
-        says: A single agency's report that is of value to the partnership is presented to the Assurance Group.
+        says: A single-agency report that is of value to the partnership is presented to the Assurance Group.
         cites: Thresholds, Single agency learning
         level: remind
         tells: assurance
-        set by case: The documents set no day for this.
+        set by case: The policy does not set a deadline.
 
   child-death-review:
     name: Child death review
     concept: child death review
     rule: MK-E-14
-    says: The Child Death Group reviews the death of every child who normally lives in Milton Keynes, also of one who dies abroad. It leaves out stillbirths and planned terminations within the law.
+    says: The Child Death Group reviews the deaths of all children normally resident in Milton Keynes, including those who die abroad. This excludes stillbirths and lawful planned terminations.
     cites: Handbook, Child Death terms of reference
     level: refuse
-    assumed: A death elsewhere in the United Kingdom, and that of a child who lives elsewhere, is reviewed here when the other partnership agrees.
+    assumed: If a child dies elsewhere in the United Kingdom, or normally lives in another area, the death is reviewed in Milton Keynes if the other partnership agrees.
     for:
       all of:
         - { fact: birth, is: live }
@@ -1872,47 +2014,55 @@ reviews:
       facts: [subject, subject-name, born, died, died-on, looked-after, birth, normally-resident, place-of-death, agreed-with-partnership, threshold-disputed]
     steps:
       modifiable-factors:
-        decision: Whether there were modifiable factors
-        event: the Child Death Group decided
+        decision: Modifiable factors
+        task: Record whether there were modifiable factors
+        done: Decision on modifiable factors recorded
+        event: the Child Death Group made its decision
         who: child-death
         rule: MK-G-18
         says: The Child Death Group determines whether there were factors that could be modified to reduce the risk of further deaths.
         cites: Handbook, Child Death terms of reference
         level: refuse
-        options: { found: There were, none-found: There were none }
+        options: { found: Modifiable factors identified, none-found: No modifiable factors identified }
         if they disagree: not set
 
   professional-difference:
     name: Professional difference
     concept: escalation
     rule: MK-J-05
-    says: Agencies resolve a professional difference in their own senior management, then through their representative on the partnership. Only then do the Lead Safeguarding Partners decide, with the scrutineer.
+    says: Agencies first try to resolve a professional difference through their own senior management, then through their representative on the partnership. If it is still unresolved, the Lead Safeguarding Partners decide, with the scrutineer.
     cites: Handbook, Escalation
     level: refuse
-    assumed: The MK Together Team records what senior management came to. No agency keeps the others from going on by saying nothing.
+    assumed: The MK Together Team records the outcome of senior management's discussions. Escalation can continue if an agency does not respond.
     tests: {}
     referral:
       rule: MK-J-05
       facts: [subject, threshold-disputed]
       asks:
-        difference: { name: What do the agencies differ about?, takes: text, rule: MK-J-05 }
+        difference: { name: What do the agencies disagree about?, takes: text, rule: MK-J-05 }
     steps:
       senior-management:
-        duty: Senior management tries to resolve it
-        event: the agencies' senior management had tried
+        duty: Resolution by senior management
+        task: Record whether senior management resolved the difference
+        done: Senior management outcome recorded
+        event: senior management considered the difference
         who: mk-together-team
         rule: MK-J-05
         answers: { resolved: Resolved, not-resolved: Not resolved }
       representative:
-        duty: Representatives on the partnership seek a solution
-        event: the representatives had tried
+        duty: Resolution by partnership representatives
+        task: Seek a resolution between partnership representatives
+        done: Partnership representatives' outcome recorded
+        event: the representatives considered the difference
         who: mktsp
         after: [{ senior-management: not-resolved }]
         rule: MK-J-05
         answers: { resolved: Resolved, not-resolved: Not resolved }
       decision:
-        decision: What the Lead Safeguarding Partners decide
-        event: the Lead Safeguarding Partners decided
+        decision: Lead Safeguarding Partners' decision
+        task: Record the Lead Safeguarding Partners' decision
+        done: Lead Safeguarding Partners' decision recorded
+        event: the Lead Safeguarding Partners made their decision
         who: lsp
         after: [{ representative: not-resolved }]
         rule: MK-J-05
@@ -1923,43 +2073,43 @@ reviews:
           scrutineer-heard: { name: Did the scrutineer take part?, takes: yes or no, personal: no, must be: yes, rule: MK-J-05 }
 
 papers:
-  child-chronology: { name: Chronology of all agencies, review: child-rapid-review, rule: MK-L-01, says: The MK Together Team collects and collates the information for every review., cites: "Thresholds, Role of the MK Together Team", level: inform, drawn from: agency-information, entries of: chronology, in order of: day }
-  adult-chronology: { name: Chronology of all agencies, review: adult-rapid-review, rule: MK-L-01, drawn from: agency-information, entries of: chronology, in order of: day }
-  death-chronology: { name: Chronology of all agencies, review: domestic-homicide-rapid-review, rule: MK-L-01, drawn from: agency-information, entries of: chronology, in order of: day }
-  exercise-chronology: { name: Chronology of all agencies, review: learning-exercise, rule: MK-L-01, drawn from: agency-information, entries of: chronology, in order of: day }
+  child-chronology: { name: Multi-agency chronology, review: child-rapid-review, rule: MK-L-01, says: The MK Together Team collects and collates the information for every review., cites: "Thresholds, Role of the MK Together Team", level: inform, drawn from: agency-information, entries of: chronology, in order of: day }
+  adult-chronology: { name: Multi-agency chronology, review: adult-rapid-review, rule: MK-L-01, drawn from: agency-information, entries of: chronology, in order of: day }
+  death-chronology: { name: Multi-agency chronology, review: domestic-homicide-rapid-review, rule: MK-L-01, drawn from: agency-information, entries of: chronology, in order of: day }
+  exercise-chronology: { name: Multi-agency chronology, review: learning-exercise, rule: MK-L-01, drawn from: agency-information, entries of: chronology, in order of: day }
 
-# Rules that bind no single step, and those of parts that carry several.
+# Rules that belong to no single step, and rules referred to by "also carries".
 rules:
   - rule: MK-K-01
     says: The serious incident notification goes to Ofsted and to the MK Together Team.
     cites: Thresholds, Appendix 1
     level: remind
   - rule: MK-K-02
-    says: The panel is told when a rapid review begins.
+    says: The panel is notified when a rapid review starts.
     cites: Thresholds, Appendix 1
     level: remind
   - rule: MK-K-09
-    says: The Secretary of State for Education and Ofsted are told of the death of a looked-after child or a young care leaver.
+    says: The Secretary of State for Education and Ofsted must be notified of the death of a looked-after child or a young care leaver.
     cites: Thresholds, Threshold
     level: remind
   - rule: MK-L-05
-    says: Agencies are asked for information, for chronologies and for individual management reviews.
+    says: Agencies are asked to provide information, chronologies and individual management reviews.
     cites: Handbook, Review terms of reference
     level: inform
   - rule: MK-N-01
-    says: After a review the Review Group agrees an action plan, so that what was recommended is taken forward.
+    says: After a review, the Review Group agrees an action plan to make sure that the recommendations are taken forward.
     cites: Thresholds, Review Group
     level: refuse
   - rule: MK-N-02
-    says: The Delivery Group takes the plan over. It carries out what agencies do together, and sees to it that each agency does its own part.
+    says: The Delivery Group takes ownership of the action plan. It carries out the multi-agency actions and makes sure that agencies complete their single-agency actions.
     cites: Thresholds, Delivery Group
     level: refuse
   - rule: MK-N-03
-    says: Members answer for the completion of their actions.
+    says: Members are held to account for completing their actions.
     cites: Thresholds, Delivery Group
     level: inform
   - rule: MK-N-05
-    says: The Assurance Group is told when action plans are complete.
+    says: The Assurance Group receives updates on the completion of action plans.
     cites: Thresholds, Assurance Group
     level: remind
   - rule: MK-N-06
@@ -1967,35 +2117,35 @@ rules:
     cites: Thresholds, Domestic Abuse Strategic Partnership Board
     level: warn
   - rule: MK-P-02
-    says: The national Panel has a copy of a child's final report before it is published.
+    says: The national Panel receives a copy of the final report of a child's review before it is published.
     cites: Handbook, Appendix 4
     level: refuse
   - rule: MK-E-08
-    says: Controlling or coercive behaviour, honour-based abuse, female genital mutilation, and the suicide of somebody known to have suffered domestic abuse are included.
+    says: This includes controlling or coercive behaviour, honour-based abuse, female genital mutilation, and the suicide of a person known to have experienced domestic abuse.
     cites: Thresholds, Threshold
     level: inform
   - rule: MK-C-07
-    says: The vote of a member who is not in the room is not recorded.
+    says: Votes are only recorded for members who attend in person.
     cites: Handbook, Health and Care Partnership terms of reference
     level: refuse
   - rule: MK-C-13
-    says: A deputy of a responsible authority's representative stands in for them, in the quorum and in the vote. A member and their deputy count once.
+    says: A deputy for a responsible authority's representative counts towards the quorum and can vote in their place. If both attend, they count as one.
     cites: Handbook, Community Safety Partnership terms of reference
     level: refuse
   - rule: MK-C-12
-    says: The safeguarding partners settle a dispute among themselves by a majority view where they can.
+    says: Where possible, the safeguarding partners resolve disputes between themselves by taking the majority view.
     cites: Handbook, Disputes and whistleblowing
     level: inform
   - rule: MK-K-03
-    says: The police, the integrated care board, the council, the scrutineer and the chair of the Review Group each get the day 1 notice.
+    says: The day 1 notification is sent to the police, the integrated care board, the council, the scrutineer and the chair of the Review Group.
     cites: Handbook, Appendix 4
     level: inform
   - rule: MK-E-18
-    says: Statutory reviews do not replace criminal, coronial or staff proceedings and blame nobody.
+    says: Statutory reviews do not replace criminal, coronial or HR investigations, and do not seek to blame individuals.
     cites: Thresholds, Purpose of a statutory review
     level: inform
   - rule: MK-E-03
-    says: Serious harm is grave or lasting impairment of a child's mental health or development.
+    says: Serious harm is serious or long-term impairment of a child's mental health or development.
     cites: Thresholds, Threshold
     level: inform
-    assumed: Physical impairment counts as well, as in the statutory wording.
+    assumed: Impairment of physical health is also included, as in the statutory definition.

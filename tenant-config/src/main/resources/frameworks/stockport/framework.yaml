@@ -1,5 +1,5 @@
-# The policy of Stockport's Learning and Improvement Panel, as data. It has no fixed clock, no quorum and no ladder of
-# disagreement, and says so: "not set" is what the document is silent on, and nothing stands in for it.
+# The policy of Stockport's Learning and Improvement Panel. The source document has no fixed deadlines, quorum or
+# escalation route. These are marked "not set", and no default is applied.
 
 partnership: stockport
 name: Stockport Safeguarding Children Board
@@ -15,7 +15,7 @@ documents:
 calendar:
   bank holidays: england-and-wales
   day of receipt: day 0
-  assumed: The policy counts no days. The setting only matters if the partnership adopts a limit.
+  assumed: The policy does not set any deadlines in days. This setting only applies if the partnership adds one.
 
 words:
   case reference: ST
@@ -59,7 +59,7 @@ facts:
   born: { name: Date of birth, takes: date }
   incident-at: { name: Date and time of death or critical incident, takes: date and time, event: the incident happened, personal: no }
   address: { name: Address, takes: short text }
-  current-location: { name: Where the child is now, takes: short text }
+  current-location: { name: Current location of the child, takes: short text }
   ofsted-told: { name: Ofsted has been notified, takes: yes or no, personal: no }
   sex: { name: Sex, one of: { male: Male, female: Female } }
   ethnic-group:
@@ -82,7 +82,7 @@ facts:
       black-african: African
       black-other: Any other Black background
       chinese: Chinese
-      other: Any other
+      other: Any other ethnic group
   immigration-status:
     name: Immigration status
     one of: { asylum-seeker: Asylum seeker, exceptional-leave: Exceptional leave to remain, refugee: Refugee status }
@@ -96,8 +96,8 @@ facts:
     takes: yes or no
     personal: no
   case-kind:
-    name: What kind of case it is
-    one of: { near-miss: A near miss, poor-practice: Poor practice with a poor outcome, complex-good: A complex case with a good outcome and strong joint work, good-practice: An example of good practice, other: Another kind }
+    name: Type of case
+    one of: { near-miss: A near miss, poor-practice: Poor practice with a poor outcome, complex-good: A complex case with a positive outcome and good multi-agency work, good-practice: An example of good practice, other: Another type of case }
     personal: no
 
 bodies:
@@ -105,7 +105,7 @@ bodies:
     name: Learning and Improvement Panel
     also called: [Standing Panel, Case Panel, Case Review Panel]
     rule: ST-A-01
-    says: The panel has five seats, for the Safeguarding Children Unit, Children's Social Care, the police, education and health.
+    says: The panel has five members, representing the Safeguarding Children Unit, Children's Social Care, the police, education and health.
     cites: Policy, Panel representation
     level: refuse
     seats:
@@ -117,7 +117,7 @@ bodies:
     chair:
       rule: ST-B-01
       also carries: [ST-B-02]
-      says: The Service Director chairs the panel for a case in which a Serious Case Review looks likely. The Head of Safeguarding chairs it for every other case.
+      says: The Service Director chairs the panel if a case is likely to meet the criteria for a Serious Case Review. Otherwise, the Head of Safeguarding chairs it.
       cites: Policy, Chair arrangements
       level: refuse
       by case:
@@ -131,7 +131,7 @@ bodies:
     name: Stockport Safeguarding Children Board
     also called: [SSCB]
     rule: ST-A-07
-    says: The Board hears what reviews have found, and Serious Case Reviews are signed off by it.
+    says: The Board receives the findings of reviews and signs off Serious Case Reviews.
     cites: Policy, Serious Case Reviews
     level: refuse
     assumed: The policy does not list the Board's members.
@@ -144,7 +144,7 @@ bodies:
   audit-and-monitoring:
     name: Audit and Monitoring Sub Group
     rule: ST-A-06
-    says: Sub groups of the Board take learning forward and follow action plans.
+    says: The Board's sub groups take forward learning and monitor action plans.
     cites: Policy, Process for Multi-Agency Learning Review
     level: refuse
     assumed: The policy does not list the sub groups' members.
@@ -168,25 +168,25 @@ reviews:
     name: Case referred to the panel
     concept: case consideration
     rule: ST-G-01
-    says: A case comes on Form A to the Head of Safeguarding, is circulated, goes to the panel, and then takes the way of a Serious Case Review or of a Multi-Agency Learning Review.
+    says: A case is referred to the Head of Safeguarding on Form A and circulated to the panel. The panel then considers whether a Serious Case Review or a Multi-Agency Learning Review is needed.
     cites: Policy, Learning and Improvement Panel
     level: refuse
-    for: { born: born, on: incident-at, under age: 18, words: The child was not yet 18, if not known: yes }
-    otherwise: This Board is for children. Refer an adult's case to the Safeguarding Adults Board.
+    for: { born: born, on: incident-at, under age: 18, words: The child was under 18, if not known: yes }
+    otherwise: This Board only considers children's cases. Refer an adult's case to the Safeguarding Adults Board.
     tests:
       serious-case-review:
         name: Criteria for a Serious Case Review
         rule: ST-E-01
-        says: The statutory criteria for a Serious Case Review apply. The policy does not set them out, so the person who looks says whether they are likely to be met.
+        says: The statutory criteria for a Serious Case Review apply. The policy does not set them out, so the person assessing the case records whether they are likely to be met.
         cites: Policy, Referrals
         level: inform
-        assumed: They have to be met for a Serious Case Review, and not for a case that is referred to the panel.
+        assumed: The criteria must be met for a Serious Case Review, but not for a referral to the panel.
         strength: have regard
         fact: scr-likely
       kinds-of-case:
-        name: Kinds of case to consider
+        name: Types of case to consider
         rule: ST-E-03
-        says: Near misses, poor practice with a poor outcome, and complex cases that went well are examples of cases to consider. Others may be.
+        says: Examples of cases to consider include near misses, poor practice with a poor outcome, and complex cases with a positive outcome. Other cases may also be referred.
         cites: Policy, Multi-Agency Learning Reviews
         level: inform
         strength: example
@@ -195,48 +195,48 @@ reviews:
       a-child:
         name: The child was under 18
         rule: ST-F-10
-        says: The child's age follows from the date of birth and the date of the incident.
+        says: The child's age is calculated from their date of birth and the date of the incident.
         cites: Policy, Referral form
         level: inform
         strength: have regard
         born: born
         on: incident-at
         under age: 18
-        words: The child was not yet 18
+        words: The child was under 18
     referral:
       event: Form A was received
       rule: ST-F-01
       also carries: [ST-F-02]
-      says: Any agency may refer a case to the Head of Safeguarding for the panel.
+      says: Any agency may refer a case to the Head of Safeguarding for the panel to consider.
       cites: Policy, Process for Multi-Agency Learning Review
       level: refuse
       facts: [also-known-as, born, incident-at, address, current-location, sex, scr-likely, case-kind]
       reason: ST-F-04
       asks:
         reason:
-          name: Why do you ask for a review?
+          name: Why are you requesting a review?
           takes: text
           rule: ST-F-04
-          says: The reason for asking for a review is highlighted.
+          says: The referral should highlight the reason for requesting a review.
           cites: Policy, Referral form
           level: refuse
         safeguarding-lead:
           name: Who is your agency's safeguarding lead?
           takes: short text
           rule: ST-F-03
-          says: A case comes with the view of the agency's safeguarding lead that agencies together would learn from a review.
+          says: A case should be referred if the agency's safeguarding lead considers that a review would promote multi-agency learning.
           cites: Policy, Multi-Agency Learning Reviews
           level: refuse
         lead-view: { name: What is the safeguarding lead's view?, takes: text, rule: ST-F-03 }
         significant-learning:
-          name: What significant learning does the case offer the network of agencies?
-          hint: Good practice counts.
+          name: What significant multi-agency learning could be gained from this case?
+          hint: This can include good practice.
           takes: text
           rule: ST-E-02
-          says: Every case referred identifies significant learning for the network of agencies, not for one agency alone.
+          says: Every referral must identify significant learning for the multi-agency network, rather than for a single agency.
           cites: Policy, Multi-Agency Learning Reviews
           level: refuse
-          assumed: A statement of learning is compulsory, and good practice counts as learning.
+          assumed: The referrer must describe the learning, which can include good practice.
         child-name:
           rule: ST-F-11
           says: The form records accurate details of the child and the family.
@@ -244,7 +244,7 @@ reviews:
           level: refuse
         ofsted-told:
           rule: ST-L-07
-          says: "Where the agency does not know whether Ofsted was told, the child's ethnic group or the immigration status, it says so."
+          says: The agency should state if it does not know the child's ethnic group or immigration status, or whether Ofsted has been notified.
           cites: Policy, Referral form
           level: warn
         ethnic-group: { rule: ST-L-07 }
@@ -257,16 +257,18 @@ reviews:
             born: { name: Date of birth, takes: date }
             relationship: { name: Relationship to the child, takes: short text }
             address: { name: Address, takes: short text }
-          or none: Nobody else is known
+          or none: No other family or household members are known
         incident-kind:
           rule: ST-F-09
-          says: The form says whether it was a death or a critical incident, and tells what happened.
+          says: The form records whether the case is a death or a critical incident, and gives an account of what happened.
           cites: "Policy, Referral form, section C"
           level: refuse
         summary: { name: What happened?, takes: text, rule: ST-F-09 }
     steps:
       circulated:
         duty: Details circulated to the panel
+        task: Circulate the details to the panel
+        done: Details circulated to the panel
         who: head-of-safeguarding
         rule: ST-G-10
         says: Panel members are sent the details before they meet.
@@ -274,19 +276,23 @@ reviews:
         level: remind
         also carries: [ST-K-03]
         tells: learning-and-improvement-panel
-        set by case: Before the next panel date. The policy sets no number of days.
+        set by case: Before the next panel meeting. The policy does not set a deadline.
       agency-reports-asked:
-        duty: Agency reports asked for
-        event: agency reports were asked for
+        duty: Agency reports requested
+        task: Request agency reports
+        done: Agency reports requested
+        event: agency reports were requested
         who: head-of-safeguarding
         when: { fact: scr-likely }
         rule: ST-G-04
-        says: When a Serious Case Review looks likely, the Head of Safeguarding asks for agency reports.
+        says: If the criteria for a Serious Case Review are likely to be met, the Head of Safeguarding requests agency reports.
         cites: Policy, Referrals
         level: remind
-        set by case: The policy sets no day for asking.
+        set by case: The policy does not set a deadline.
       agency-reports:
         duty: Agency reports returned
+        task: Send your agency's report
+        done: Agency report received
         who: each involved agency
         when: { fact: scr-likely }
         after: [agency-reports-asked]
@@ -295,25 +301,27 @@ reviews:
         cites: Policy, Referrals
         level: remind
         answers: { report: Report returned, not-involved: Not involved }
-        set by case: The Head of Safeguarding sets the day.
+        set by case: The Head of Safeguarding sets the deadline.
         day set by: head-of-safeguarding
       panel-decision:
-        decision: At what level a review is held
-        event: the panel decided
+        decision: Panel's decision on the level of review
+        task: Record the panel's decision
+        done: Panel's decision recorded
+        event: the panel made its decision
         who: learning-and-improvement-panel
         after: [circulated]
         rule: ST-I-01
-        says: The panel decides at what level a review is held.
+        says: The panel decides what level of review should be held.
         cites: Policy, Learning and Improvement Panel
         level: refuse
-        assumed: The policy does not list “no review”. It may be chosen, with the reason.
+        assumed: The policy does not list “no review” as an option. The panel may choose it if it gives a reason.
         limits:
           - rule: ST-D-01
-            says: The panel meets every two months on dates set ahead.
+            says: The panel meets every two months, on dates scheduled in advance.
             cites: Policy, Frequency
             level: remind
-            assumed: “Bi-monthly” means every two months. A case in which a Serious Case Review looks likely gets a panel outside that cycle.
-            set by case: The case goes to the next panel date.
+            assumed: “Bi-monthly” means every two months. An extra panel is convened if a case is likely to meet the criteria for a Serious Case Review.
+            set by case: The case is considered at the next panel meeting.
             day set by: [head-of-safeguarding, board-administrator]
         options:
           scr-consideration: { name: Serious Case Review consideration, counts as: statutory-review-considered }
@@ -323,26 +331,26 @@ reviews:
         if they disagree: not set
         asks:
           reasons:
-            name: Why did the panel decide this?
+            name: What are the reasons for the panel's decision?
             takes: text
             rule: ST-I-01
           new-learning:
-            name: Is there new learning?
+            name: What new learning could be gained?
             takes: text
             rule: ST-E-07
-            says: The panel considers whether there is new learning, and what response is timely and in proportion.
+            says: The panel considers whether there is new learning to be gained, and what response would be timely and proportionate.
             cites: Policy, Purpose
             level: warn
-          proportionate-response: { name: What response is in proportion?, takes: text, rule: ST-E-07 }
+          proportionate-response: { name: What response would be proportionate?, takes: text, rule: ST-E-07 }
           good-practice:
-            name: What good practice did the panel see?
+            name: What good practice did the panel identify?
             takes: text
             rule: ST-O-03
-            says: The panel looks for good practice in every review.
+            says: The panel aims to identify good practice in every review.
             cites: Policy, Purpose
             level: warn
           review-chair:
-            name: Who chairs the review?
+            name: Who will chair the review?
             takes: short text
             for: malr
             rule: ST-B-03
@@ -354,13 +362,13 @@ reviews:
             takes: text
             for: malr
             rule: ST-G-08
-            says: The panel's conclusion names the issues, the scope, the period under review and the meetings.
+            says: The panel's conclusion records the issues for the review, its scope, the period under review and the meeting dates.
             cites: "Policy, Referral form, conclusion"
             level: warn
           terms-of-reference: { name: What should the terms of reference cover?, takes: text, for: malr, rule: ST-G-08 }
           period-from:
             name: Start of the period under review
-            hint: Agencies' chronologies begin here.
+            hint: Agency chronologies will start from this date.
             takes: date
             for: malr
             personal: no
@@ -370,112 +378,128 @@ reviews:
             level: warn
           period-to: { name: End of the period under review, takes: date, for: malr, rule: ST-L-03, personal: no }
           first-meeting: { name: First meeting, takes: date, for: malr, rule: ST-G-08, personal: no }
-          second-meeting: { name: Second meeting, takes: date, or none: One meeting will do, for: malr, rule: ST-G-08, personal: no }
+          second-meeting: { name: Second meeting, takes: date, or none: Only one meeting is needed, for: malr, rule: ST-G-08, personal: no }
           method:
-            name: Which method was chosen?
-            one of: { systems-review: Systems review, root-cause-analysis: Root cause analysis, appreciative-inquiry: Appreciative inquiry, other: Another method }
+            name: Which methodology has the panel chosen?
+            one of: { systems-review: Systems review, root-cause-analysis: Root cause analysis, appreciative-inquiry: Appreciative inquiry, other: Another methodology }
             personal: no
             for: other-form
             rule: ST-I-04
       service-director-recommendation:
         decision: Service Director's recommendation
+        task: Make a recommendation to the Independent Chair
+        done: Recommendation made to the Independent Chair
         event: the Service Director made a recommendation
         who: service-director
         recommends: yes
         after: [{ panel-decision: scr-consideration }]
         rule: ST-I-02
-        says: Once the panel has met, the Independent Chair hears from the Service Director if the test is passed and a Serious Case Review needed.
+        says: After the panel meets, the Service Director recommends to the Independent Chair whether the criteria are met and a Serious Case Review is required.
         cites: Policy, Referrals
         level: refuse
         options:
           scr-required: { name: A Serious Case Review is required, counts as: statutory-review }
-          other-form: { name: "Not required, but a review in another form", counts as: learning-review }
+          other-form: { name: "Not required, but another form of review is recommended", counts as: learning-review }
           not-required: { name: Not required, counts as: no-further-action }
         if they disagree: not set
         asks:
-          reasons: { name: Why do you recommend this?, takes: text, rule: ST-I-02 }
-        set by case: The policy sets no day for the recommendation.
+          reasons: { name: What are the reasons for your recommendation?, takes: text, rule: ST-I-02 }
+        set by case: The policy does not set a deadline.
       chair-decision:
         decision: Independent Chair's decision
-        event: the Independent Chair decided
+        task: Decide whether to hold a Serious Case Review
+        done: Independent Chair's decision recorded
+        event: the Independent Chair made a decision
         who: board-chair
         after: [service-director-recommendation]
         rule: ST-I-03
         says: The Independent Chair scrutinises the panel's information and makes the final decision.
         cites: Policy, Referrals
         level: refuse
-        assumed: Serious Case Reviews and reviews in another form need the Independent Chair. A Multi-Agency Learning Review is the panel's own.
+        assumed: The Independent Chair's agreement is needed for a Serious Case Review or another form of review. The panel can decide on a Multi-Agency Learning Review itself.
         options:
           scr: { name: Serious Case Review, counts as: statutory-review }
           other-form: { name: Review in another form, counts as: learning-review }
           no-scr: { name: No Serious Case Review, counts as: no-further-action }
         if they disagree: not set
         asks:
-          reasons: { name: Why did you decide this?, takes: text, rule: ST-I-03 }
-        set by case: The policy sets no day for the decision.
+          reasons: { name: What are the reasons for your decision?, takes: text, rule: ST-I-03 }
+        set by case: The policy does not set a deadline.
       ofsted-and-panel-told:
-        duty: Ofsted and the national panel told of the review
+        duty: Ofsted and the national panel notified of the review
+        task: Notify Ofsted and the national panel
+        done: Ofsted and the national panel notified
         who: board-chair
         after: [{ chair-decision: scr }]
         rule: ST-K-01
-        says: The Independent Chair tells Ofsted and the national panel of a decision to hold a Serious Case Review.
+        says: The Independent Chair informs Ofsted and the national panel of a decision to hold a Serious Case Review.
         cites: Policy, Referrals
         level: remind
         tells: [ofsted, national-panel]
-        set by case: The policy sets no day for these notices.
+        set by case: The policy does not set a deadline.
       scr-commissioned:
         duty: Independent review commissioned
+        task: Commission the independent review
+        done: Independent review commissioned
         event: the independent review was commissioned
         who: board-chair
         after: [{ chair-decision: scr }]
         rule: ST-B-04
         also carries: [ST-G-02]
-        says: A Serious Case Review is commissioned from somebody independent, who leads it.
+        says: An independent person is commissioned to lead a Serious Case Review.
         cites: Policy, Serious Case Reviews
         level: refuse
-        assumed: Somebody who works for an agency of the Board is not independent.
+        assumed: A person who works for one of the Board's agencies is not independent.
         asks:
-          lead: { name: Who leads the review?, takes: short text, rule: ST-B-04 }
-          lead-independent: { name: Is the lead independent of every agency of the Board?, takes: yes or no, personal: no, must be: yes, rule: ST-B-04 }
-        set by case: The policy sets no day for commissioning.
+          lead: { name: Who will lead the review?, takes: short text, rule: ST-B-04 }
+          lead-independent: { name: Is the lead reviewer independent of all the Board's agencies?, takes: yes or no, personal: no, must be: yes, rule: ST-B-04 }
+        set by case: The policy does not set a deadline.
       scr-panel-agreed:
         duty: Serious Case Review panel agreed
-        event: the panel of the Serious Case Review was agreed
+        task: Agree the Serious Case Review panel
+        done: Serious Case Review panel agreed
+        event: the Serious Case Review panel was agreed
         who: board-chair
         after: [scr-commissioned]
         rule: ST-G-02
-        says: A Serious Case Review is commissioned, has its panel agreed, its method, times, terms of reference and interviews set, is carried out, signed off by the Board and considered for publication, in that order.
+        says: The stages of a Serious Case Review are, in order, commissioning, agreeing the panel, agreeing the methodology, timescales, terms of reference and interviews, the review itself, sign-off by the Board and considering publication.
         cites: Policy, Serious Case Reviews
         level: refuse
-        set by case: The policy sets no day for this.
+        set by case: The policy does not set a deadline.
       scr-scope-agreed:
-        duty: Method, times, terms of reference and interviews agreed
+        duty: Methodology, timescales, terms of reference and interviews agreed
+        task: Agree the scope of the review
+        done: Scope of the review agreed
         event: the scope of the Serious Case Review was agreed
         who: head-of-safeguarding
         after: [scr-panel-agreed]
         rule: ST-G-02
         asks:
-          scr-method: { name: Which method does the review use?, takes: text, rule: ST-G-02 }
+          scr-method: { name: Which methodology will the review use?, takes: text, rule: ST-G-02 }
           scr-terms: { name: What are the terms of reference?, takes: text, rule: ST-G-02 }
-          scr-interviews: { name: Who is interviewed?, takes: text, rule: ST-G-02 }
+          scr-interviews: { name: Who will be interviewed?, takes: text, rule: ST-G-02 }
         limits:
           - rule: ST-H-02
-            says: The panel of a Serious Case Review sets its timescales.
+            says: The Serious Case Review panel sets the timescales for the review.
             cites: Policy, Serious Case Reviews
             level: inform
-            set by case: The panel of the review sets the day.
+            set by case: The review panel sets the deadline.
             day set by: [board-chair, board-administrator]
       scr-conducted:
         duty: Serious Case Review carried out
+        task: Carry out the Serious Case Review
+        done: Serious Case Review carried out
         event: the Serious Case Review was carried out
         who: head-of-safeguarding
         after: [scr-scope-agreed]
         rule: ST-G-02
-        set by case: The panel of the review sets the day.
+        set by case: The review panel sets the deadline.
         day set by: [board-chair, board-administrator]
       scr-sign-off:
         decision: Sign-off of the Serious Case Review
-        event: the Board signed the review off
+        task: Decide whether to sign off the Serious Case Review
+        done: Sign-off decision recorded
+        event: the Board signed off the review
         who: safeguarding-board
         after: [scr-conducted]
         rule: ST-I-06
@@ -487,29 +511,35 @@ reviews:
           signed-off: { name: Signed off }
           not-signed-off: { name: Not signed off, counts as: not-signed-off }
         if they disagree: not set
-        set by case: The policy sets no day for the sign-off.
+        set by case: The policy does not set a deadline.
       scr-publication:
         duty: Publication considered
+        task: Consider publication
+        done: Publication considered
         who: board-chair
         after: [{ scr-sign-off: signed-off }]
         rule: ST-G-02
         asks:
-          publication: { name: Was it decided to publish?, takes: yes or no, personal: no, rule: ST-G-02 }
-          publication-reasons: { name: Why or why not?, takes: text, rule: ST-G-02 }
-        set by case: The policy sets no day for this.
+          publication: { name: Will the report be published?, takes: yes or no, personal: no, rule: ST-G-02 }
+          publication-reasons: { name: What are the reasons for this decision?, takes: text, rule: ST-G-02 }
+        set by case: The policy does not set a deadline.
       no-review-submitted:
         duty: Decision against a review submitted to the national panel
+        task: Submit the decision to the national panel
+        done: Decision submitted to the national panel
         who: board-chair
         after: [{ chair-decision: [no-scr, other-form] }]
         rule: ST-K-02
         says: A decision not to hold a Serious Case Review goes to the national panel for scrutiny.
         cites: Policy, Referrals
         level: remind
-        assumed: The Independent Chair submits it. The policy does not say who does.
+        assumed: The policy does not say who submits the decision. We have assumed it is the Independent Chair.
         tells: national-panel
-        set by case: The policy sets no day for submitting it.
+        set by case: The policy does not set a deadline.
       national-panel-scrutiny:
         endorsement: National panel's scrutiny
+        task: Record the national panel's response
+        done: National panel's response recorded
         on: chair-decision
         who: national-panel
         after: [{ chair-decision: [no-scr, other-form] }]
@@ -517,18 +547,20 @@ reviews:
         says: The national panel scrutinises a decision not to hold a Serious Case Review and may overturn it.
         cites: Policy, Referrals
         level: refuse
-        assumed: What it overturned is not decided again. The Independent Chair then decides on a Serious Case Review.
+        assumed: An overturned decision cannot be made again. The Independent Chair must then decide to hold a Serious Case Review.
         outcomes:
-          accepted: { name: Decision left as it is, then: goes on }
+          accepted: { name: Decision upheld, then: goes on }
           overturned: { name: Decision overturned, then: goes back, rules out: [no-scr, other-form] }
         silence means: waits
       method-endorsed:
-        endorsement: Independent Chair endorses the method
+        endorsement: Independent Chair's endorsement of the methodology
+        task: Consider whether to endorse the methodology
+        done: Independent Chair's response recorded
         on: panel-decision
         who: board-chair
         after: [{ panel-decision: other-form }]
         rule: ST-I-04
-        says: The panel chooses the method of a review in another form and the Independent Chair endorses it.
+        says: For another form of review, the panel chooses the methodology and the Independent Chair endorses it.
         cites: Policy, Referrals
         level: refuse
         outcomes:
@@ -537,36 +569,42 @@ reviews:
         silence means: waits
       other-review-started:
         duty: Review in another form started
+        task: Start the review
+        done: Review started
         who: head-of-safeguarding
         after: [{ method-endorsed: endorsed }]
         rule: ST-I-04
-        set by case: The policy sets no day for the start.
+        set by case: The policy does not set a deadline.
       agency-checks:
-        duty: Agency checks answered
-        event: the agency checks were answered
+        duty: Agency checks completed
+        task: Confirm whether your agency was involved
+        done: Agency check received
+        event: the agency checks were completed
         who: every agency
         after: [{ panel-decision: malr }]
         rule: ST-G-06
         also carries: [ST-L-01]
-        says: Once the panel has decided on a Multi-Agency Learning Review, every agency is checked with.
+        says: Once the panel has decided on a Multi-Agency Learning Review, checks are made with all agencies.
         cites: Policy, Process for Multi-Agency Learning Review
         level: refuse
         answers: { involved: Involved, not-involved: Not involved }
         involves: involved
         asks:
           representative:
-            name: Who represents your agency at the review?
-            hint: They look through what your agency holds and come prepared to talk about the case.
+            name: Who will represent your agency at the review?
+            hint: They should review your agency's case information and come prepared for an open discussion.
             takes: short text
             for: involved
             rule: ST-L-04
-            says: "Each agency that contributes names a representative, looks through what it holds and comes prepared."
+            says: Each contributing agency nominates a representative, reviews its case information and comes prepared for an open discussion.
             cites: Policy, Multi-Agency Learning Review
             level: warn
-        set by case: The panel sets the day case by case.
+        set by case: The panel sets the deadline for each case.
         day set by: [learning-and-improvement-panel, board-administrator]
       dates-circulated:
         duty: Dates, chronology template and terms of reference circulated
+        task: Circulate the dates, chronology template and terms of reference
+        done: Dates, chronology template and terms of reference circulated
         event: the dates were circulated
         who: board-administrator
         after: [{ panel-decision: malr }]
@@ -575,17 +613,19 @@ reviews:
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
         asks:
-          chronologies-by: { name: Chronologies are needed by, takes: date, personal: no, rule: ST-H-03 }
+          chronologies-by: { name: Due date for chronologies, takes: date, personal: no, rule: ST-H-03 }
         limits:
           - rule: ST-H-01
-            says: The panel sets the dates and timescales of a Multi-Agency Learning Review case by case.
+            says: The panel sets the dates and timescales for each Multi-Agency Learning Review.
             cites: Policy, Multi-Agency Learning Review
             level: inform
-            set by case: The panel sets the day case by case.
+            set by case: The panel sets the deadline for each case.
             day set by: [learning-and-improvement-panel, board-administrator]
       chronologies:
         duty: Chronologies returned
-        event: the chronologies were in
+        task: Send your agency's chronology
+        done: Chronology received
+        event: the chronologies were received
         who: each involved agency
         after: [dates-circulated]
         rule: ST-G-03
@@ -593,71 +633,79 @@ reviews:
         answers: { chronology: Chronology returned, not-involved: Not involved }
         asks:
           chronology:
-            name: What did your agency do, and when?
-            hint: One entry for each contact or event in the period under review.
+            name: Chronology of your agency's involvement
+            hint: Add an entry for each contact or event in the period under review.
             for: chronology
             rule: ST-L-02
             takes: chronology
             columns: { day: Date, event: What happened, source: Where it is recorded }
         limits:
           - rule: ST-H-03
-            says: The time for preparing a chronology comes from the dates that were circulated.
+            says: The deadline for chronologies is set when the review dates are circulated.
             cites: Policy, Process for Multi-Agency Learning Review
             level: inform
-            set by case: The day stands in the dates that were circulated.
+            set by case: The deadline is circulated with the review dates.
             day set by: board-administrator
       chronologies-combined:
         duty: Chronologies combined into one
+        task: Combine the chronologies
+        done: Chronologies combined
         event: the chronologies were combined
         who: board-administrator
         after: [dates-circulated]
         rule: ST-G-07
-        says: The agencies' chronologies are combined into one, which is the skeleton of the review.
+        says: Agency chronologies are combined to form the basis of the review.
         cites: Policy, Process for Multi-Agency Learning Review
         level: refuse
-        assumed: It does not wait for an agency that has not answered.
-        set by case: The policy sets no day for combining them.
+        assumed: The chronologies can be combined while some are outstanding.
+        set by case: The policy does not set a deadline.
       discussion:
         duty: Open discussion held
+        task: Hold the case discussion
+        done: Case discussion held
         event: the discussion was held
         who: head-of-safeguarding
         after: [chronologies-combined]
         rule: ST-G-03
-        says: A Multi-Agency Learning Review goes from its terms of reference to agency checks, chronologies, an open discussion, agreed findings, a report or summary, and action plans, in that order.
+        says: The stages of a Multi-Agency Learning Review are, in order, the terms of reference, agency checks, chronologies, an open discussion, agreed findings, a report or summary, and action plans.
         cites: Policy, Multi-Agency Learning Review
         level: refuse
-        set by case: The panel sets the day case by case.
+        set by case: The panel sets the deadline for each case.
         day set by: [learning-and-improvement-panel, board-administrator]
       findings:
         duty: Findings and recommendations agreed
+        task: Agree the findings and recommendations
+        done: Findings and recommendations agreed
         event: the findings were agreed
         who: head-of-safeguarding
         after: [discussion]
         rule: ST-I-07
         also carries: [ST-G-03, ST-G-09]
-        says: The panel of the Multi-Agency Learning Review agrees the key findings and recommendations.
+        says: The Multi-Agency Learning Review panel agrees the key findings and recommendations.
         cites: Policy, Multi-Agency Learning Review
         level: refuse
         answers: { review-report: Review report, case-summary: Case summary }
         asks:
           what-must-change:
-            name: Which practice must change?
+            name: What practice needs to change?
             takes: text
             rule: ST-N-04
-            says: Recommendations say what practice must change and how.
+            says: Recommendations set out what practice needs to change and how.
             cites: Policy, Process for Multi-Agency Learning Review
             level: refuse
           how: { name: How should it change?, takes: text, rule: ST-N-04 }
           panel-agreed:
-            name: Has the panel of the review agreed the findings and recommendations?
+            name: Has the review panel agreed the findings and recommendations?
             takes: yes or no
             personal: no
             must be: yes
             rule: ST-I-07
-        set by case: The panel sets the day case by case.
+        set by case: The panel sets the deadline for each case.
         day set by: [learning-and-improvement-panel, board-administrator]
       findings-reported:
         duty: Findings reported to the Board
+        task: Report the findings to the Board
+        done: Findings reported to the Board
         who: head-of-safeguarding
         after: [findings]
         rule: ST-K-04
@@ -665,50 +713,58 @@ reviews:
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
         tells: safeguarding-board
-        set by case: The policy sets no day for the report.
+        set by case: The policy does not set a deadline.
       action-plan-circulated:
         duty: Action plan circulated
+        task: Circulate the action plan
+        done: Action plan circulated
         who: performance-manager
         after: [findings]
         rule: ST-N-01
-        says: The Performance and Development Manager circulates the action plan to all agencies it concerns.
+        says: The Performance and Development Manager circulates the action plan to all relevant agencies.
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
         also carries: [ST-N-06]
         tells: [each agency concerned]
-        set by case: The policy sets no day for circulating it.
+        set by case: The policy does not set a deadline.
       plan-monitored:
-        duty: Progress of the action plan reported
+        duty: Progress on the action plan reported
+        task: Report progress on the action plan
+        done: Progress on the action plan reported
         who: audit-and-monitoring
         after: [action-plan-circulated]
         rule: ST-N-02
         also carries: [ST-N-03]
-        says: The Audit and Monitoring Sub Group monitors how far agencies are with their actions.
+        says: The Audit and Monitoring Sub Group monitors agencies' progress with their actions.
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
         tells: quality-assurance
-        set by case: The policy sets no day for this.
+        set by case: The policy does not set a deadline.
       board-told-of-progress:
-        duty: Board told how far the action plan is
+        duty: Board updated on the action plan
+        task: Update the Board on the action plan
+        done: Board updated on the action plan
         who: quality-assurance
         after: [plan-monitored]
         rule: ST-K-05
-        says: The Quality Assurance and Performance Sub Group tells the Board in its exception and highlight reports.
+        says: The Quality Assurance and Performance Sub Group updates the Board through exception and highlight reports.
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
         tells: safeguarding-board
-        set by case: The policy sets no day for this.
+        set by case: The policy does not set a deadline.
       learning-taken-forward:
         duty: Learning taken forward
+        task: Take forward the learning in your agency
+        done: Learning taken forward
         who: each involved agency
         after: [findings-reported]
         rule: ST-N-05
-        says: Agencies take the learning forward in their own organisation and in their training.
+        says: Agencies take forward the learning in their own organisations and training programmes.
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
         asks:
-          done-with-learning: { name: What has your agency done with the learning?, takes: text, rule: ST-N-05 }
-        set by case: The policy sets no day for this.
+          done-with-learning: { name: How has your agency taken forward the learning?, takes: text, rule: ST-N-05 }
+        set by case: The policy does not set a deadline.
 
 papers:
   referral-form:
@@ -718,7 +774,7 @@ papers:
     says: The referral form is confidential. Its contents are shared only with appropriate representatives of the panel or of the child death overview panel.
     cites: "Policy, Form A"
     level: refuse
-    assumed: Those are the members of the panel, the Safeguarding Children Unit that works for it, and the board's chair, who decides on what it recommends. Who sent the form keeps it.
+    assumed: This means the panel members, the Safeguarding Children Unit, which supports the panel, and the Board's chair, who decides on its recommendations. The referrer can still see their own form.
     drawn from: referral
     seen by: [{ who: learning-and-improvement-panel }, { who: head-of-safeguarding }, { who: board-administrator }, { who: board-chair }]
   combined-chronology:
@@ -735,7 +791,7 @@ rules:
     cites: Policy, Learning and Improvement Panel
     level: remind
   - rule: ST-N-03
-    says: "Progress is reported to the Quality Assurance and Performance Sub Group, which tells the Board."
+    says: Progress is reported to the Quality Assurance and Performance Sub Group, which updates the Board.
     cites: Policy, Process for Multi-Agency Learning Review
     level: remind
   - rule: ST-N-06
@@ -743,19 +799,19 @@ rules:
     cites: Policy, Process for Multi-Agency Learning Review
     level: remind
   - rule: ST-B-02
-    says: The Head of Safeguarding chairs the panel for every case in which no Serious Case Review looks likely.
+    says: The Head of Safeguarding chairs the panel if a case is unlikely to meet the criteria for a Serious Case Review.
     cites: Policy, Chair arrangements
     level: refuse
   - rule: ST-F-02
-    says: A referral comes on the panel's form, with a summary and the family's details.
+    says: Referrals are made on the panel's referral form, with a summary and the family's details.
     cites: Policy, Process for Multi-Agency Learning Review
     level: refuse
   - rule: ST-G-09
-    says: A Multi-Agency Learning Review ends in a review report or a case summary.
+    says: A Multi-Agency Learning Review concludes with a review report or a case summary.
     cites: Policy, Multi-Agency Learning Review
     level: refuse
   - rule: ST-L-01
-    says: Every agency says whether it was involved or not.
+    says: Every agency must confirm whether it has been involved in the case.
     cites: Policy, Process for Multi-Agency Learning Review
     level: remind
   - rule: ST-L-02
@@ -763,7 +819,7 @@ rules:
     cites: Policy, Process for Multi-Agency Learning Review
     level: remind
   - rule: ST-E-08
-    says: Multi-Agency Learning Reviews sit below Serious Case Reviews, are quick, and add to single-agency reviews without replacing them.
+    says: Multi-Agency Learning Reviews sit below Serious Case Reviews and should be conducted quickly. They are in addition to any single-agency reviews.
     cites: Policy, Multi-Agency Learning Reviews
     level: inform
   - rule: ST-P-01
@@ -774,7 +830,7 @@ rules:
     says: Families are not invited to take part in a Multi-Agency Learning Review.
     cites: Policy, Process for Multi-Agency Learning Review
     level: inform
-    assumed: Families are left out of these reviews only.
+    assumed: This applies only to Multi-Agency Learning Reviews.
   - rule: ST-D-02
     says: A Multi-Agency Learning Review generally takes one or two meetings.
     cites: Policy, Process for Multi-Agency Learning Review

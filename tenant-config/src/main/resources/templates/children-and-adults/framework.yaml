@@ -1,6 +1,6 @@
-# The national core for children, adults and domestic abuse deaths: what law and national guidance ask of every partnership in England, as known on 18 December 2026.
-# Where the choice is the partnership's own it says "not set". Where a source was not read in full, the rule warns instead
-# of refusing, and says what was assumed.
+# The national core for children, adults and domestic abuse deaths: what the law and national guidance require of every partnership in England, as at 18 December 2026.
+# Local choices are marked "not set". Where a source was not checked in full, the rule warns instead of refusing, and
+# states its assumption.
 
 partnership: new-partnership
 name: New partnership
@@ -22,7 +22,7 @@ documents:
 calendar:
   bank holidays: england-and-wales
   day of receipt: day 0
-  assumed: No national text defines a working day. Weekends and bank holidays are left out, and the first day counted is the day after.
+  assumed: National guidance does not define a working day. Weekends and bank holidays are excluded, and day 1 is the first working day after receipt.
 
 words:
   business unit: Business unit
@@ -65,21 +65,21 @@ facts:
   died: { name: The person died, takes: yes or no, personal: no }
   seriously-harmed:
     name: The person was seriously harmed
-    hint: Lasting harm to health or development counts, physical or mental. Somebody who recovers may still have been seriously harmed.
+    hint: This includes long-term impairment of physical or mental health, or of development. A person who recovers may still have been seriously harmed.
     takes: yes or no
     personal: no
   place: { name: Where it happened, one of: { our-area: In our area, elsewhere: Elsewhere in England, abroad: Outside England }, personal: no }
   lives-here: { name: Normally lives in our area, takes: yes or no, personal: no }
-  looked-after: { name: A child who was looked after by a council, takes: yes or no, personal: no }
-  care-leaver: { name: A care leaver, takes: yes or no, personal: no }
-  improvements: { name: "Shows improvements that are needed, new or known", takes: yes or no, personal: no }
-  recurring-themes: { name: Shows themes that keep coming back, takes: yes or no, personal: no }
+  looked-after: { name: The child was looked after by a local authority, takes: yes or no, personal: no }
+  care-leaver: { name: The person was a care leaver, takes: yes or no, personal: no }
+  improvements: { name: "The case highlights improvements that are needed, including any identified before", takes: yes or no, personal: no }
+  recurring-themes: { name: The case highlights recurrent themes, takes: yes or no, personal: no }
   working-together: { name: There is concern about how agencies worked together, takes: yes or no, personal: no }
-  panel-view: { name: The national Panel thinks that a local review fits better, takes: yes or no, personal: no }
-  care-needs: { name: An adult with needs for care and support, hint: It does not matter whether the council was meeting them., takes: yes or no, personal: no }
+  panel-view: { name: The national Panel has concluded that a local review may be more appropriate, takes: yes or no, personal: no }
+  care-needs: { name: The person is an adult with care and support needs, hint: This applies whether or not the council was meeting those needs., takes: yes or no, personal: no }
   close-person:
-    name: The death seems to come from violence, abuse or neglect by a relative, a present or former partner, or somebody of the household
-    hint: A suicide may count.
+    name: The death appears to have resulted from violence, abuse or neglect by a relative, a current or former partner, or a member of the same household
+    hint: This can include a death by suicide.
     takes: yes or no
     personal: no
 
@@ -101,7 +101,7 @@ bodies:
   adults-board:
     name: Safeguarding Adults Board
     rule: NA-S-04
-    says: The council, the integrated care board and the police are members of the Safeguarding Adults Board. The council appoints its chair after asking the others.
+    says: The council, the integrated care board and the police are members of the Safeguarding Adults Board. The council appoints the chair after consulting the other members.
     cites: "Care Act, schedule 2"
     level: refuse
     seats:
@@ -132,7 +132,7 @@ duties:
     duty: Yearly report published
     who: business-manager
     rule: NA-C-30
-    says: At least every 12 months the safeguarding partners publish what they did and how well it worked.
+    says: At least every 12 months, the safeguarding partners publish a report on what they have done and how effective it has been.
     cites: "Children Act, section 16G"
     level: remind
     every: 12 months
@@ -141,10 +141,10 @@ duties:
     duty: Arrangements scrutinised
     who: independent-scrutineer
     rule: NA-C-32
-    says: An independent person scrutinises how well the arrangements work.
+    says: An independent person scrutinises the effectiveness of the safeguarding arrangements.
     cites: "Children Act, section 16G"
     level: remind
-    assumed: The law names no interval. Once a year is taken.
+    assumed: The law does not say how often. We have assumed once a year.
     every: 12 months
     from the last time: yes
   adults-report:
@@ -152,20 +152,22 @@ duties:
     who: business-manager
     tells: [the council's chief executive and leader, the local policing body, the local Healthwatch, the chair of the health and wellbeing board]
     rule: NA-A-11
-    says: The annual report gives the findings of reviews, those still running, what was done about findings, and why one was not acted on.
+    says: The annual report sets out the findings of completed reviews, any ongoing reviews, the action taken on findings and the reasons for any decision not to act on one.
     cites: "Care Act, schedule 2"
     level: remind
-    assumed: It is due within 12 months of the last one. The law says as soon as feasible after the financial year.
+    assumed: The report is due within 12 months of the previous one. The law says as soon as is feasible after the end of the financial year.
     every: 12 months
     from the last time: yes
 
 case duties:
   care-death-notice:
     duty: Death of a looked-after child notified
+    task: Notify the national Panel of the looked-after child's death
+    done: National Panel notified of the looked-after child's death
     who: local-authority
     when: [{ fact: died }, { fact: looked-after }, { fact: abuse, is: neither }]
     rule: NA-C-05
-    says: The death of a looked-after child is notified to the national Panel whatever its cause, within 5 working days.
+    says: The national Panel must be notified within 5 working days when a looked-after child dies, whatever the cause.
     cites: Reporting
     level: refuse
     tells: national-panel
@@ -175,27 +177,29 @@ case duties:
     of: council-aware
   care-leaver-notice:
     duty: Death of a care leaver notified
+    task: Notify the Secretary of State and Ofsted of the care leaver's death
+    done: Secretary of State and Ofsted notified of the care leaver's death
     who: local-authority
-    when: [{ fact: died }, { fact: care-leaver }, { born: born, on: incident-on, under age: 25, words: The person was not yet 25 }]
+    when: [{ fact: died }, { fact: care-leaver }, { born: born, on: incident-on, under age: 25, words: The person was under 25 }]
     rule: NA-C-06
     says: The death of a care leaver under 25 is notified to the Secretary of State and Ofsted.
     cites: Working Together, chapter 5
     level: warn
-    assumed: Guidance asks for this, and the law does not. No day is set.
+    assumed: This is expected by guidance but not required by law. There is no deadline.
     tells: [education-secretary, ofsted]
     even when closed: yes
-    set by case: Guidance sets no day.
+    set by case: Guidance does not set a deadline.
 
 reviews:
   rapid-review:
     name: Rapid review of a child's case
     concept: rapid review
     rule: NA-C-10
-    says: A rapid review follows each notification of a serious incident, and there is none without one.
+    says: A rapid review follows every serious incident notification, and is only held where there has been a notification.
     cites: Panel
     level: refuse
     for: { born: born, on: incident-on, under age: 18, words: The person was a child, if not known: yes }
-    otherwise: Refer the death of a care leaver as a notice of a death, and another adult's case for a safeguarding adults review.
+    otherwise: For the death of a care leaver, use the notice of a death. Refer any other adult's case for a safeguarding adults review.
     tests:
       serious-incident:
         name: Serious incident
@@ -213,50 +217,56 @@ reviews:
     referral:
       event: the case was referred
       rule: NA-C-33
-      says: Whoever works with children tells the safeguarding partners of an incident that may need a review.
+      says: Anyone who works with children should inform the safeguarding partners of any incident that may need a review.
       cites: Working Together, chapter 5
       level: warn
-      assumed: Anybody of an agency may refer.
+      assumed: Anyone in an agency can make a referral.
       facts: [person-name, born, incident-on, council-aware, abuse, died, seriously-harmed, place, lives-here, looked-after]
     steps:
       panel-notified:
         duty: National Panel notified
+        task: Notify the national Panel
+        done: National Panel notified
         event: the national Panel was notified
         who: local-authority
         rule: NA-C-01
         tells: [national-panel, safeguarding-partners]
         limits:
           - rule: NA-C-02
-            says: The notification is due 5 working days after the local authority became aware.
+            says: The local authority must notify the national Panel within 5 working days of becoming aware of the incident.
             cites: Reporting
             level: remind
             within: 5 working days
             closed office days count: yes
             of: council-aware
       agency-facts:
-        duty: What the agency knows
+        duty: Agency returns
+        task: Send your agency's return
+        done: Return received
         who: each involved agency
         after: [panel-notified]
         rule: NA-C-29
-        says: The safeguarding partners may ask anybody for information for a review, and whoever is asked must give it.
+        says: The safeguarding partners can request information for a review from any person or organisation, and they must provide it.
         cites: "Children Act, section 16H"
         level: remind
-        answers: { given: Given, nothing-held: Nothing held }
-        set by case: The law sets no day. The partnership sets its own.
+        answers: { given: Given, nothing-held: No information held }
+        set by case: The law does not set a deadline. The partnership sets its own.
       decision:
-        decision: What the rapid review comes to
-        event: the safeguarding partners decided
+        decision: Rapid review decision
+        task: Record the decision
+        done: Decision recorded
+        event: the safeguarding partners made their decision
         who: safeguarding-partners
         after: [panel-notified]
         rule: NA-C-10
         options:
           local-review: { name: Local child safeguarding practice review, counts as: statutory-review }
-          other-learning: { name: Learning in another way, counts as: learning-review }
+          other-learning: { name: Alternative learning review, counts as: learning-review }
           none: { name: No further review, counts as: no-further-action }
         if they disagree: not set
         limits:
           - rule: NA-C-12
-            says: The rapid review is finished within 15 working days and sent to the national Panel at once.
+            says: The rapid review must be completed within 15 working days and sent to the national Panel immediately.
             cites: Panel
             level: remind
             assumed: The days run from the referral, when the safeguarding partners become aware. Some partnerships count from the notification.
@@ -266,101 +276,113 @@ reviews:
         asks:
           improvements:
             rule: NA-C-15
-            says: The safeguarding partners weigh improvements, recurring themes, how agencies worked together, and the view of the national Panel.
+            says: The safeguarding partners must take into account any improvements needed, recurrent themes, concerns about how agencies worked together and the view of the national Panel.
             cites: "Regulations, regulation 11"
             level: refuse
           recurring-themes: { rule: NA-C-15 }
           working-together: { rule: NA-C-15 }
           panel-view: { rule: NA-C-15 }
           what-happened:
-            name: "What happened, in brief?"
+            name: Briefly, what happened?
             takes: text
             rule: NA-C-14
-            says: A rapid review records the facts, present safety, what is learnt now, and the reasons for what was decided.
+            says: A rapid review records the facts, immediate safeguarding arrangements, any immediate learning and the reasons for the decision.
             cites: Panel
             level: warn
-            assumed: The national Panel's list of June 2025 has not been read. This one follows the list of 2019.
-          safe-now: { name: How is everybody concerned kept safe now?, takes: text, rule: NA-C-14 }
-          learnt: { name: "What has been learnt, and how will it spread?", takes: text, rule: NA-C-14 }
-          reasons: { name: Why was this decided?, takes: text, rule: NA-C-14 }
+            assumed: These questions follow the national Panel's 2019 guidance. They have not been checked against its June 2025 guidance.
+          safe-now: { name: What immediate safeguarding arrangements are in place for everyone involved?, takes: text, rule: NA-C-14 }
+          learnt: { name: "What learning has been identified, and how will it be shared?", takes: text, rule: NA-C-14 }
+          reasons: { name: What are the reasons for the decision?, takes: text, rule: NA-C-14 }
       outcome-sent:
         duty: Outcome sent to the national Panel
+        task: Send the outcome to the national Panel
+        done: Outcome sent to the national Panel
         event: the outcome was sent to the national Panel
         who: business-manager
         after: [decision]
         rule: NA-C-12
         tells: national-panel
-        set by case: At once. No number of days is set.
+        set by case: Immediately. No number of days is specified.
       reviewer-appointed:
         duty: Reviewer appointed
+        task: Appoint a reviewer
+        done: Reviewer appointed
         who: safeguarding-partners
         after: [{ decision: local-review }]
         rule: NA-C-18
         says: The safeguarding partners appoint the reviewer.
         cites: "Regulations, regulation 12"
         level: refuse
-        set by case: The law sets no day.
+        set by case: The law does not set a deadline.
       family-invited:
         duty: Family invited to take part
+        task: Invite the family to take part
+        done: Family invited to take part
         who: business-manager
         after: [{ decision: local-review }]
         rule: NA-C-22
-        says: Families, surviving children included, are invited to take part.
+        says: Families, including surviving children, are invited to contribute to the review.
         cites: Working Together, chapter 5
         level: warn
-        assumed: This is taken from an earlier edition, as partnerships repeat it.
-        set by case: Guidance sets no day.
+        assumed: This comes from an earlier edition of the guidance, as quoted in partnerships' own policies.
+        set by case: Guidance does not set a deadline.
       report:
-        duty: Report finished
-        event: the report was finished
+        duty: Report completed
+        task: Complete the report
+        done: Report completed
+        event: the report was completed
         who: business-manager
         after: [reviewer-appointed]
         rule: NA-C-21
-        says: The report sums up the improvements that are recommended and analyses the underlying reasons.
+        says: The report must include a summary of the recommended improvements and an analysis of any systemic or underlying reasons.
         cites: "Regulations, regulation 15"
         level: refuse
         asks:
           recommended: { name: What improvements does the report recommend?, takes: text, rule: NA-C-21 }
-          underlying: { name: What underlying reasons does it find?, takes: text, rule: NA-C-21 }
+          underlying: { name: What systemic or underlying reasons does the report identify?, takes: text, rule: NA-C-21 }
         set by case: In time for publication.
       report-sent:
         duty: Report sent to the Secretary of State and the national Panel
+        task: Send the report to the Secretary of State and the national Panel
+        done: Report sent to the Secretary of State and the national Panel
         event: the report was sent
         who: business-manager
         after: [report]
         rule: NA-C-25
-        says: The Secretary of State and the national Panel have the report at least 7 days before it is published.
+        says: The report must be sent to the Secretary of State and the national Panel at least 7 days before publication.
         cites: "Regulations, regulation 16"
         level: refuse
         tells: [education-secretary, national-panel]
         limits:
           - { rule: NA-C-25, at least: 7 days, before: publication }
           - rule: NA-C-26
-            says: Guidance asks for 7 working days before publication.
+            says: Guidance says the report should be sent at least 7 working days before publication.
             cites: Working Together, chapter 5
             level: warn
-            assumed: Keeping to working days keeps to both.
+            assumed: Allowing 7 working days meets both requirements.
             at least: 7 working days
             closed office days count: yes
             before: publication
       publication:
         duty: Report published
+        task: Publish the report
+        done: Report published
         event: the report was published
         who: business-manager
         after: [report-sent]
         rule: NA-C-27
-        says: The report is published, unless the safeguarding partners find that inappropriate. Then they publish the improvements that they see fit.
+        says: The report must be published unless the safeguarding partners consider it inappropriate. In that case, they must publish any information about the improvements that they consider appropriate.
         cites: "Children Act, section 16F"
         level: refuse
-        answers: { report: The report, improvements: The improvements alone }
+        answers: { report: The report, improvements: The improvements only }
         asks:
           why-not: { name: Why is it inappropriate to publish the report?, takes: text, for: improvements, rule: NA-C-27 }
         limits:
           - rule: NA-C-24
-            says: A local review is finished and published within 6 months.
+            says: A local review should be completed and published within 6 months.
             cites: Working Together, chapter 5
             level: remind
-            assumed: The months run from the decision to hold it.
+            assumed: The 6 months run from the decision to hold the review.
             within: 6 months
             of: decision
 
@@ -369,7 +391,7 @@ reviews:
     concept: notice of a death
     rule: NA-C-05
     for: [{ fact: died }, { any of: [{ fact: looked-after }, { fact: care-leaver }] }]
-    otherwise: Refer another child's case for a rapid review, and another adult's for a safeguarding adults review.
+    otherwise: Refer any other child's case for a rapid review, and any other adult's case for a safeguarding adults review.
     tests:
       looked-after-child:
         name: Death of a looked-after child
@@ -389,16 +411,16 @@ reviews:
     name: Safeguarding adults review
     concept: adult review
     rule: NA-A-03
-    says: The Board may review any case of an adult with needs for care and support.
+    says: The Board may review any case involving an adult with care and support needs.
     cites: "Care Act, section 44"
     level: refuse
     for: { born: born, on: incident-on, from age: 18, words: The person was an adult, if not known: yes }
     otherwise: Refer a child's case for a rapid review.
     tests:
       must-review:
-        name: A review must be held
+        name: Duty to hold a review
         rule: NA-A-01
-        says: The Board must hold a review when an adult with needs for care and support died of abuse or neglect, or lives and suffered serious abuse or neglect, and there is concern about how agencies worked together.
+        says: The Board must hold a review if an adult with care and support needs has died as a result of abuse or neglect, or is alive and has experienced serious abuse or neglect, and there is concern about how agencies worked together.
         cites: "Care Act, section 44"
         level: refuse
         strength: must meet
@@ -410,24 +432,28 @@ reviews:
     referral:
       event: the case was referred
       rule: NA-A-10
-      says: No national form or notification was found for adults.
+      says: We found no national referral form or notification requirement for adults' cases.
       cites: "Care Act, section 44"
       level: warn
-      assumed: Anybody of an agency may refer.
+      assumed: Anyone in an agency can make a referral.
       facts: [person-name, born, incident-on, abuse, died, seriously-harmed, care-needs, working-together]
     steps:
       agency-facts:
-        duty: What the agency knows
+        duty: Agency returns
+        task: Send your agency's return
+        done: Return received
         who: each involved agency
         rule: NA-A-04
-        says: Members of the Board co-operate in the review.
+        says: Members of the Board must co-operate with the review.
         cites: "Care Act, section 44"
         level: remind
-        answers: { given: Given, nothing-held: Nothing held }
-        set by case: The law sets no day. The partnership sets its own.
+        answers: { given: Given, nothing-held: No information held }
+        set by case: The law does not set a deadline. The partnership sets its own.
       decision:
-        decision: Whether to hold a safeguarding adults review
-        event: the Safeguarding Adults Board decided
+        decision: Safeguarding adults review decision
+        task: Record the decision
+        done: Decision recorded
+        event: the Safeguarding Adults Board made its decision
         who: adults-board
         rule: NA-A-01
         options:
@@ -437,41 +463,47 @@ reviews:
             when: { none of: { all of: [{ fact: care-needs }, { fact: working-together }, { fact: abuse, is: [known, suspected] }, { any of: [{ fact: died }, { fact: seriously-harmed }] }] } }
             counts as: no-further-action
         if they disagree: not set
-        set by case: The law sets no day. The partnership sets its own.
+        set by case: The law does not set a deadline. The partnership sets its own.
         asks:
-          reasons: { name: Why was this decided?, takes: text, rule: NA-A-01 }
+          reasons: { name: What are the reasons for the decision?, takes: text, rule: NA-A-01 }
       reviewer-appointed:
         duty: Reviewer appointed
+        task: Appoint a reviewer
+        done: Reviewer appointed
         who: adults-board
         after: [{ decision: adult-review }]
         rule: NA-A-07
-        says: The reviewer is independent of the case and of the agencies in it.
+        says: The reviewer should be independent of the case and of the agencies involved.
         cites: Care Act guidance
         level: warn
-        assumed: The guidance was read as boards repeat it.
+        assumed: This is based on the guidance as quoted in boards' own policies.
         asks:
-          independent: { name: Is the reviewer independent of the case and its agencies?, takes: yes or no, personal: no, must be: yes, rule: NA-A-07 }
-        set by case: The law sets no day.
+          independent: { name: Is the reviewer independent of the case and the agencies involved?, takes: yes or no, personal: no, must be: yes, rule: NA-A-07 }
+        set by case: The law does not set a deadline.
       family-invited:
-        duty: Adult or family told and invited
+        duty: Adult or family informed and invited to take part
+        task: Invite the adult or family to take part
+        done: Adult or family invited to take part
         who: business-manager
         after: [{ decision: adult-review }]
         rule: NA-A-08
-        says: The adult or the family is told and invited, with an advocate when they need one.
+        says: The adult or their family is informed and invited to take part, with an advocate if they need one.
         cites: Care Act guidance
         level: warn
-        assumed: The guidance was read as boards repeat it.
-        set by case: Guidance sets no day.
+        assumed: This is based on the guidance as quoted in boards' own policies.
+        set by case: Guidance does not set a deadline.
       report:
-        duty: Report finished
-        event: the report was finished
+        duty: Report completed
+        task: Complete the report
+        done: Report completed
+        event: the report was completed
         who: business-manager
         after: [reviewer-appointed]
         rule: NA-A-09
-        says: The aim is to finish within 6 months, with reasons when it takes longer.
+        says: The aim is to complete the review within 6 months. Reasons should be given if it takes longer.
         cites: Care Act guidance
         level: remind
-        assumed: The months run from the decision to hold the review.
+        assumed: The 6 months run from the decision to hold the review.
         limits: [{ rule: NA-A-09, within: 6 months, of: decision, target: yes }]
 
   domestic-abuse-review:
@@ -479,12 +511,12 @@ reviews:
     concept: domestic abuse death review
     rule: NA-S-06
     for: [{ fact: died }, { born: born, on: incident-on, from age: 16, words: The person was 16 or over, if not known: yes }]
-    otherwise: Refer a child's case for a rapid review, and that of an adult who lives for a safeguarding adults review.
+    otherwise: Refer a child's case for a rapid review. If an adult has not died, refer their case for a safeguarding adults review.
     tests:
       domestic-abuse-death:
         name: Domestic abuse related death
         rule: NA-D-01
-        says: Somebody of 16 or over died, or seems to have, from violence, abuse or neglect by a relative, a present or former partner, or somebody of the household.
+        says: The death of a person aged 16 or over has, or appears to have, resulted from violence, abuse or neglect by a relative, a current or former partner, or a member of the same household.
         cites: "Domestic Violence Act, section 9"
         level: refuse
         strength: must meet
@@ -495,28 +527,32 @@ reviews:
     referral:
       event: the death was referred
       rule: NA-D-04
-      says: The police tell the community safety partnership of the death in writing.
+      says: The police inform the community safety partnership of the death in writing.
       cites: Domestic abuse guidance
       level: warn
-      assumed: This is from the guidance of 2016. Others may refer too.
+      assumed: This comes from the 2016 guidance. Other agencies can also make a referral.
       facts: [person-name, born, incident-on, died, close-person]
     steps:
       scoping:
-        duty: Scoping review finished
-        event: the scoping review was finished
+        duty: Scoping review completed
+        task: Complete the scoping review
+        done: Scoping review completed
+        event: the scoping review was completed
         who: business-manager
         rule: NA-D-05
-        says: A scoping review comes first. It gathers early learning, the agencies, other reviews and the family's view.
+        says: A scoping review is carried out first. It identifies early learning, the agencies involved, any other reviews and the family's views.
         cites: Domestic abuse guidance
         level: warn
-        assumed: Only the headings of the guidance were read. No day is set.
+        assumed: This is based on the headings of the guidance only. No deadline is set.
         asks:
-          early-learning: { name: What has been learnt so far?, takes: text, rule: NA-D-05 }
-          family-view: { name: What is the family's view?, takes: text, rule: NA-D-05 }
-        set by case: The partnership sets its own day.
+          early-learning: { name: What early learning has been identified?, takes: text, rule: NA-D-05 }
+          family-view: { name: What are the family's views?, takes: text, rule: NA-D-05 }
+        set by case: The partnership sets its own deadline.
       decision:
-        decision: Whether to hold a full review
-        event: the community safety partnership decided
+        decision: Decision on a full review
+        task: Record the decision
+        done: Decision recorded
+        event: the community safety partnership made its decision
         who: community-safety
         after: [scoping]
         rule: NA-S-06
@@ -529,94 +565,104 @@ reviews:
             says: The decision is made within a month.
             cites: Domestic abuse guidance
             level: remind
-            assumed: The month is that of 2016, from the referral. The guidance of 2026 may set another.
+            assumed: The 2016 guidance allows one month from the referral. The 2026 guidance may set a different deadline.
             within: 1 month
             of: referral
         asks:
-          reasons: { name: Why was this decided?, takes: text, rule: NA-D-05 }
+          reasons: { name: What are the reasons for the decision?, takes: text, rule: NA-D-05 }
       home-office-told:
-        duty: Home Office told of the decision
+        duty: Home Office notified of the decision
+        task: Notify the Home Office of the decision
+        done: Home Office notified of the decision
         who: business-manager
         after: [decision]
         rule: NA-D-13
-        says: The Home Office is told whether there will be a review.
+        says: The Home Office is notified of the decision on whether to hold a review.
         cites: Domestic abuse guidance
         level: warn
-        assumed: No text was found that confirms this.
+        assumed: We could not find a source that confirms this.
         tells: home-office
-        set by case: No day was found.
+        set by case: We found no deadline in the guidance.
       report:
-        duty: Report finished
-        event: the report was finished
+        duty: Report completed
+        task: Complete the report
+        done: Report completed
+        event: the report was completed
         who: business-manager
         after: [{ decision: full-review }]
         rule: NA-D-09
         says: An independent chair and a panel carry out the review, and family and friends are central to it.
         cites: Domestic abuse guidance
         level: warn
-        assumed: The guidance was read as councils repeat it.
+        assumed: This is based on the guidance as quoted in councils' own policies.
         limits:
           - rule: NA-D-08
-            says: The review is finished within 6 months.
+            says: The review should be completed within 6 months.
             cites: Domestic abuse guidance
             level: remind
-            assumed: The months are those of 2016, from the decision. The guidance of 2026 may set others.
+            assumed: The 2016 guidance allows 6 months from the decision. The 2026 guidance may set a different deadline.
             within: 6 months
             of: decision
       commissioner-told:
         duty: Report sent to the Domestic Abuse Commissioner
+        task: Send the report to the Domestic Abuse Commissioner
+        done: Report sent to the Domestic Abuse Commissioner
         who: business-manager
         after: [report]
         rule: NA-D-11
-        says: The Domestic Abuse Commissioner has the report as soon as reasonably practicable.
+        says: The report must be sent to the Domestic Abuse Commissioner as soon as reasonably practicable.
         cites: "Domestic Violence Act, section 9"
         level: remind
         tells: abuse-commissioner
         set by case: As soon as reasonably practicable.
       quality-assured:
         duty: Quality assured by the Home Office
-        event: the Home Office had assured the quality
+        task: Obtain Home Office quality assurance
+        done: Report quality assured by the Home Office
+        event: the Home Office quality assured the report
         who: business-manager
         after: [report]
         rule: NA-D-10
-        says: The Home Office assures the quality of the report before it is published.
+        says: The Home Office quality assures the report before it is published.
         cites: Domestic abuse guidance
         level: warn
-        assumed: The guidance was read as councils repeat it.
+        assumed: This is based on the guidance as quoted in councils' own policies.
         tells: home-office
-        set by case: No day was found.
+        set by case: We found no deadline in the guidance.
       publication:
         duty: Report and summary published
+        task: Publish the report and summary
+        done: Report and summary published
         event: the report was published
         who: business-manager
         after: [quality-assured]
         rule: NA-D-12
-        says: The report and its summary are published without names.
+        says: The report and summary are anonymised before publication.
         cites: Domestic abuse guidance
         level: warn
-        assumed: The guidance was read as councils repeat it.
+        assumed: This is based on the guidance as quoted in councils' own policies.
         asks:
-          no-names: { name: Are the report and its summary without names?, takes: yes or no, personal: no, must be: yes, rule: NA-D-12 }
-        set by case: The guidance that was read sets no day.
+          no-names: { name: Have the report and summary been anonymised?, takes: yes or no, personal: no, must be: yes, rule: NA-D-12 }
+        set by case: We found no deadline in the guidance.
 
 rules:
   - rule: NA-C-08
-    says: The national Panel passes notifications on to the Department for Education and Ofsted. They need no notice of their own.
+    says: The national Panel shares notifications with the Department for Education and Ofsted, so they do not need to be notified separately.
     cites: Reporting
     level: inform
   - rule: NA-C-17
-    says: Meeting the criteria does not by itself compel a review. The decision and its reasons are local.
+    says: Meeting the criteria does not automatically mean that a review must be held. The safeguarding partners make the decision locally and give their reasons.
     cites: Working Together, chapter 5
     level: inform
   - rule: NA-C-23
-    says: A review is there to improve, and not to hold anybody to account.
+    says: The purpose of a review is to identify improvements, not to hold individuals or organisations to account.
     cites: "Children Act, section 16F"
     level: inform
   - rule: NA-C-28
-    says: What is published stays available for at least a year.
+    says: Published reports must remain available for at least one year.
     cites: "Regulations, regulation 17"
     level: inform
   - rule: NA-A-13
-    says: Findings of reviews stand in the annual report. Whether the review itself is published is a local choice.
+    says: The findings of reviews must be included in the annual report. The Board decides whether to publish the review itself.
     cites: "Care Act, schedule 2"
     level: inform

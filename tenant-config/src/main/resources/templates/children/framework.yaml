@@ -1,6 +1,6 @@
-# The national core for children: what law and national guidance ask of every partnership in England, as known on 18 December 2026.
-# Where the choice is the partnership's own it says "not set". Where a source was not read in full, the rule warns instead
-# of refusing, and says what was assumed.
+# The national core for children: what the law and national guidance require of every partnership in England, as at 18 December 2026.
+# Local choices are marked "not set". Where a source was not checked in full, the rule warns instead of refusing, and
+# states its assumption.
 
 partnership: new-partnership
 name: New partnership
@@ -18,7 +18,7 @@ documents:
 calendar:
   bank holidays: england-and-wales
   day of receipt: day 0
-  assumed: No national text defines a working day. Weekends and bank holidays are left out, and the first day counted is the day after.
+  assumed: National guidance does not define a working day. Weekends and bank holidays are excluded, and day 1 is the first working day after receipt.
 
 words:
   business unit: Business unit
@@ -57,17 +57,17 @@ facts:
   died: { name: The child died, takes: yes or no, personal: no }
   seriously-harmed:
     name: The child was seriously harmed
-    hint: Lasting harm to health or development counts, physical or mental. Somebody who recovers may still have been seriously harmed.
+    hint: This includes long-term impairment of physical or mental health, or of development. A person who recovers may still have been seriously harmed.
     takes: yes or no
     personal: no
   place: { name: Where it happened, one of: { our-area: In our area, elsewhere: Elsewhere in England, abroad: Outside England }, personal: no }
   lives-here: { name: Normally lives in our area, takes: yes or no, personal: no }
-  looked-after: { name: A child who was looked after by a council, takes: yes or no, personal: no }
-  care-leaver: { name: A care leaver, takes: yes or no, personal: no }
-  improvements: { name: "Shows improvements that are needed, new or known", takes: yes or no, personal: no }
-  recurring-themes: { name: Shows themes that keep coming back, takes: yes or no, personal: no }
+  looked-after: { name: The child was looked after by a local authority, takes: yes or no, personal: no }
+  care-leaver: { name: The person was a care leaver, takes: yes or no, personal: no }
+  improvements: { name: "The case highlights improvements that are needed, including any identified before", takes: yes or no, personal: no }
+  recurring-themes: { name: The case highlights recurrent themes, takes: yes or no, personal: no }
   working-together: { name: There is concern about how agencies worked together, takes: yes or no, personal: no }
-  panel-view: { name: The national Panel thinks that a local review fits better, takes: yes or no, personal: no }
+  panel-view: { name: The national Panel has concluded that a local review may be more appropriate, takes: yes or no, personal: no }
 
 bodies:
   safeguarding-partners:
@@ -90,7 +90,7 @@ duties:
     duty: Yearly report published
     who: business-manager
     rule: NA-C-30
-    says: At least every 12 months the safeguarding partners publish what they did and how well it worked.
+    says: At least every 12 months, the safeguarding partners publish a report on what they have done and how effective it has been.
     cites: "Children Act, section 16G"
     level: remind
     every: 12 months
@@ -99,20 +99,22 @@ duties:
     duty: Arrangements scrutinised
     who: independent-scrutineer
     rule: NA-C-32
-    says: An independent person scrutinises how well the arrangements work.
+    says: An independent person scrutinises the effectiveness of the safeguarding arrangements.
     cites: "Children Act, section 16G"
     level: remind
-    assumed: The law names no interval. Once a year is taken.
+    assumed: The law does not say how often. We have assumed once a year.
     every: 12 months
     from the last time: yes
 
 case duties:
   care-death-notice:
     duty: Death of a looked-after child notified
+    task: Notify the national Panel of the looked-after child's death
+    done: National Panel notified of the looked-after child's death
     who: local-authority
     when: [{ fact: died }, { fact: looked-after }, { fact: abuse, is: neither }]
     rule: NA-C-05
-    says: The death of a looked-after child is notified to the national Panel whatever its cause, within 5 working days.
+    says: The national Panel must be notified within 5 working days when a looked-after child dies, whatever the cause.
     cites: Reporting
     level: refuse
     tells: national-panel
@@ -122,27 +124,29 @@ case duties:
     of: council-aware
   care-leaver-notice:
     duty: Death of a care leaver notified
+    task: Notify the Secretary of State and Ofsted of the care leaver's death
+    done: Secretary of State and Ofsted notified of the care leaver's death
     who: local-authority
-    when: [{ fact: died }, { fact: care-leaver }, { born: born, on: incident-on, under age: 25, words: The person was not yet 25 }]
+    when: [{ fact: died }, { fact: care-leaver }, { born: born, on: incident-on, under age: 25, words: The person was under 25 }]
     rule: NA-C-06
     says: The death of a care leaver under 25 is notified to the Secretary of State and Ofsted.
     cites: Working Together, chapter 5
     level: warn
-    assumed: Guidance asks for this, and the law does not. No day is set.
+    assumed: This is expected by guidance but not required by law. There is no deadline.
     tells: [education-secretary, ofsted]
     even when closed: yes
-    set by case: Guidance sets no day.
+    set by case: Guidance does not set a deadline.
 
 reviews:
   rapid-review:
     name: Rapid review of a child's case
     concept: rapid review
     rule: NA-C-10
-    says: A rapid review follows each notification of a serious incident, and there is none without one.
+    says: A rapid review follows every serious incident notification, and is only held where there has been a notification.
     cites: Panel
     level: refuse
     for: { born: born, on: incident-on, under age: 18, words: The person was a child, if not known: yes }
-    otherwise: Refer the death of a care leaver as a notice of a death. An adult's case is for the Safeguarding Adults Board.
+    otherwise: For the death of a care leaver, use the notice of a death. Refer any other adult's case to the Safeguarding Adults Board.
     tests:
       serious-incident:
         name: Serious incident
@@ -160,50 +164,56 @@ reviews:
     referral:
       event: the case was referred
       rule: NA-C-33
-      says: Whoever works with children tells the safeguarding partners of an incident that may need a review.
+      says: Anyone who works with children should inform the safeguarding partners of any incident that may need a review.
       cites: Working Together, chapter 5
       level: warn
-      assumed: Anybody of an agency may refer.
+      assumed: Anyone in an agency can make a referral.
       facts: [person-name, born, incident-on, council-aware, abuse, died, seriously-harmed, place, lives-here, looked-after]
     steps:
       panel-notified:
         duty: National Panel notified
+        task: Notify the national Panel
+        done: National Panel notified
         event: the national Panel was notified
         who: local-authority
         rule: NA-C-01
         tells: [national-panel, safeguarding-partners]
         limits:
           - rule: NA-C-02
-            says: The notification is due 5 working days after the local authority became aware.
+            says: The local authority must notify the national Panel within 5 working days of becoming aware of the incident.
             cites: Reporting
             level: remind
             within: 5 working days
             closed office days count: yes
             of: council-aware
       agency-facts:
-        duty: What the agency knows
+        duty: Agency returns
+        task: Send your agency's return
+        done: Return received
         who: each involved agency
         after: [panel-notified]
         rule: NA-C-29
-        says: The safeguarding partners may ask anybody for information for a review, and whoever is asked must give it.
+        says: The safeguarding partners can request information for a review from any person or organisation, and they must provide it.
         cites: "Children Act, section 16H"
         level: remind
-        answers: { given: Given, nothing-held: Nothing held }
-        set by case: The law sets no day. The partnership sets its own.
+        answers: { given: Given, nothing-held: No information held }
+        set by case: The law does not set a deadline. The partnership sets its own.
       decision:
-        decision: What the rapid review comes to
-        event: the safeguarding partners decided
+        decision: Rapid review decision
+        task: Record the decision
+        done: Decision recorded
+        event: the safeguarding partners made their decision
         who: safeguarding-partners
         after: [panel-notified]
         rule: NA-C-10
         options:
           local-review: { name: Local child safeguarding practice review, counts as: statutory-review }
-          other-learning: { name: Learning in another way, counts as: learning-review }
+          other-learning: { name: Alternative learning review, counts as: learning-review }
           none: { name: No further review, counts as: no-further-action }
         if they disagree: not set
         limits:
           - rule: NA-C-12
-            says: The rapid review is finished within 15 working days and sent to the national Panel at once.
+            says: The rapid review must be completed within 15 working days and sent to the national Panel immediately.
             cites: Panel
             level: remind
             assumed: The days run from the referral, when the safeguarding partners become aware. Some partnerships count from the notification.
@@ -213,101 +223,113 @@ reviews:
         asks:
           improvements:
             rule: NA-C-15
-            says: The safeguarding partners weigh improvements, recurring themes, how agencies worked together, and the view of the national Panel.
+            says: The safeguarding partners must take into account any improvements needed, recurrent themes, concerns about how agencies worked together and the view of the national Panel.
             cites: "Regulations, regulation 11"
             level: refuse
           recurring-themes: { rule: NA-C-15 }
           working-together: { rule: NA-C-15 }
           panel-view: { rule: NA-C-15 }
           what-happened:
-            name: "What happened, in brief?"
+            name: Briefly, what happened?
             takes: text
             rule: NA-C-14
-            says: A rapid review records the facts, present safety, what is learnt now, and the reasons for what was decided.
+            says: A rapid review records the facts, immediate safeguarding arrangements, any immediate learning and the reasons for the decision.
             cites: Panel
             level: warn
-            assumed: The national Panel's list of June 2025 has not been read. This one follows the list of 2019.
-          safe-now: { name: How is everybody concerned kept safe now?, takes: text, rule: NA-C-14 }
-          learnt: { name: "What has been learnt, and how will it spread?", takes: text, rule: NA-C-14 }
-          reasons: { name: Why was this decided?, takes: text, rule: NA-C-14 }
+            assumed: These questions follow the national Panel's 2019 guidance. They have not been checked against its June 2025 guidance.
+          safe-now: { name: What immediate safeguarding arrangements are in place for everyone involved?, takes: text, rule: NA-C-14 }
+          learnt: { name: "What learning has been identified, and how will it be shared?", takes: text, rule: NA-C-14 }
+          reasons: { name: What are the reasons for the decision?, takes: text, rule: NA-C-14 }
       outcome-sent:
         duty: Outcome sent to the national Panel
+        task: Send the outcome to the national Panel
+        done: Outcome sent to the national Panel
         event: the outcome was sent to the national Panel
         who: business-manager
         after: [decision]
         rule: NA-C-12
         tells: national-panel
-        set by case: At once. No number of days is set.
+        set by case: Immediately. No number of days is specified.
       reviewer-appointed:
         duty: Reviewer appointed
+        task: Appoint a reviewer
+        done: Reviewer appointed
         who: safeguarding-partners
         after: [{ decision: local-review }]
         rule: NA-C-18
         says: The safeguarding partners appoint the reviewer.
         cites: "Regulations, regulation 12"
         level: refuse
-        set by case: The law sets no day.
+        set by case: The law does not set a deadline.
       family-invited:
         duty: Family invited to take part
+        task: Invite the family to take part
+        done: Family invited to take part
         who: business-manager
         after: [{ decision: local-review }]
         rule: NA-C-22
-        says: Families, surviving children included, are invited to take part.
+        says: Families, including surviving children, are invited to contribute to the review.
         cites: Working Together, chapter 5
         level: warn
-        assumed: This is taken from an earlier edition, as partnerships repeat it.
-        set by case: Guidance sets no day.
+        assumed: This comes from an earlier edition of the guidance, as quoted in partnerships' own policies.
+        set by case: Guidance does not set a deadline.
       report:
-        duty: Report finished
-        event: the report was finished
+        duty: Report completed
+        task: Complete the report
+        done: Report completed
+        event: the report was completed
         who: business-manager
         after: [reviewer-appointed]
         rule: NA-C-21
-        says: The report sums up the improvements that are recommended and analyses the underlying reasons.
+        says: The report must include a summary of the recommended improvements and an analysis of any systemic or underlying reasons.
         cites: "Regulations, regulation 15"
         level: refuse
         asks:
           recommended: { name: What improvements does the report recommend?, takes: text, rule: NA-C-21 }
-          underlying: { name: What underlying reasons does it find?, takes: text, rule: NA-C-21 }
+          underlying: { name: What systemic or underlying reasons does the report identify?, takes: text, rule: NA-C-21 }
         set by case: In time for publication.
       report-sent:
         duty: Report sent to the Secretary of State and the national Panel
+        task: Send the report to the Secretary of State and the national Panel
+        done: Report sent to the Secretary of State and the national Panel
         event: the report was sent
         who: business-manager
         after: [report]
         rule: NA-C-25
-        says: The Secretary of State and the national Panel have the report at least 7 days before it is published.
+        says: The report must be sent to the Secretary of State and the national Panel at least 7 days before publication.
         cites: "Regulations, regulation 16"
         level: refuse
         tells: [education-secretary, national-panel]
         limits:
           - { rule: NA-C-25, at least: 7 days, before: publication }
           - rule: NA-C-26
-            says: Guidance asks for 7 working days before publication.
+            says: Guidance says the report should be sent at least 7 working days before publication.
             cites: Working Together, chapter 5
             level: warn
-            assumed: Keeping to working days keeps to both.
+            assumed: Allowing 7 working days meets both requirements.
             at least: 7 working days
             closed office days count: yes
             before: publication
       publication:
         duty: Report published
+        task: Publish the report
+        done: Report published
         event: the report was published
         who: business-manager
         after: [report-sent]
         rule: NA-C-27
-        says: The report is published, unless the safeguarding partners find that inappropriate. Then they publish the improvements that they see fit.
+        says: The report must be published unless the safeguarding partners consider it inappropriate. In that case, they must publish any information about the improvements that they consider appropriate.
         cites: "Children Act, section 16F"
         level: refuse
-        answers: { report: The report, improvements: The improvements alone }
+        answers: { report: The report, improvements: The improvements only }
         asks:
           why-not: { name: Why is it inappropriate to publish the report?, takes: text, for: improvements, rule: NA-C-27 }
         limits:
           - rule: NA-C-24
-            says: A local review is finished and published within 6 months.
+            says: A local review should be completed and published within 6 months.
             cites: Working Together, chapter 5
             level: remind
-            assumed: The months run from the decision to hold it.
+            assumed: The 6 months run from the decision to hold the review.
             within: 6 months
             of: decision
 
@@ -316,7 +338,7 @@ reviews:
     concept: notice of a death
     rule: NA-C-05
     for: [{ fact: died }, { any of: [{ fact: looked-after }, { fact: care-leaver }] }]
-    otherwise: Refer another child's case for a rapid review.
+    otherwise: Refer any other child's case for a rapid review.
     tests:
       looked-after-child:
         name: Death of a looked-after child
@@ -334,18 +356,18 @@ reviews:
 
 rules:
   - rule: NA-C-08
-    says: The national Panel passes notifications on to the Department for Education and Ofsted. They need no notice of their own.
+    says: The national Panel shares notifications with the Department for Education and Ofsted, so they do not need to be notified separately.
     cites: Reporting
     level: inform
   - rule: NA-C-17
-    says: Meeting the criteria does not by itself compel a review. The decision and its reasons are local.
+    says: Meeting the criteria does not automatically mean that a review must be held. The safeguarding partners make the decision locally and give their reasons.
     cites: Working Together, chapter 5
     level: inform
   - rule: NA-C-23
-    says: A review is there to improve, and not to hold anybody to account.
+    says: The purpose of a review is to identify improvements, not to hold individuals or organisations to account.
     cites: "Children Act, section 16F"
     level: inform
   - rule: NA-C-28
-    says: What is published stays available for at least a year.
+    says: Published reports must remain available for at least one year.
     cites: "Regulations, regulation 17"
     level: inform

@@ -115,7 +115,7 @@ class PeopleIT extends BrowserTest {
     v.press("Continue");
     v.assertShows("What has to be answered first");
     v.press("Continue");
-    v.assertShows("Answer “Chairs a scrutiny committee of the council”");
+    v.assertShows("Answer “Chairs one of the council's scrutiny committees”");
     assertAccessible(page);
     screenshot(page, "people-declare");
     v.answer("ask-chairs-scrutiny", "yes");

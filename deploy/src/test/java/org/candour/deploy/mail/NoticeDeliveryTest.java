@@ -200,7 +200,7 @@ class NoticeDeliveryTest {
 
       MimeMessage[] all = green.getReceivedMessages();
       String council = to(all, "of-county-council");
-      assertTrue(council.contains("Agency summaries asked for"), council);
+      assertTrue(council.contains("Agency summaries requested"), council);
       assertTrue(council.contains("/p/kent/cases/" + reference), council);
       assertTrue(council.contains("Dear "), council);
       String police = to(all, "of-kent-police");

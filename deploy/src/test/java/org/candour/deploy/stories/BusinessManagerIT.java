@@ -82,12 +82,12 @@ class BusinessManagerIT extends AbstractUserStory {
 
   private void notifiesPeople(StoryUser grace) throws Exception {
     job("Tell people");
-    grace.follows("Rapid review begun and the day 1 notices sent");
+    grace.follows("Start the rapid review and notify the panel");
     grace.reads("Susan Bright", "Priya Nair");
     grace.presses("Send the notice");
     grace.reads("The notice is being sent");
     job("");
-    ReceivedEmail told = mailTo("susan-bright", reference, "A rapid review has begun.");
+    ReceivedEmail told = mailTo("susan-bright", reference, "A rapid review has started.");
     assertFalse(told.has("Hawthorn"), told.text());
   }
 
@@ -224,7 +224,7 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.followsTo("/cases/" + reference);
     job("History");
     grace.followsTo("/history");
-    grace.reads("Scrutineer agrees");
+    grace.reads("Scrutineer's response");
     job("");
     grace.followsTo("/steps");
     grace.reads("Outcome passed to the Review Group");

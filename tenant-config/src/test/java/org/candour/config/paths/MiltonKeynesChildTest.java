@@ -69,7 +69,7 @@ class MiltonKeynesChildTest {
       path.on("2026-03-09")
           .by("nurse")
           .does(path.returned("agency-information", "mkuh", "nothing-held"));
-      assertEquals(Map.of("mkuh", "Nothing held"), path.step("agency-information").byAgency());
+      assertEquals(Map.of("mkuh", "No information held"), path.step("agency-information").byAgency());
       assertEquals(State.OPEN, path.step("agency-information").state());
     }
 
@@ -168,7 +168,7 @@ class MiltonKeynesChildTest {
                   "detective-inspector");
       String refused =
           path.refused(path.decides("lcrp", meeting, "recommendation", "lcspr", Map.of(), ayes()));
-      assertTrue(refused.contains("What must be learned at once?"), refused);
+      assertTrue(refused.contains("What immediate learning needs to be implemented?"), refused);
       assertTrue(refused.contains("What good practice can be shared?"), refused);
     }
   }
