@@ -67,7 +67,8 @@ class NewerVersionTest {
 
     assertThat(published(dudley)).isEqualTo(before);
     Offer offer = offer(dudley, ANN).orElseThrow();
-    assertThat(offer.changes()).anyMatch(change -> change.is().contains("Does the attached review"));
+    assertThat(offer.changes())
+        .anyMatch(change -> change.is().contains("Does the attached review"));
     assertThat(offer.update().conflicts()).isEmpty();
     assertThat(begin(dudley, ANN, newest + 1)).isInstanceOf(Outcome.Refused.class);
 

@@ -78,7 +78,7 @@ public record ThreeWayMerge(String text, List<Conflict> clashes) {
       }
     }
     return new ThreeWayMerge(
-        YamlEdits.apply(newest.yaml(), nonConflicting), List.copyOf(clashes.values()));
+        BatchEditor.apply(newest, nonConflicting), List.copyOf(clashes.values()));
   }
 
   private static Conflict clash(String at, YamlLayout newest, YamlLayout yamlLayout) {

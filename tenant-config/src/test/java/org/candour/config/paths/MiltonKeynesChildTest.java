@@ -69,7 +69,8 @@ class MiltonKeynesChildTest {
       path.on("2026-03-09")
           .by("nurse")
           .does(path.returned("agency-information", "mkuh", "nothing-held"));
-      assertEquals(Map.of("mkuh", "No information held"), path.step("agency-information").byAgency());
+      assertEquals(
+          Map.of("mkuh", "No information held"), path.step("agency-information").byAgency());
       assertEquals(State.OPEN, path.step("agency-information").state());
     }
 
