@@ -2725,6 +2725,62 @@ paths:
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/chronology:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getChronology
+      tags: [cases]
+      summary: Get the agencies' chronologies, merged in date order
+      description: Includes the returns that the caller can read, from every review in the case.
+      responses:
+        "200":
+          description: The events, earliest first. Undated events come last.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/MergedChronology" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/chronology/word:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getChronologyDocument
+      tags: [cases]
+      summary: Download the merged chronology for Word
+      description: Recorded in the access log.
+      responses:
+        "200":
+          description: A Word document, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/chronology/excel:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getChronologyWorkbook
+      tags: [cases]
+      summary: Download the merged chronology for Excel
+      description: Recorded in the access log.
+      responses:
+        "200":
+          description: An Excel workbook, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/cases/{reference}/family:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -6198,6 +6254,32 @@ components:
         name: { type: string, description: "Their name, or a description if it is not known." }
         relationship: { type: string, description: "Their relationship to the subject, as text." }
         details: { type: array, items: { $ref: "#/components/schemas/Fact" } }
+    MergedChronology:
+      type: object
+      required: [headline, complete, events]
+      additionalProperties: false
+      properties:
+        headline: { type: string, description: "How long before the incident the subject was last seen, or else the totals." }
+        complete: { type: boolean, description: Whether the caller can read every chronology that has been sent. }
+        incident: { type: string, format: date }
+        events: { type: array, items: { $ref: "#/components/schemas/MergedChronologyEvent" } }
+    MergedChronologyEvent:
+      type: object
+      required: [agencyName, date, time, source, event, response, comments, keyEvent, mentions]
+      additionalProperties: false
+      properties:
+        agency: { type: string, description: The id of the agency or named organisation. }
+        agencyName: { type: string }
+        earliestDay: { type: string, format: date, description: "The date, or the first possible day of a partial date." }
+        date: { type: string, description: The date as text. }
+        time: { type: string }
+        source: { type: string }
+        event: { type: string }
+        response: { type: string }
+        comments: { type: array, items: { type: string }, description: "The policy's own columns, each with its heading." }
+        subjectSeen: { type: boolean, description: Absent if the agency did not say. }
+        keyEvent: { type: boolean }
+        mentions: { type: array, items: { type: string }, description: The ids of the family members whose first name is in the text. }
     GenogramOmission:
       type: object
       description: A person or relationship that the genogram does not show.

@@ -185,11 +185,11 @@ class CorrectionsIT extends BrowserTest {
             "place", "our-area");
     String aCase = v.refers("child-rapid-review", "tvp", BrowserUser.weekdaysAgo(3), facts);
     page.locator("a:has-text('Open another review in this case')").click();
-    v.assertShows("This case has one");
+    v.assertShows("Already opened in this case");
     assertAccessible(page);
     screenshot(page, "open-review-types");
     page.locator(".app-rows a[href$='/adult-rapid-review']").click();
-    v.assertShows("What is known already");
+    v.assertShows("Case details already recorded");
     v.assertShows("Family Alder");
     assertEquals(0, page.locator("[name='fact-subject-name'], [name='fact-abuse']").count());
     v.press("Continue");

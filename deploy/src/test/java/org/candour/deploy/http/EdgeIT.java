@@ -258,7 +258,7 @@ class EdgeIT extends AbstractHttpTestCase {
         422, "must be yes, no or not known", team.post(at + "/facts", "fact-died", "perhaps"));
     assertSays(
         422,
-        "Choose whether you do it now or report it",
+        "Select whether you are doing this now or it has already happened",
         team.post(at + "/facts", "fact-died", "yes", "basis", "rapport"));
     assertPage(400, team.post(at + "/facts", "fact-died", "yes", "key", "no key"));
   }
@@ -272,7 +272,7 @@ class EdgeIT extends AbstractHttpTestCase {
     String tag = hidden(seen, "seen");
     String[] form = {"field", "seriously-harmed", "value-seriously-harmed", "no", "stage", "send"};
     RawHttpResponse refused = team.post(correct, form);
-    assertSays(428, "did not say how things stood", refused);
+    assertSays(428, "could not check whether this page was up to date", refused);
     assertTrue(hidden(refused, "seen").equals(tag), "nothing was recorded");
     String[] whole = Arrays.copyOf(form, form.length + 2);
     whole[form.length] = "seen";
@@ -280,7 +280,7 @@ class EdgeIT extends AbstractHttpTestCase {
     assertEquals(303, team.post(correct, whole).status());
     assertSays(
         428,
-        "did not say how things stood",
+        "could not check whether this page was up to date",
         team.post(itemOf(team, at) + "/disagree", "reason", "I do not agree."));
   }
 

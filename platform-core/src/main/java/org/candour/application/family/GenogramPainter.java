@@ -15,6 +15,7 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.family.GenogramSymbols.Symbol;
 import org.candour.document.drawing.Drawing;
@@ -37,7 +38,7 @@ final class GenogramPainter {
   private static final int HEADROOM = 18;
 
   /** The distance between horizontal lines that would otherwise overlap. */
-  private static final int LANE = 7;
+  private static final int LANE = 11;
 
   private final Family family;
   private final FamilyTree tree;
@@ -169,6 +170,20 @@ final class GenogramPainter {
       int x = x(layout.descent(group));
       shapes.add(line(false, x, from, x, bar));
     }
+    if (linesMayCross(group)) {
+      IntStream descent =
+          parents.isEmpty() ? IntStream.empty() : IntStream.of(x(layout.descent(group)));
+      IntStream.concat(descent, group.children().stream().mapToInt(this::x))
+          .forEach(x -> shapes.add(new Drawing.Circle(x, bar, 4, INK, Drawing.NONE)));
+    }
+  }
+
+  /** Where the bars of a row overlap, dots tell a junction from a crossing. */
+  private boolean linesMayCross(FamilyTree.SiblingGroup group) {
+    int row = layout.row(group.children().get(0));
+    return lanes.entrySet().stream()
+        .anyMatch(
+            lane -> lane.getValue() > 0 && layout.row(lane.getKey().children().get(0)) == row);
   }
 
   private int belowCaptions(String member) {

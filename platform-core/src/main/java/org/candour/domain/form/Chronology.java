@@ -27,6 +27,12 @@ public final class Chronology {
   public static final String EVENT = "event";
   public static final String MEANING = "meaning";
 
+  /** An optional yes or no column: whether the subject of the review was seen. */
+  public static final String SEEN = "subject-seen";
+
+  /** An optional yes or no column: whether the agency regards the event as key. */
+  public static final String KEY_EVENT = "key-event";
+
   private static final Pattern TIME_PATTERN =
       Pattern.compile("([01]?[0-9]|2[0-3])[:.]([0-5][0-9])\\b.*");
 
@@ -86,6 +92,7 @@ public final class Chronology {
         switch (id) {
           case DAY -> FieldKind.DAY;
           case TIME, SOURCE -> FieldKind.TEXT;
+          case SEEN, KEY_EVENT -> FieldKind.YES_NO;
           default -> FieldKind.NARRATIVE;
         };
     Field field = new Field(id, name, Optional.empty(), kind, List.of(), true);

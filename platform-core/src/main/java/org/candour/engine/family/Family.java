@@ -178,7 +178,14 @@ public record Family(FamilyMember subject, List<FamilyMember> relatives) {
       return member.name().orElse("The subject of the review");
     }
     String relationship = relationshipOf(member);
-    return member.displayName() + " (" + uncapitalised(relationship) + ")";
+    boolean startsWithName =
+        members().stream()
+            .flatMap(other -> other.name().stream())
+            .anyMatch(name -> relationship.startsWith(name + "’s "));
+    return member.displayName()
+        + " ("
+        + (startsWithName ? relationship : uncapitalised(relationship))
+        + ")";
   }
 
   /** Describes a member from the subject's point of view, such as "Mother’s partner". */
@@ -192,7 +199,7 @@ public record Family(FamilyMember subject, List<FamilyMember> relatives) {
         .orElse("Relationship not known");
   }
 
-  /** Describes each recorded relationship, such as "Former partner of Leanne Hartwell". */
+  /** Describes each recorded relationship, such as "Leanne Hartwell’s former partner". */
   public List<String> relationshipsOf(FamilyMember member) {
     return member.links().stream()
         .flatMap(link -> member(link.to()).map(other -> describe(link, other)).stream())
@@ -213,11 +220,13 @@ public record Family(FamilyMember subject, List<FamilyMember> relatives) {
   }
 
   private static String describe(FamilyMember.Link link, FamilyMember other) {
-    String name =
-        other.name().orElse(other.isSubject() ? "the subject" : "a person whose name is not known");
+    String name = other.name().orElse(other.isSubject() ? "the subject" : "an unnamed relative");
     return link.relationship() == Relationship.UNRELATED
         ? "Known to " + name
-        : link.relationship().label() + " of " + name;
+        : name.substring(0, 1).toUpperCase(Locale.UK)
+            + name.substring(1)
+            + "’s "
+            + uncapitalised(link.relationship().label());
   }
 
   private static boolean isOneWord(Relationship relationship) {

@@ -11,6 +11,7 @@ import org.candour.web.common.Link;
 enum CaseTab {
   OVERVIEW("Overview", "", view -> true, "/steps", "/timeline", "/known"),
 
+  FAMILY("Family and chronology", "/family", view -> !view.isLimited()),
   MEETINGS("Meetings", "/meetings", view -> !view.isLimited()),
 
   DOCUMENTS("Documents", "/files", view -> true, "/papers", "/letters"),

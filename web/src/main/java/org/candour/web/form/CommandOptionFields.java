@@ -71,13 +71,13 @@ public record CommandOptionFields(
     return FieldError.of(
         new Reason(
                 Reason.Kind.STALE,
-                "The form did not say how things stood when you opened it, so nothing was saved"
+                "We could not check whether this page was up to date, so nothing has been saved"
                     + " yet.",
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty())
             .withRemedy(
-                "Your answers are still here. Check them against how it is now, and send them"
+                "Your answers are still here. Check them against the latest details and send them"
                     + " again."),
         "");
   }
@@ -93,11 +93,15 @@ public record CommandOptionFields(
   public static List<FieldError> validate(FormData formData) {
     List<FieldError> wrong = new ArrayList<>(checkLength(WHY, formData));
     if (!BASES.contains(formData.text("basis"))) {
-      wrong.add(FieldError.input("basis", "Choose whether you do it now or report it"));
+      wrong.add(
+          FieldError.input(
+              "basis", "Select whether you are doing this now or it has already happened"));
     }
     if (formData.is("basis", "report")) {
       DateInput dated = DateInput.read(HAPPENED, formData);
-      dated.wrong().ifPresent(w -> wrong.add(FieldError.input(HAPPENED, "When it happened " + w)));
+      dated
+          .wrong()
+          .ifPresent(w -> wrong.add(FieldError.input(HAPPENED, "The date it happened " + w)));
       if (dated.when().isEmpty() && dated.wrong().isEmpty()) {
         wrong.add(FieldError.input(HAPPENED, "Enter when it happened"));
       }

@@ -74,7 +74,7 @@ public record ConcurrentEditNotice(
   private static ConcurrentEditNotice of(
       JournalEntry entry, CaseView view, String href, FormData formData) {
     boolean own = entry.stamp().by().person().equals(view.caller().who().person());
-    String name = view.names().getOrDefault(entry.stamp().by().person().value(), "Somebody else");
+    String name = view.names().getOrDefault(entry.stamp().by().person().value(), "Another user");
     return new ConcurrentEditNotice(
         own ? "You" : name,
         view.words().title(entry),

@@ -111,7 +111,7 @@ public record DateInput(Optional<EventTime> when, Optional<String> wrong) {
     }
     return time(plain)
         .map(t -> at(date.atTime(t)))
-        .orElse(invalid("must have a time such as 9:15am or 14:30, or none"));
+        .orElse(invalid("must have a time such as 9:15am or 14:30, or no time"));
   }
 
   private static String normaliseTime(String time) {
@@ -145,7 +145,7 @@ public record DateInput(Optional<EventTime> when, Optional<String> wrong) {
 
   private static DateInput at(LocalDateTime local) {
     return LondonTime.LONDON.getRules().getValidOffsets(local).isEmpty()
-        ? invalid("must have a time that there was: the clocks went forward in that hour")
+        ? invalid("must have a real time. The clocks went forward during that hour")
         : new DateInput(
             Optional.of(new AtInstant(local.atZone(LondonTime.LONDON).toInstant())),
             Optional.empty());

@@ -85,7 +85,7 @@ public record FormMerge(
         + field.words(value)
         + "” while you had this open."
         + yours
-        + " Change it if theirs is right, or save it again to keep yours";
+        + " Change your answer if theirs is right, or save again to keep yours";
   }
 
   /** Returns the ids of the fields that had an answer and were left blank. */

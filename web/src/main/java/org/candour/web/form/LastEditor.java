@@ -14,7 +14,7 @@ public record LastEditor(CaseView view) {
             person ->
                 person.equals(view.caller().who().person())
                     ? "You"
-                    : view.names().getOrDefault(person.value(), "Somebody else"))
-        .orElse("Somebody else");
+                    : view.names().getOrDefault(person.value(), "Another user"))
+        .orElse("Another user");
   }
 }

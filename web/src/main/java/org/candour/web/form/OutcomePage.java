@@ -53,14 +53,14 @@ public final class OutcomePage {
   }
 
   private static Reason changed() {
-    return stale("This changed while you had it open, so nothing was saved yet.")
+    return stale("This changed while you had it open, so your answers have not been saved.")
         .withRemedy(
-            "Your answers are still here. Check them against how it is now, and send them again.");
+            "Your answers are still here. Check them against the latest details and send them again.");
   }
 
   private static Reason keyReused() {
-    return stale("You sent this form before with other answers, and that was recorded.")
-        .withRemedy("Send it again only if you mean to record something more.");
+    return stale("You have already sent this form with different answers, which were saved.")
+        .withRemedy("Send it again only if you want to make another entry.");
   }
 
   private static Reason stale(String says) {

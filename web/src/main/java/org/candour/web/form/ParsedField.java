@@ -57,7 +57,8 @@ public record ParsedField(Optional<Value> value, Optional<String> wrong) {
   private static ParsedField conflict(Field field, String firstAnswer, String other) {
     String which =
         firstAnswer.startsWith("“") ? "For “" + field.label() + "” " : "“" + field.label() + "” ";
-    return wrong(which + firstAnswer + ", and “" + other + "” is chosen too. Keep one of them");
+    return wrong(
+        which + firstAnswer + ", and “" + other + "” is also selected. Remove one of them");
   }
 
   private static ParsedField parseValue(String name, Field field, FormData formData) {

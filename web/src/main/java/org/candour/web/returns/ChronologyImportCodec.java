@@ -103,6 +103,9 @@ final class ChronologyImportCodec {
     if (text.equals(NOT_KNOWN)) {
       return new Value.NotKnown();
     }
+    if (part.kind() == FieldKind.YES_NO) {
+      return new Value.YesNo(text.equals(new Value.YesNo(true).words()));
+    }
     return part.kind() == FieldKind.DAY
         ? Value.Partly.parse(text)
             .orElseGet(() -> new Value.Moment(new OnDate(LocalDate.parse(text))))

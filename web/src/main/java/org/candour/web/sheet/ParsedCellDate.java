@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ParsedCellDate(Optional<Value> value, String beside, String wrong) {
   private static final String FORMAT_HINT =
-      "Write it as 14/1/2026, or the month and year, or the year";
+      "Enter a date such as 14/1/2026, a month and year, or a year";
 
   private static final Pattern UNKNOWN =
       Pattern.compile("(date )?(is )?(not known|unknown|n/k|nk|\\?+)", Pattern.CASE_INSENSITIVE);
@@ -63,10 +63,7 @@ record ParsedCellDate(Optional<Value> value, String beside, String wrong) {
       return unsure && day.wrong().isEmpty() ? new ParsedCellDate(day.value(), text, "") : day;
     } catch (DateTimeException | IllegalArgumentException none) {
       return wrong(
-          "“"
-              + text
-              + "” is no date that there is. The day stands before the month. "
-              + FORMAT_HINT);
+          "“" + text + "” is not a real date. Put the day before the month. " + FORMAT_HINT);
     }
   }
 
@@ -106,7 +103,7 @@ record ParsedCellDate(Optional<Value> value, String beside, String wrong) {
     }
     return parsePartial(plain)
         .map(part -> new ParsedCellDate(Optional.of(part), "", ""))
-        .orElseGet(() -> wrong("“" + original + "” is not one date. " + FORMAT_HINT));
+        .orElseGet(() -> wrong("“" + original + "” is not a single date. " + FORMAT_HINT));
   }
 
   private static Optional<Value> parsePartial(String plain) {
@@ -126,7 +123,7 @@ record ParsedCellDate(Optional<Value> value, String beside, String wrong) {
   private static ParsedCellDate day(String day, String month, int year, @Nullable String beside) {
     LocalDate date = LocalDate.of(year, month(month), Integer.parseInt(day));
     if (!EventTime.isValidInputYear(year)) {
-      return wrong("The year " + year + " cannot be meant. " + FORMAT_HINT);
+      return wrong("The year " + year + " is not valid. " + FORMAT_HINT);
     }
     String more = beside == null ? "" : beside;
     return more.matches(".*\\d.*") && DateInput.parseTime(more).isEmpty()

@@ -38,6 +38,27 @@ public record ParsedChronology(
     wrong = List.copyOf(wrong);
   }
 
+  private static final Map<String, Value> YES_OR_NO =
+      Map.of(
+          "yes",
+          new Value.YesNo(true),
+          "y",
+          new Value.YesNo(true),
+          "true",
+          new Value.YesNo(true),
+          "no",
+          new Value.YesNo(false),
+          "n",
+          new Value.YesNo(false),
+          "false",
+          new Value.YesNo(false),
+          "not known",
+          new Value.NotKnown(),
+          "unknown",
+          new Value.NotKnown(),
+          "n/a",
+          new Value.NotKnown());
+
   /** Spreadsheet formula error values. */
   private static final Pattern NO_RESULT =
       Pattern.compile("#(N/A|REF!|VALUE!|NAME\\?|DIV/0!|NUM!|NULL!)");
@@ -81,7 +102,7 @@ public record ParsedChronology(
             .toList();
     return "There is no row with the headings “"
         + String.join("” and “", needed)
-        + "” in this file. Write them above your columns, or copy your entries into the template";
+        + "” in this file. Add them above your columns, or copy your entries into the template";
   }
 
   private record TableParser(
@@ -112,8 +133,7 @@ public record ParsedChronology(
                 Chronology.MOST));
       }
       if (entries.isEmpty()) {
-        throw new UnreadableSpreadsheetException(
-            "There is nothing below the headings in this file");
+        throw new UnreadableSpreadsheetException("This file has no entries below the headings");
       }
       return new ParsedChronology(
           table.name(),
@@ -174,6 +194,14 @@ public record ParsedChronology(
           if (!day.wrong().isEmpty()) {
             addError(row, column.getKey(), day.wrong());
             continue;
+          }
+        } else if (field.kind() == FieldKind.YES_NO) {
+          value = Optional.ofNullable(YES_OR_NO.get(typed.toLowerCase(Locale.UK)));
+          if (value.isEmpty() && !typed.isEmpty()) {
+            addError(
+                row,
+                column.getKey(),
+                "Enter yes, no or not known for “" + field.label() + "”, or leave it blank");
           }
         } else {
           value = text(field, typed);

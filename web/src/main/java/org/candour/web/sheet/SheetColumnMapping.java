@@ -26,6 +26,18 @@ record SheetColumnMapping(int at, Map<Integer, GroupSubfield> columns, List<Stri
    */
   private static final Map<String, List<String>> ALIASES =
       Map.of(
+          Chronology.SEEN,
+          List.of(
+              "seen",
+              "child seen",
+              "adult seen",
+              "person seen",
+              "subject seen",
+              "was the child seen",
+              "was the adult seen",
+              "was the person seen"),
+          Chronology.KEY_EVENT,
+          List.of("key", "key event"),
           Chronology.DAY,
           List.of("date", "day", "when", "date of *", "event date", "contact date", "date time"),
           Chronology.TIME,

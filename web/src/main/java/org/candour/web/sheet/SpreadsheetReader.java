@@ -24,15 +24,15 @@ public final class SpreadsheetReader {
     byte[] bytes = file.array();
     if (bytes.length == 0) {
       throw new UnreadableSpreadsheetException(
-          "This file is empty. Open it on your computer to see whether it holds anything. If it is"
-              + " kept online, download it first");
+          "This file is empty. Check that it opens on your computer. If it is"
+              + " stored online, download it first");
     }
     if (bytes.length > 3 && bytes[0] == 'P' && bytes[1] == 'K') {
       return new XlsxWorkbookReader(new ZipPartReader(file)).tables();
     }
     if (bytes.length > 3 && (bytes[0] & 0xff) == OLD_WORKBOOK) {
       throw new UnreadableSpreadsheetException(
-          "This is a workbook of an older Excel, or one with a password. Save it as an Excel"
+          "This workbook is in an old Excel format or has a password. Save it as an Excel"
               + " Workbook (.xlsx) without a password, and choose it again");
     }
     Optional<NonTextFormat> other = SavedTextCleaner.detectNonTextFormat(bytes);
@@ -45,7 +45,7 @@ public final class SpreadsheetReader {
     String text = DelimitedTextParser.decode(bytes);
     if (text.indexOf('\0') >= 0) {
       throw new UnreadableSpreadsheetException(
-          "This file is no spreadsheet. Choose an Excel workbook (.xlsx) or a CSV file");
+          "This file is not a spreadsheet. Choose an Excel workbook (.xlsx) or a CSV file");
     }
     List<SheetTable> tables = new ArrayList<>();
     for (char separator : new char[] {',', ';', '\t'}) {

@@ -58,7 +58,7 @@ record XlsxWorkbookReader(ZipPartReader parts) {
             });
     if (!found) {
       throw new UnreadableSpreadsheetException(
-          "This file is no spreadsheet. Choose an Excel workbook (.xlsx) or a CSV file");
+          "This file is not a spreadsheet. Choose an Excel workbook (.xlsx) or a CSV file");
     }
     Map<String, String> targets = targets();
     CellFormats formats = formats(from1904[0]);
@@ -119,7 +119,7 @@ record XlsxWorkbookReader(ZipPartReader parts) {
             left[0] -= text.length();
             if (left[0] < 0) {
               throw new UnreadableSpreadsheetException(
-                  "There is more text in this workbook than a chronology can have. Leave out the"
+                  "This workbook has too much text for a chronology. Remove the"
                       + " sheets that are not part of it, and choose it again");
             }
             texts.add(text);

@@ -43,8 +43,8 @@ record ZipPartReader(ByteString zip) {
           : Optional.empty();
     } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException broken) {
       throw new UnreadableSpreadsheetException(
-          "This workbook is damaged, or larger than a list can be when it is unpacked. Copy your"
-              + " entries into the template, save it, and choose that");
+          "This workbook is damaged or too large. Copy your"
+              + " entries into the template, save it and upload that instead");
     } finally {
       inflater.end();
     }

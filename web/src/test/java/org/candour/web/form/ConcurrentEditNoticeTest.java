@@ -47,7 +47,7 @@ class ConcurrentEditNoticeTest {
     String html =
         TestPageRenderer.page(
             "form/quicker.vm", CaseHeader.subpage(done.view("director"), "Done"), quicker);
-    assertTrue(html.contains("Somebody else recorded “"), html);
+    assertTrue(html.contains("Another user recorded “"), html);
     assertTrue(html.contains("By a letter."), html);
     assertTrue(
         ConcurrentEditNotice.of(

@@ -96,7 +96,7 @@ class ParsedFieldTest {
 
   @Test
   void is_asked_for_again_if_both_given_and_marked_unknown() {
-    String which = "“Born” is answered, and “Not known” is chosen too. Keep one of them";
+    String which = "“Born” is answered, and “Not known” is also selected. Remove one of them";
     assertEquals(
         ParsedField.wrong(which), read(FieldKind.TEXT, Map.of("it", "Zoe", "it-unknown", "yes")));
     assertEquals(

@@ -75,7 +75,7 @@ class RepeatingGroupRowsTest {
     void as_invalid_when_none_is_selected_alongside_an_entry() {
       assertEquals(
           Optional.of(
-              "“Who lives there?” is answered, and “Nobody” is chosen too. Keep one of them"),
+              "“Who lives there?” is answered, and “Nobody” is also selected. Remove one of them"),
           read(formData("-none", "yes", "-1-name", "Ann")).wrong());
     }
 

@@ -184,7 +184,7 @@ class ParsedChronologyTest {
     assertEquals(entries, read(template(entries)).entries());
     byte[] empty = template(List.of());
     assertEquals(
-        "There is nothing below the headings in this file",
+        "This file has no entries below the headings",
         assertThrows(UnreadableSpreadsheetException.class, () -> read(empty)).says());
   }
 
@@ -358,7 +358,7 @@ class ParsedChronologyTest {
     assertTrue(out.size() < 1 << 20);
     String says =
         assertThrows(UnreadableSpreadsheetException.class, () -> read(out.toByteArray())).says();
-    assertTrue(says.contains("larger than a list can be"), says);
+    assertTrue(says.contains("damaged or too large"), says);
   }
 
   @ParameterizedTest

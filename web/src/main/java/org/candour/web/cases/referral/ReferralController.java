@@ -13,9 +13,14 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.request.Caller;
+import org.candour.application.request.ListRows;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
@@ -83,7 +88,8 @@ public class ReferralController {
     Caller caller = callers.requireCaller(partnership, security);
     FormData formData = new FormData(sent);
     ReferralForm form = form(caller, type, formData);
-    List<FieldError> wrong = form.errors();
+    List<FieldError> wrong = new ArrayList<>(form.errors());
+    form.family().ifPresent(family -> wrong.addAll(family.errors(LondonTime.dayOf(now.instant()))));
     FormStage stage = FormStage.of(formData, wrong);
     if (stage != FormStage.SEND) {
       return show(wrong.isEmpty() ? 200 : 422, stage, caller, form, wrong);
@@ -121,13 +127,16 @@ public class ReferralController {
    * can access.
    */
   private List<ReferralPage.EarlierReferral> earlierReferrals(Caller caller, ReferralForm form) {
-    return casework.lists().referredBefore(caller.who(), form.allFacts()).stream()
+    List<Map<String, Value>> relatives =
+        form.family().map(ReferralFamilyForm::relatives).orElse(List.of());
+    return casework.lists().referredBefore(caller.who(), form.allFacts(), relatives).stream()
         .map(
             row ->
                 new ReferralPage.EarlierReferral(
                     row.reference(),
                     CaseHeader.url(caller, row.reference()),
-                    LondonTime.format(row.received().day())))
+                    LondonTime.format(row.received().day()),
+                    row.found().equals(Optional.of(ListRows.Found.byRelative()))))
         .toList();
   }
 

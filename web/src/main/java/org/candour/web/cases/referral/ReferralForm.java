@@ -12,6 +12,7 @@ import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.ReviewCommand;
 import org.candour.application.request.Caller;
 import org.candour.domain.body.Agency;
+import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
@@ -65,7 +66,15 @@ record ReferralForm(ReviewType type, Caller caller, FormData said, Optional<Case
         dateWarnings().asked(),
         CommandOptionFields.of(said, needsOverrideReason(wrong), "", wrong),
         ErrorSummary.of(wrong),
-        List.of());
+        List.of(),
+        family().stream().map(family -> family.section(wrong)).toList());
+  }
+
+  /** Returns the family part, which a new case has if its referral identifies a person. */
+  Optional<ReferralFamilyForm> family() {
+    return into.isEmpty() && type.referral().facts().stream().anyMatch(CaseSubject::identifies)
+        ? Optional.of(new ReferralFamilyForm(caller.framework(), said))
+        : Optional.empty();
   }
 
   private boolean needsOverrideReason(List<FieldError> wrong) {
@@ -151,7 +160,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData said, Optional<Case
   List<FieldError> errors() {
     List<FieldError> wrong = new ArrayList<>();
     if (!caller.framework().agencies().containsKey(agency())) {
-      wrong.add(FieldError.input("agency", "Choose the agency that refers"));
+      wrong.add(FieldError.input("agency", "Select the agency making the referral"));
     }
     wrong.addAll(concurrentEdits());
     wrong.addAll(facts().wrong());
@@ -215,6 +224,10 @@ record ReferralForm(ReviewType type, Caller caller, FormData said, Optional<Case
 
   ReferralCommand.Refer command() {
     return new ReferralCommand.Refer(
-        type.id(), agency(), facts().values(), FormAnswers.of(asks(), said).values());
+        type.id(),
+        agency(),
+        facts().values(),
+        FormAnswers.of(asks(), said).values(),
+        family().flatMap(ReferralFamilyForm::family));
   }
 }

@@ -1,6 +1,7 @@
 package org.candour.web.cases.referral;
 
 import java.util.List;
+import java.util.Map;
 import org.candour.web.common.ReasonView;
 import org.candour.web.form.AnswerLine;
 import org.candour.web.form.CommandOptionFields;
@@ -17,6 +18,7 @@ import org.candour.web.form.Question;
  * @param shown the fingerprints of the known facts, used to detect concurrent edits
  * @param sure the dates that the user is asked to confirm
  * @param before the cases accessible to the user that seem to concern the same person
+ * @param family the family and household; none if the form does not ask about them
  */
 public record ReferralPage(
     String type,
@@ -36,10 +38,27 @@ public record ReferralPage(
     String sure,
     CommandOptionFields manner,
     ErrorSummary wrong,
-    List<EarlierReferral> before) {
+    List<EarlierReferral> before,
+    List<FamilySection> family) {
 
-  /** An earlier referral that seems to concern the same person. */
-  public record EarlierReferral(String reference, String href, String when) {}
+  /** An earlier referral that seems to concern the same person or family. */
+  public record EarlierReferral(
+      String reference, String href, String when, boolean sharesRelative) {}
+
+  /**
+   * The questions about the family and household.
+   *
+   * @param subject the questions about the subject, by detail id
+   * @param summary the answers, for the check page
+   */
+  public record FamilySection(
+      Map<String, Question> subject,
+      boolean subjectOpen,
+      List<RelativeSlot> relatives,
+      List<AnswerLine> summary) {}
+
+  /** The questions about one relative, which are collapsed until they are needed. */
+  public record RelativeSlot(int number, boolean open, Map<String, Question> questions) {}
 
   /** Returns a copy that lists earlier referrals. */
   ReferralPage withEarlierReferrals(List<EarlierReferral> earlier) {
@@ -61,6 +80,7 @@ public record ReferralPage(
         sure,
         manner,
         wrong,
-        earlier);
+        earlier,
+        family);
   }
 }

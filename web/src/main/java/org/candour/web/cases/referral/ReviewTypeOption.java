@@ -11,7 +11,13 @@ import org.candour.web.common.Urls;
 
 /** A review type that can be referred for, and who may refer. */
 public record ReviewTypeOption(
-    String name, String href, String says, String by, String rule, String cites, boolean had) {
+    String name,
+    String href,
+    String description,
+    String referrers,
+    String rule,
+    String cites,
+    boolean alreadyOpened) {
   static List<ReviewTypeOption> of(Caller caller, String address) {
     return of(caller, address, Set.of());
   }
@@ -25,7 +31,7 @@ public record ReviewTypeOption(
 
   private static String cutOffNote(ReviewType type) {
     return type.until()
-        .map(day -> " It takes no referral received after " + LondonTime.format(day) + ".")
+        .map(day -> " Referrals are not accepted after " + LondonTime.format(day) + ".")
         .orElse("");
   }
 
@@ -36,7 +42,7 @@ public record ReviewTypeOption(
         type.name(),
         address + Urls.of(type.id()),
         type.rule().says() + cutOffNote(type),
-        by.isEmpty() ? "anybody who works for an agency of the partnership" : by,
+        by.isEmpty() ? "anyone who works for a partner agency" : by,
         type.rule().id().value(),
         type.rule().cites().words(),
         had);

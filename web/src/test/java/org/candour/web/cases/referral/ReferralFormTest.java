@@ -49,7 +49,7 @@ class ReferralFormTest {
     Page frame = Page.of(scenes.caller(), MenuSection.REFER, "Refer").failing(true);
     String html =
         TestPageRenderer.page("cases/referral/form.vm", frame, form.page("/p/x/refer", wrong));
-    assertTrue(html.contains("Choose the agency that refers"), html);
+    assertTrue(html.contains("Select the agency making the referral"), html);
     String check =
         TestPageRenderer.page("cases/referral/check.vm", frame, form.page("/p/x/refer", List.of()));
     assertTrue(check.contains("name=\"basis\" value=\"report\""), check);
@@ -68,7 +68,7 @@ class ReferralFormTest {
       assertFalse(html.contains("\"fact-" + fact), fact + " in " + html);
     }
     if (!scenes.type.referral().facts().isEmpty()) {
-      assertTrue(html.contains("What is known already"), html);
+      assertTrue(html.contains("Case details already recorded"), html);
       assertTrue(html.contains("/cases/T-2026-0001/facts"), html);
     }
   }

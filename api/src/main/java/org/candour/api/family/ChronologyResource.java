@@ -1,0 +1,59 @@
+package org.candour.api.family;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.family.ChronologyDocuments;
+import org.candour.application.store.ReadKind;
+import org.candour.http.DownloadResponses;
+import org.candour.http.Heavy;
+
+/** REST endpoint for the merged chronology of a case. */
+@Path("partnerships/{partnership}/cases/{reference}/chronology")
+@RequestScoped
+public class ChronologyResource {
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("reference")
+  String reference = "";
+
+  @GET
+  @Produces(MediaType.APPLICATION_JSON)
+  public ChronologyResponse read() {
+    return ChronologyResponse.of(open(ReadKind.CASE));
+  }
+
+  @GET
+  @Path("word")
+  @Heavy
+  public Response word() {
+    return DownloadResponses.word(ChronologyDocuments.of(open(ReadKind.PAPER)).paper());
+  }
+
+  @GET
+  @Path("excel")
+  @Heavy
+  public Response excel() {
+    return DownloadResponses.workbook(ChronologyDocuments.of(open(ReadKind.PAPER)).workbook());
+  }
+
+  private CaseView open(ReadKind kind) {
+    return casework
+        .cases()
+        .view(callers.tenantUser(partnership), reference, kind)
+        .orElseThrow(ProblemException::notFound);
+  }
+}

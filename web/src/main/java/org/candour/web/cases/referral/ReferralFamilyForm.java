@@ -1,0 +1,146 @@
+package org.candour.web.cases.referral;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.candour.application.command.ReferralCommand;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.time.PartialDate;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyFields;
+import org.candour.engine.family.FamilyMember;
+import org.candour.web.family.FamilyQuestions;
+import org.candour.web.form.AnswerLine;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormAnswers;
+import org.candour.web.form.FormData;
+
+/**
+ * The family and household on a referral form. Each relative is described by their relationship to
+ * the subject; the business unit can add further details later.
+ */
+record ReferralFamilyForm(Framework framework, FormData submitted) {
+  private static final int SLOTS = 25;
+  private static final String SUBJECT = "subject-";
+
+  private static final List<Field> RELATIVE_FIELDS =
+      FamilyFields.ofRelative(List.of()).stream()
+          .filter(
+              field ->
+                  Set.of(
+                          FamilyFields.NAME,
+                          FamilyFields.RELATIONSHIP,
+                          FamilyFields.BORN,
+                          FamilyFields.STATUS,
+                          FamilyFields.HOUSEHOLD,
+                          FamilyFields.ADDRESS)
+                      .contains(field.id()))
+          .toList();
+
+  private static String prefix(int number) {
+    return Family.relativeId(number) + "-";
+  }
+
+  private FormAnswers subject() {
+    return FormAnswers.read(SUBJECT, FamilyFields.ofSubject(framework), submitted);
+  }
+
+  private FormAnswers slot(int number) {
+    FormAnswers read = FormAnswers.read(prefix(number), RELATIVE_FIELDS, submitted);
+    return new FormAnswers(FamilyQuestions.known(read.values()), read.wrong());
+  }
+
+  private IntStream filledSlots() {
+    return IntStream.rangeClosed(1, SLOTS)
+        .filter(number -> !slot(number).values().isEmpty() || !slot(number).wrong().isEmpty());
+  }
+
+  List<Map<String, Value>> relatives() {
+    return filledSlots().mapToObj(number -> slot(number).values()).toList();
+  }
+
+  Optional<ReferralCommand.ReferredFamily> family() {
+    return ReferralCommand.ReferredFamily.of(
+        FamilyQuestions.known(subject().values()), relatives());
+  }
+
+  /** The engine checks these too, but cannot say which person an error is about. */
+  List<FieldError> errors(LocalDate today) {
+    List<FieldError> errors = new ArrayList<>(subject().wrong());
+    filledSlots()
+        .forEach(
+            number -> {
+              FamilyMember relative = new FamilyMember("", slot(number).values());
+              errors.addAll(slot(number).wrong());
+              if (relative.name().isEmpty() && relative.links().isEmpty()) {
+                errors.add(
+                    FieldError.input(
+                        prefix(number) + FamilyFields.NAME,
+                        "Enter a name or select a relationship for person " + number));
+              }
+              if (!relative.isUnborn()
+                  && relative
+                      .born()
+                      .flatMap(Value::knownDay)
+                      .filter(PartialDate.of(today)::isBefore)
+                      .isPresent()) {
+                errors.add(
+                    FieldError.input(
+                        prefix(number) + FamilyFields.BORN,
+                        "The date of birth of person "
+                            + number
+                            + " must be today or in the past. If it is a due date, select “Unborn”"));
+              }
+            });
+    return errors;
+  }
+
+  /** Returns the answers for the check page, without the questions that were left blank. */
+  List<AnswerLine> summary() {
+    Map<String, Value> subject = subject().values();
+    List<AnswerLine> lines =
+        new ArrayList<>(
+            AnswerLine.of(
+                FamilyFields.ofSubject().stream()
+                    .filter(field -> subject.containsKey(field.id()))
+                    .toList(),
+                subject));
+    for (int number : filledSlots().toArray()) {
+      Map<String, Value> details = slot(number).values();
+      lines.add(
+          new AnswerLine(
+              "Person " + number,
+              RELATIVE_FIELDS.stream()
+                  .flatMap(
+                      field ->
+                          Stream.ofNullable(details.get(field.id()))
+                              .map(value -> field.label() + ": " + field.words(value)))
+                  .collect(Collectors.joining(". "))));
+    }
+    return lines;
+  }
+
+  ReferralPage.FamilySection section(List<FieldError> errors) {
+    int last = filledSlots().max().orElse(0);
+    return new ReferralPage.FamilySection(
+        FamilyQuestions.of(SUBJECT, FamilyFields.ofSubject(framework), submitted, errors),
+        !subject().values().isEmpty(),
+        IntStream.rangeClosed(1, SLOTS)
+            .mapToObj(
+                number ->
+                    new ReferralPage.RelativeSlot(
+                        number,
+                        number <= last,
+                        FamilyQuestions.of(prefix(number), RELATIVE_FIELDS, submitted, errors)))
+            .toList(),
+        summary());
+  }
+}

@@ -1,0 +1,67 @@
+package org.candour.web.cases.referral;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.MultivaluedMap;
+import java.time.LocalDate;
+import java.util.Map;
+import org.candour.domain.criteria.Value;
+import org.candour.web.PathwayCaseFixture;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.junit.jupiter.api.Test;
+
+class ReferralFamilyFormTest {
+  private static final LocalDate TODAY = LocalDate.of(2026, 3, 2);
+
+  private static ReferralFamilyForm form(String... namesAndValues) {
+    MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
+    for (int index = 0; index < namesAndValues.length; index += 2) {
+      fields.putSingle(namesAndValues[index], namesAndValues[index + 1]);
+    }
+    return new ReferralFamilyForm(
+        new PathwayCaseFixture().caller("manager").framework(), new FormData(fields));
+  }
+
+  @Test
+  void ignores_blank_sections_and_keeps_the_order() {
+    ReferralFamilyForm form =
+        form(
+            "relative-1-household",
+            "not-known",
+            "relative-2-relationship",
+            "father",
+            "relative-25-name",
+            "Sam Reed");
+
+    assertThat(form.errors(TODAY)).isEmpty();
+    assertThat(form.relatives())
+        .containsExactly(
+            Map.of("relationship", new Value.Choice("father")),
+            Map.of("name", new Value.Text("Sam Reed")));
+    assertThat(form().family()).isEmpty();
+  }
+
+  @Test
+  void puts_each_error_on_the_person_concerned() {
+    ReferralFamilyForm form =
+        form(
+            "relative-1-address",
+            "1 High Street",
+            "relative-2-name",
+            "Sam",
+            "relative-2-born-year",
+            "2030",
+            "relative-3-name",
+            "Baby",
+            "relative-3-born-year",
+            "2027",
+            "relative-3-status",
+            "unborn");
+
+    assertThat(form.errors(TODAY))
+        .extracting(FieldError::control)
+        .containsExactly("relative-1-name", "relative-2-born");
+  }
+}
