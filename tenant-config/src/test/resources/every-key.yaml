@@ -188,6 +188,15 @@ reviews:
       reason: WS-A-01
     prohibits: { telling: { name: The family is told, when: { fact: harmed }, rule: WS-A-01, steps: [rounds, { notify: nothing }] } }
     until: 2030-12-31
+    report:
+      name: Appraisal report
+      to: ministry
+      address: ministry@example.org
+      their reference: why
+      decided at: meet
+      sent at: [notify]
+      signed off by: manager
+      sections: { facts: { name: Facts, hint: Be brief., shows: [family], drafted from: [harmed], optional: yes } }
     steps:
       notify:
         duty: Ministry told

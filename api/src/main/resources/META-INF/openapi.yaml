@@ -2559,6 +2559,211 @@ paths:
         "404": { $ref: "#/components/responses/NotFound" }
         "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/report:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+    get:
+      operationId: getReviewReport
+      tags: [cases]
+      summary: Get the report that a review sends to the national Panel
+      description: >
+        Drafted from the record under the headings that the framework sets. Once submitted, it shows the record as it
+        was then. Not found if the review has no report, or the caller cannot read everything that it quotes.
+      responses:
+        "200":
+          description: The report.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ReviewReport" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/report/entries:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+    post:
+      operationId: recordOnReviewReport
+      tags: [cases]
+      summary: Edit, submit, sign off or return a review's report
+      description: >
+        `do` selects the operation. The business unit and the chair can edit. A change after sign-off needs a new
+        sign-off. Maximum body size: 128 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ReviewReportEntry" }
+            example: { do: save-section, section: analysis, text: Agencies did not share what they knew. }
+      responses:
+        "200":
+          description: The updated report.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ReviewReport" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "412": { $ref: "#/components/responses/DraftChanged" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/report/word:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+    get:
+      operationId: getReviewReportWord
+      tags: [cases]
+      summary: Download a review's report as a Word document
+      description: >
+        Marked as a draft until it is signed off. The covering letter is `letters/national`.
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/report/pdf:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+    get:
+      operationId: getReviewReportPdf
+      tags: [cases]
+      summary: Download a review's report as a tagged PDF
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/report-tasks:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listReportTasks
+      tags: [cases]
+      summary: List the reports that the caller has to sign off or change
+      responses:
+        "200":
+          description: The tasks, oldest case first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ReportTasks" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/letterhead:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getLetterhead
+      tags: [partnerships]
+      summary: Get the contact details and logo that are printed on letters and reports
+      responses:
+        "200":
+          description: The letterhead.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Letterhead" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+    post:
+      operationId: saveLetterhead
+      tags: [partnerships]
+      summary: Replace the letterhead
+      description: >
+        Business unit only. Maximum body size: 1.5 MB.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/LetterheadEntry" }
+            example: { address: "Civic Centre\nAldermere AL1 1AA", telephone: 01632 960 001 }
+      responses:
+        "200":
+          description: The saved letterhead.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Letterhead" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/shared-notes:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: listSharedNotes
+      tags: [cases]
+      summary: List the shared notes of a case
+      description: >
+        Only for those who can read a review of the case in full.
+      responses:
+        "200":
+          description: The notes, newest first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/SharedNotes" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+    post:
+      operationId: addSharedNote
+      tags: [cases]
+      summary: Add a shared note to a case
+      description: >
+        The note is a journal entry. To withdraw or erase it, send `correct` or `erase` to the case with its `place`.
+        Maximum body size: 128 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/SharedNoteEntry" }
+            example: { text: The coroner has opened an inquest. }
+      responses:
+        "200":
+          description: The updated notes.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/SharedNotes" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/cases/{reference}/reviews/{review}/letters/{letter}:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -2568,15 +2773,17 @@ paths:
     get:
       operationId: getLetter
       tags: [cases]
-      summary: Download a letter pre-filled from a case, to finish in Word
+      summary: Download a letter written from a case, on the letterhead
       description: >
-        Search the letter for "TO FILL IN". Only the letter to the national Panel includes names and verbatim reasons,
-        and it is available only if the policy notifies the Panel of such reviews. Recorded in the access log.
+        The letter to the national Panel is available only if the policy notifies the Panel of such reviews. It is a
+        covering letter if the review has a report; otherwise it includes names and verbatim reasons, which no other
+        letter does. Recorded in the access log.
       parameters:
         - { name: agency, in: query, description: "The recipient agency, if `letter` is `agency`.", schema: { type: string, maxLength: 200 } }
+        - { name: format, in: query, description: "The file format. The default is `word`.", schema: { type: string, enum: [word, pdf] } }
       responses:
         "200":
-          description: A Word document, as a download.
+          description: A Word document or PDF, as a download.
           content:
             "*/*":
               schema: { type: string, format: binary }
@@ -7490,6 +7697,11 @@ components:
             - family-member-changed
             - relative-removed
             - scrutiny-noted
+            - case-note-added
+            - report-section-saved
+            - report-submitted
+            - report-signed-off
+            - report-returned
             - challenge-answered
             - agreed
             - record-answered
@@ -7744,6 +7956,177 @@ components:
             do: { type: string, enum: [return-minutes] }
             place: { type: integer, format: int64, minimum: 1 }
             reason: { type: string, maxLength: 20000 }
+    ReviewReportEntry:
+      oneOf:
+        - $ref: "#/components/schemas/SaveReportSection"
+        - $ref: "#/components/schemas/RedraftReportSection"
+        - $ref: "#/components/schemas/SubmitReport"
+        - $ref: "#/components/schemas/SignOffReport"
+        - $ref: "#/components/schemas/ReturnReport"
+      discriminator:
+        propertyName: do
+        mapping:
+          save-section: "#/components/schemas/SaveReportSection"
+          redraft-section: "#/components/schemas/RedraftReportSection"
+          submit-report: "#/components/schemas/SubmitReport"
+          sign-off-report: "#/components/schemas/SignOffReport"
+          return-report: "#/components/schemas/ReturnReport"
+    SaveReportSection:
+      type: object
+      description: Replaces the text of a section.
+      required: [do, section]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [save-section] }
+        section: { type: string, maxLength: 200 }
+        text: { type: string, maxLength: 20000, description: "The complete text. Omit to clear it." }
+        revision: { type: integer, format: int64, minimum: 1, description: "The `revision` last read for the section, if it has one. If a colleague has saved the section since, nothing is recorded and the response is 412." }
+    RedraftReportSection:
+      type: object
+      description: Discards the edits to a section and drafts it from the record again.
+      required: [do, section]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [redraft-section] }
+        section: { type: string, maxLength: 200 }
+        revision: { type: integer, format: int64, minimum: 1, description: "The `revision` last read for the section, if it has one. If a colleague has saved the section since, nothing is recorded and the response is 412." }
+    SubmitReport:
+      type: object
+      description: Sends the report for sign-off. The decision must be final, and no required section may be empty.
+      required: [do]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [submit-report] }
+        chair: { type: string, minLength: 1, maxLength: 80, description: "One of `signers`. Optional if there is only one." }
+    SignOffReport:
+      type: object
+      description: Signs the report off. For the chair it was sent to.
+      required: [do, submission]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [sign-off-report] }
+        submission: { type: integer, format: int64, minimum: 1, description: "The `submission` of the version that was read." }
+    ReturnReport:
+      type: object
+      description: Asks for changes. For the chair it was sent to.
+      required: [do, submission, reason]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [return-report] }
+        submission: { type: integer, format: int64, minimum: 1, description: "The `submission` of the version that was read." }
+        reason: { type: string, maxLength: 20000 }
+    ReviewReport:
+      type: object
+      required: [name, recipient, state, decided, outdated, sections, signers, canEdit, canSignOff]
+      additionalProperties: false
+      properties:
+        name: { type: string }
+        recipient: { type: string }
+        address: { type: string }
+        state: { type: string, enum: [draft, awaiting-sign-off, changes-requested, signed-off] }
+        decided: { type: boolean, description: "Whether the decisions that it reports are final." }
+        outdated: { type: boolean, description: "Whether the record has changed since it was submitted." }
+        submission: { type: integer, format: int64, description: "The sequence number of the entry that submitted this version." }
+        awaiting: { type: string, description: "The id of the chair who has to sign it off." }
+        signOff: { $ref: "#/components/schemas/ReviewReportAct" }
+        requestedChanges: { type: string }
+        sections: { type: array, items: { $ref: "#/components/schemas/ReviewReportSection" } }
+        signers: { type: array, items: { $ref: "#/components/schemas/ReviewReportSigner" } }
+        canEdit: { type: boolean }
+        canSignOff: { type: boolean }
+    ReviewReportSection:
+      type: object
+      required: [section, name, optional, tables, text]
+      additionalProperties: false
+      properties:
+        section: { type: string }
+        name: { type: string }
+        hint: { type: string }
+        optional: { type: boolean }
+        tables: { type: array, items: { $ref: "#/components/schemas/ReviewReportTable" } }
+        text: { type: string, description: "The saved text, or else the draft from the record." }
+        revision: { type: integer, format: int64, description: "Absent until the section is first saved." }
+        edited: { $ref: "#/components/schemas/ReviewReportAct" }
+    ReviewReportTable:
+      type: object
+      description: Built from the record. To change it, correct the record.
+      required: [name, columns, rows]
+      additionalProperties: false
+      properties:
+        name: { type: string }
+        columns: { type: array, items: { type: string } }
+        rows: { type: array, items: { type: array, items: { type: string } } }
+    ReviewReportAct:
+      type: object
+      required: [name, role, at]
+      additionalProperties: false
+      properties:
+        name: { type: string }
+        role: { type: string }
+        at: { type: string, format: date-time }
+    ReviewReportSigner:
+      type: object
+      required: [person, name]
+      additionalProperties: false
+      properties:
+        person: { type: string }
+        name: { type: string }
+    ReportTasks:
+      type: object
+      required: [tasks]
+      additionalProperties: false
+      properties:
+        tasks: { type: array, items: { $ref: "#/components/schemas/ReportTask" } }
+    ReportTask:
+      type: object
+      required: [reference, review, name, kind]
+      additionalProperties: false
+      properties:
+        reference: { type: string }
+        review: { type: string }
+        name: { type: string }
+        kind: { type: string, enum: [sign-off, make-changes] }
+        dueDate: { type: string, format: date, description: The last day for sending the report. }
+    Letterhead:
+      type: object
+      required: [address, telephone, email]
+      additionalProperties: false
+      properties:
+        address: { type: string }
+        telephone: { type: string }
+        email: { type: string }
+        logo: { type: string, description: "A PNG image in Base64." }
+    LetterheadEntry:
+      type: object
+      additionalProperties: false
+      properties:
+        address: { type: string, maxLength: 400, description: Up to 8 lines. }
+        telephone: { type: string, maxLength: 40 }
+        email: { type: string, maxLength: 200 }
+        logo: { type: string, description: "A PNG or JPEG file of up to 1 MB, in Base64. Omit to keep the current logo." }
+        removeLogo: { type: boolean }
+    SharedNotes:
+      type: object
+      required: [notes]
+      additionalProperties: false
+      properties:
+        notes: { type: array, items: { $ref: "#/components/schemas/SharedNote" } }
+    SharedNote:
+      type: object
+      required: [place, text, author, role, at]
+      additionalProperties: false
+      properties:
+        place: { type: integer, format: int64 }
+        text: { type: string }
+        author: { type: string }
+        role: { type: string }
+        at: { type: string, format: date-time }
+    SharedNoteEntry:
+      type: object
+      required: [text]
+      additionalProperties: false
+      properties:
+        text: { type: string, maxLength: 20000 }
     WaitingMinutes:
       type: object
       required: [minutes]

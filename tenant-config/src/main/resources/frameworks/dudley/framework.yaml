@@ -615,6 +615,61 @@ reviews:
         asks:
           why-in-part: { name: Why is the report not being published in full?, takes: text, for: in-part, rule: DU-P-01 }
         set by case: The framework does not set a deadline.
+    report:
+      name: Rapid review report
+      to: national-panel
+      address: Mailbox.NationalReviewPanel@education.gov.uk
+      their reference: panel-reference
+      decided at: rapid-review
+      sent at: template-to-panel
+      sections:
+        case-details:
+          name: Case details
+          shows: case details
+          drafted from: [incident-on, council-aware]
+        child-and-family:
+          name: The child and family
+          shows: family
+          drafted from: [looked-after]
+        what-happened:
+          name: What happened
+          hint: Give the facts and their context in brief. Do not include a long chronology.
+          drafted from: [died, seriously-harmed, abuse, facts-reviewed]
+        immediate-safety:
+          name: Immediate safety
+          hint: Say how this child and any other children are being kept safe now.
+          drafted from: [immediate-danger, immediate-action]
+        daily-life:
+          name: The child's daily life, voice and identity
+          hint: Describe the child's daily life, what they said or showed, and how their identity affected their experience.
+          optional: yes
+        analysis:
+          name: Analysis
+          hint: Explain why things happened as they did. Include good practice and any themes from earlier reviews.
+          drafted from: [why-refer, involvement]
+          optional: yes
+        learning:
+          name: Learning so far
+          hint: Say what has been learnt and how it will be shared. Agreed actions are listed automatically.
+          shows: actions
+          drafted from: [learning-spread]
+        local-review:
+          name: Decision on a local review
+          hint: Say whether the criteria are met and why, and what more could be learnt or why nothing more can be.
+          shows: decision
+          drafted from: [improvement-potential, alternative-considered]
+        national-review:
+          name: View on a national review
+          hint: Say whether the case raises issues that are complex or of national importance, and why.
+          drafted from: [national-review]
+        agencies:
+          name: Agencies
+          hint: Explain why any agency that would be expected to contribute did not.
+          shows: agencies
+          drafted from: [agencies-missing]
+        who-decided:
+          name: Who decided
+          shows: decision makers
 
   safeguarding-adult-review:
     name: Safeguarding Adult Review

@@ -802,6 +802,61 @@ reviews:
         assumed: The partners agree the wording to be shared. Case documents are not shared.
         tells: [the partners concerned, the family]
         set by case: The framework does not set a deadline.
+    report:
+      name: Rapid review report
+      to: national-panel
+      address: Mailbox.NationalReviewPanel@education.gov.uk
+      their reference: national-reference
+      decided at: decision
+      sent at: outcome-to-panel
+      sections:
+        case-details:
+          name: Case details
+          shows: case details
+          drafted from: [incident-on, council-aware]
+        child-and-family:
+          name: The child and family
+          shows: family
+          drafted from: [looked-after]
+        what-happened:
+          name: What happened
+          hint: Give the facts and their context in brief. Do not include a long chronology.
+          drafted from: [died, seriously-harmed, abuse, case-facts]
+        immediate-safety:
+          name: Immediate safety
+          hint: Say how this child and any other children are being kept safe now.
+          drafted from: [children-safe]
+        daily-life:
+          name: The child's daily life, voice and identity
+          hint: Describe the child's daily life, what they said or showed, and how their identity affected their experience.
+          optional: yes
+        analysis:
+          name: Analysis
+          hint: Explain why things happened as they did. Include good practice and any themes from earlier reviews.
+          drafted from: [initial-assessment, summary-learning]
+          optional: yes
+        learning:
+          name: Learning so far
+          hint: Say what has been learnt and how it will be shared. Agreed actions are listed automatically.
+          shows: actions
+          drafted from: [learning, action-taken, recommendations, learning-spread]
+        local-review:
+          name: Decision on a local review
+          hint: Say whether the criteria are met and why, and what more could be learnt or why nothing more can be.
+          shows: decision
+          drafted from: [improvements, recurrent-themes, agencies-together, panel-suggested, other-reviews, reasons, more-learning, why-no-more-learning]
+        national-review:
+          name: View on a national review
+          hint: Say whether the case raises issues that are complex or of national importance, and why.
+          drafted from: [national-review, national-review-reasons]
+        agencies:
+          name: Agencies
+          hint: Explain why any agency that would be expected to contribute did not.
+          shows: agencies
+          drafted from: [agencies-missing]
+        who-decided:
+          name: Who decided
+          shows: decision makers
 
   death-in-care:
     name: Notice of the death of a looked-after child

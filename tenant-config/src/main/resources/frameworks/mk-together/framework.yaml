@@ -1199,6 +1199,60 @@ reviews:
         after: [partnership-considers, report-to-national-panel]
         rule: MK-G-17
         limits: [{ rule: MK-H-15, not before: 7 working days, closed office days count: yes, of: report-to-national-panel }]
+    report:
+      name: Rapid review report
+      to: national-panel
+      address: Mailbox.NationalReviewPanel@education.gov.uk
+      their reference: panel-reference
+      decided at: [recommendation, scrutineer]
+      sent at: national-panel-outcome
+      sections:
+        case-details:
+          name: Case details
+          shows: case details
+          drafted from: [incident-on, council-aware]
+        child-and-family:
+          name: The child and family
+          shows: family
+          drafted from: [looked-after]
+        what-happened:
+          name: What happened
+          hint: Give the facts and their context in brief. Do not include a long chronology.
+          drafted from: [died, died-on, seriously-harmed, abuse, reason]
+        immediate-safety:
+          name: Immediate safety
+          hint: Say how this child and any other children are being kept safe now.
+          drafted from: [children-safe]
+        daily-life:
+          name: The child's daily life, voice and identity
+          hint: Describe the child's daily life, what they said or showed, and how their identity affected their experience.
+          optional: yes
+        analysis:
+          name: Analysis
+          hint: Explain why things happened as they did. Include good practice and any themes from earlier reviews.
+          drafted from: [good-practice]
+          optional: yes
+        learning:
+          name: Learning so far
+          hint: Say what has been learnt and how it will be shared. Agreed actions are listed automatically.
+          shows: actions
+          drafted from: [immediate-learning]
+        local-review:
+          name: Decision on a local review
+          hint: Say whether the criteria are met and why, and what more could be learnt or why nothing more can be.
+          shows: decision
+          drafted from: [improvements, recurrent-themes, agencies-together, panel-suggested, reasons, more-learning, why-complete]
+        national-review:
+          name: View on a national review
+          hint: Say whether the case raises issues that are complex or of national importance, and why.
+          drafted from: [national-review]
+        agencies:
+          name: Agencies
+          hint: Explain why any agency that would be expected to contribute did not.
+          shows: agencies
+        who-decided:
+          name: Who decided
+          shows: decision makers
 
   adult-rapid-review:
     name: Rapid Review (adult)

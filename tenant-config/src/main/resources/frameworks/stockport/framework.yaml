@@ -765,6 +765,59 @@ reviews:
         asks:
           done-with-learning: { name: How has your agency taken forward the learning?, takes: text, rule: ST-N-05 }
         set by case: The policy does not set a deadline.
+    report:
+      name: Case consideration report
+      to: national-panel
+      decided at: [panel-decision, service-director-recommendation, chair-decision]
+      sent at: [ofsted-and-panel-told, no-review-submitted]
+      signed off by: board-chair
+      sections:
+        case-details:
+          name: Case details
+          shows: case details
+          drafted from: [incident-at]
+        child-and-family:
+          name: The child and family
+          shows: family
+          drafted from: [family]
+        what-happened:
+          name: What happened
+          hint: Give the facts and their context in brief. Do not include a long chronology.
+          drafted from: [incident-kind, summary]
+        immediate-safety:
+          name: Immediate safety
+          hint: Say how this child and any other children are being kept safe now.
+          drafted from: [current-location]
+        daily-life:
+          name: The child's daily life, voice and identity
+          hint: Describe the child's daily life, what they said or showed, and how their identity affected their experience.
+          optional: yes
+        analysis:
+          name: Analysis
+          hint: Explain why things happened as they did. Include good practice and any themes from earlier reviews.
+          drafted from: [reason, issues, good-practice]
+          optional: yes
+        learning:
+          name: Learning so far
+          hint: Say what has been learnt and how it will be shared. Agreed actions are listed automatically.
+          shows: actions
+          drafted from: [significant-learning]
+        local-review:
+          name: Decision on a local review
+          hint: Say whether the criteria are met and why, and what more could be learnt or why nothing more can be.
+          shows: decision
+          drafted from: [new-learning, reasons, proportionate-response]
+        national-review:
+          name: View on a national review
+          hint: Say whether the case raises issues that are complex or of national importance, and why.
+          optional: yes
+        agencies:
+          name: Agencies
+          hint: Explain why any agency that would be expected to contribute did not.
+          shows: agencies
+        who-decided:
+          name: Who decided
+          shows: decision makers
 
 papers:
   referral-form:

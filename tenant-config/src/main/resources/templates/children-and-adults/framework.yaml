@@ -231,6 +231,8 @@ reviews:
         who: local-authority
         rule: NA-C-01
         tells: [national-panel, safeguarding-partners]
+        asks:
+          panel-reference: { name: The national Panel's reference, hint: It is printed on the report and covering letter., takes: short text }
         limits:
           - rule: NA-C-02
             says: The local authority must notify the national Panel within 5 working days of becoming aware of the incident.
@@ -385,6 +387,58 @@ reviews:
             assumed: The 6 months run from the decision to hold the review.
             within: 6 months
             of: decision
+    report:
+      name: Rapid review report
+      to: national-panel
+      address: Mailbox.NationalReviewPanel@education.gov.uk
+      their reference: panel-reference
+      decided at: decision
+      sent at: outcome-sent
+      sections:
+        case-details:
+          name: Case details
+          shows: case details
+          drafted from: [incident-on, council-aware]
+        child-and-family:
+          name: The child and family
+          shows: family
+          drafted from: [looked-after]
+        what-happened:
+          name: What happened
+          hint: Give the facts and their context in brief. Do not include a long chronology.
+          drafted from: [died, seriously-harmed, abuse, what-happened]
+        immediate-safety:
+          name: Immediate safety
+          hint: Say how this child and any other children are being kept safe now.
+          drafted from: [safe-now]
+        daily-life:
+          name: The child's daily life, voice and identity
+          hint: Describe the child's daily life, what they said or showed, and how their identity affected their experience.
+          optional: yes
+        analysis:
+          name: Analysis
+          hint: Explain why things happened as they did. Include good practice and any themes from earlier reviews.
+          optional: yes
+        learning:
+          name: Learning so far
+          hint: Say what has been learnt and how it will be shared. Agreed actions are listed automatically.
+          shows: actions
+          drafted from: [learnt]
+        local-review:
+          name: Decision on a local review
+          hint: Say whether the criteria are met and why, and what more could be learnt or why nothing more can be.
+          shows: decision
+          drafted from: [improvements, recurring-themes, working-together, panel-view, reasons]
+        national-review:
+          name: View on a national review
+          hint: Say whether the case raises issues that are complex or of national importance, and why.
+        agencies:
+          name: Agencies
+          hint: Explain why any agency that would be expected to contribute did not.
+          shows: agencies
+        who-decided:
+          name: Who decided
+          shows: decision makers
 
   death-notice:
     name: Notice of the death of a looked-after child or a care leaver

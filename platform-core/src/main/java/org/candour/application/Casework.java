@@ -20,6 +20,7 @@ import org.candour.application.meetings.DutyService;
 import org.candour.application.meetings.MeetingService;
 import org.candour.application.minutes.MinutesService;
 import org.candour.application.notes.NoteService;
+import org.candour.application.notes.SharedNoteService;
 import org.candour.application.organisations.OrganisationService;
 import org.candour.application.people.InvitationAcceptance;
 import org.candour.application.people.PeopleService;
@@ -30,6 +31,8 @@ import org.candour.application.policy.TemplateService;
 import org.candour.application.policy.VersionService;
 import org.candour.application.reminders.NoticeService;
 import org.candour.application.reminders.ReminderService;
+import org.candour.application.reports.LetterheadService;
+import org.candour.application.reports.ReportService;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.ReferenceDataCache;
@@ -135,6 +138,18 @@ public class Casework {
   /** Subject access requests. */
   public SubjectAccessService subjectAccess() {
     return new SubjectAccessService(queries);
+  }
+
+  public ReportService reports() {
+    return new ReportService(runner, queries);
+  }
+
+  public LetterheadService letterhead() {
+    return new LetterheadService(queries);
+  }
+
+  public SharedNoteService sharedNotes() {
+    return new SharedNoteService(runner, queries);
   }
 
   public LetterService letters() {

@@ -45,13 +45,14 @@ public final class DownloadResponses {
   /** Sends a generated paper as a tagged PDF. */
   public static Response pdf(GeneratedPaper paper) {
     PdfPrinter printer = PrinterHolder.PRINTER;
-    return download(fileName(paper.title(), ".pdf"), PDF, out -> printer.print(paper, out)).build();
+    return download(fileName(paper.fileName(), ".pdf"), PDF, out -> printer.print(paper, out))
+        .build();
   }
 
   /** Sends a generated paper as a Word document for the user to finish. */
   public static Response word(GeneratedPaper paper) {
     return download(
-            fileName(paper.title(), ".docx"), DocxWriter.TYPE, out -> WORD.write(paper, out))
+            fileName(paper.fileName(), ".docx"), DocxWriter.TYPE, out -> WORD.write(paper, out))
         .build();
   }
 

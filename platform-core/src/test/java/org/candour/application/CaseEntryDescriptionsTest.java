@@ -39,7 +39,9 @@ import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyEvent;
@@ -130,6 +132,11 @@ class CaseEntryDescriptionsTest {
       51 Family member added
       52 Family member’s details changed | Sam Reed (father).
       53 Family member removed | Sam Reed (father).
+      54 Case note added
+      55 Report edited: analysis
+      56 Report sent to Mo Field for sign-off
+      57 Report returned for changes
+      58 Report signed off
       """;
 
   private static List<JournalEvent> events() {
@@ -224,7 +231,12 @@ class CaseEntryDescriptionsTest {
             Map.of("name", new Value.Text("Sam Reed"), "relationship", new Value.Choice("father"))),
         new FamilyEvent.FamilyMemberChanged(
             "relative-1", Map.of("household", new Value.YesNo(true))),
-        new FamilyEvent.RelativeRemoved("relative-1"));
+        new FamilyEvent.RelativeRemoved("relative-1"),
+        new NoteEvent.CaseNoteAdded(Map.of()),
+        new ReportEvent.ReportSectionSaved("r1", "analysis", Map.of()),
+        new ReportEvent.ReportSubmitted("r1", MO),
+        new ReportEvent.ReportReturned("r1", 56, REASON),
+        new ReportEvent.ReportSignedOff("r1", 56));
   }
 
   private static Sitting sitting() {

@@ -34,7 +34,7 @@ class RetentionCoverageTest {
       ActionReported AgenciesAsked Agreed AnswerAgreed CaseSetAside ChallengeAnswered
       ConflictDeclared ConflictEnded DecisionMade DisagreementEscalated DisagreementRaised
       DisagreementSettled EndorsementGiven Extended FactsRecorded FileAttached Recommended
-      FamilyMemberChanged RelativeAdded
+      FamilyMemberChanged RelativeAdded CaseNoteAdded ReportSectionSaved ReportReturned
       RecordAnswered ReviewOpened ScrutinyNoted SittingPlanned StepDone""";
 
   /** These go with the record that they, or the entry they refer to, belong to. */
@@ -50,7 +50,7 @@ class RetentionCoverageTest {
       """
       action actions agencies agency answer appointment body callback caseId concept declarations
       drawn duty field hash instead item kinds meeting member option outcome populationHash reading
-      recommendation reference restore review reviews rule seat server step text to type""";
+      recommendation reference restore review reviews rule seat section server step text to type""";
 
   /** Typed text that is hashed into the journal. Each form tells the user to name no one. */
   private static final String PERMANENT_TEXT = "DaysClosed.name SampleDrawn.seed";

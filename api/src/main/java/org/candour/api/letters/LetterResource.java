@@ -15,7 +15,7 @@ import org.candour.application.letters.LetterKind;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 
-/** REST endpoint that generates a draft letter about a review as a Word document. */
+/** REST endpoint that generates a letter about a review as a Word document or PDF. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/letters/{letter}")
 @RequestScoped
 public class LetterResource {
@@ -32,14 +32,17 @@ public class LetterResource {
       @PathParam("reference") String reference,
       @PathParam("review") String review,
       @PathParam("letter") String letter,
-      @QueryParam("agency") @DefaultValue("") String agency) {
+      @QueryParam("agency") @DefaultValue("") String agency,
+      @QueryParam("format") @DefaultValue("") String format) {
     return LetterKind.of(letter)
         .flatMap(
             kind ->
                 casework
                     .letters()
                     .write(callers.tenantUser(partnership), reference, review, kind, agency))
-        .map(DownloadResponses::word)
+        .map(
+            paper ->
+                format.equals("pdf") ? DownloadResponses.pdf(paper) : DownloadResponses.word(paper))
         .orElseThrow(ProblemException::notFound);
   }
 }

@@ -22,6 +22,8 @@ final class CanaryRoutes {
           "getCase",
           "getJournal",
           "getFamily",
+          "listSharedNotes",
+          "getReviewReport",
           "exportCase",
           "getAccess",
           "getRetentionOfCase",
@@ -119,6 +121,7 @@ final class CanaryRoutes {
       case "number" -> path.contains("/actions/") ? subject.ids("action") : List.of("1");
       case "place" -> places(path);
       case "member" -> List.of("relative-1", "relative-2");
+      case "section" -> List.of("analysis");
       case "letter" -> List.of("national", "agency", "referrer");
       case "part" -> subject.ids("item");
       case "act" -> List.of(path.contains("/duties/") ? "do" : "decide");

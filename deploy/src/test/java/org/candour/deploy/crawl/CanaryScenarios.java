@@ -115,6 +115,7 @@ final class CanaryScenarios {
         .restrict(
             Set.of(ENDORSER, GRANTED),
             Canary.NARRATIVE,
+            Canary.REPORT_TEXT,
             Canary.REFERRAL_FILE,
             Canary.RETURN,
             Canary.RETURN_FILE,
@@ -151,6 +152,7 @@ final class CanaryScenarios {
             + " 'endorses', 'answers': {'comment': '$ENDORSEMENT'}}");
     steps.confirmMinutes();
     steps.agreeActions("mental-health");
+    steps.editReport();
     steps.finish();
     return dudley;
   }
@@ -298,6 +300,7 @@ final class CanaryScenarios {
     steps.confirmMinutes();
     steps.scrutinise();
     steps.agreeActions("council");
+    steps.returnReport();
     steps.finish();
     JsonNode draft = opened.post(UNIT, opened.api() + "/drafts", "{}");
     opened.remember("draft", draft.at("/draft/draft").asText());

@@ -337,6 +337,7 @@ final class CanarySteps {
     String notes = subject.caseUrl() + "/notes";
     subject.post(UNIT, notes, "{'note': 'note-1', 'text': '$UNIT_TASK', 'by': '%s'}", day(1));
     subject.post(DECIDER, notes, "{'note': 'note-1', 'text': '$DECIDER_NOTE'}");
+    subject.post(UNIT, subject.caseUrl() + "/shared-notes", "{'text': '$SHARED_NOTE'}");
     endAnAppointment();
     String retention = subject.api() + "/retention";
     hold(retention + "/cases/" + subject.id("reference") + "/entries");
@@ -347,6 +348,29 @@ final class CanarySteps {
     if (!subject.ids("meeting").isEmpty()) {
       hold(subject.meetingUrl().replace(subject.api(), retention) + "/entries");
     }
+  }
+
+  /** Writes a section of the review's report, which the chair then returns for changes. */
+  void returnReport() {
+    String entries = subject.caseUrl() + "/reviews/review-1/report/entries";
+    subject.post(
+        UNIT,
+        entries,
+        "{'do': 'save-section', 'section': 'national-review', 'text': '$REPORT_TEXT'}");
+    JsonNode submitted =
+        subject.post(UNIT, entries, "{'do': 'submit-report', 'chair': '@DECIDER'}");
+    subject.post(
+        DECIDER,
+        entries,
+        "{'do': 'return-report', 'submission': %s, 'reason': '$COMMENT_ON_REPORT'}",
+        submitted.path("submission"));
+  }
+
+  void editReport() {
+    subject.post(
+        UNIT,
+        subject.caseUrl() + "/reviews/review-1/report/entries",
+        "{'do': 'save-section', 'section': 'analysis', 'text': '$REPORT_TEXT'}");
   }
 
   void buildPack(String packs) {

@@ -212,6 +212,10 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("versions/compare:from", Integer.toString(newest(story)));
     all.put("problem", "refused");
     all.put("guide", "index");
+    all.put("section", "analysis");
+    all.put("revision", "1");
+    all.put("submission", "1");
+    all.put("format", "word");
     all.put("rung", "1");
     all.put("text", file.path("reference").asText());
     all.put("field", "happened");

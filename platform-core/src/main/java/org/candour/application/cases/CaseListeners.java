@@ -2,6 +2,7 @@ package org.candour.application.cases;
 
 import java.util.List;
 import org.candour.application.mail.AssignmentNotifier;
+import org.candour.application.mail.ReportNotifier;
 import org.candour.application.request.CommandContext;
 import org.candour.application.webhooks.WebhookEnqueuer;
 import org.candour.engine.assessment.CaseFile;
@@ -13,7 +14,9 @@ final class CaseListeners {
       List.of(
           new ConfirmationProjector(),
           new ActionProjector(),
+          new ReportTaskProjector(),
           CaseListeners::enqueueMail,
+          ReportNotifier::enqueue,
           CaseListeners::enqueueWebhooks);
 
   private CaseListeners() {}

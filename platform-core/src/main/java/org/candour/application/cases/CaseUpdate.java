@@ -11,7 +11,7 @@ import org.candour.engine.assessment.Assessment;
  * @param journal the whole journal, including the new entries
  * @param before the assessment before the new entries, if already calculated
  */
-record CaseUpdate(
+public record CaseUpdate(
     String caseId,
     List<JournalEntry> journal,
     List<JournalEntry> appended,

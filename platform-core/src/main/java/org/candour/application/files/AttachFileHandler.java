@@ -37,15 +37,14 @@ record AttachFileHandler(
 
   /** Returns whether the attachment would be accepted now. */
   boolean isAllowed(Optional<Long> replaces) {
+    return queries.read(who, request -> isAllowed(request, replaces)).orElse(false);
+  }
+
+  /** Returns whether the attachment would be accepted, within an existing request. */
+  boolean isAllowed(RequestContext request, Optional<Long> replaces) {
     try {
-      return queries
-          .read(
-              who,
-              request -> {
-                validate(new CommandContext(request, terms), PLACEHOLDER, replaces);
-                return !request.caller().closed();
-              })
-          .orElse(false);
+      validate(new CommandContext(request, terms), PLACEHOLDER, replaces);
+      return !request.caller().closed();
     } catch (RollbackException refused) {
       return false;
     }

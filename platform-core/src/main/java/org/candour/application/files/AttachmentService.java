@@ -4,10 +4,13 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
@@ -127,12 +130,36 @@ public class AttachmentService {
 
   private FilesView inCase(RequestContext request, RequestContext.OpenedCase opened) {
     CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+    List<FileView> files = files(request, opened.row().id(), view.history());
+    Map<AttachmentTarget, Boolean> allowed = new HashMap<>();
+    Predicate<AttachmentTarget> mayAttach =
+        target -> allowed.computeIfAbsent(target, key -> mayAttach(request, key));
+    String reference = opened.row().reference();
     return new FilesView(
         request.caller(),
         Optional.of(view),
         Optional.empty(),
-        files(request, opened.row().id(), view.history()),
-        vault.largest());
+        files,
+        vault.largest(),
+        mayAttach.test(new AttachmentTarget.InCase(reference)),
+        places(
+            files,
+            file ->
+                mayAttach.test(new AttachmentTarget.InCase(reference, file.of(), file.agency()))));
+  }
+
+  /** Asks the same validation that an upload goes through, so that no offer is refused. */
+  private boolean mayAttach(RequestContext request, AttachmentTarget target) {
+    return new AttachFileHandler(
+            runner, queries, request.caller().who(), target, CommandOptions.now())
+        .isAllowed(request, Optional.empty());
+  }
+
+  private static Set<Long> places(List<FileView> files, Predicate<FileView> wanted) {
+    return files.stream()
+        .filter(wanted)
+        .map(FileView::place)
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   private Optional<FilesView> atMeeting(
@@ -146,15 +173,20 @@ public class AttachmentService {
                   .keySet()
                   .forEach(
                       id -> request.accessLog().logAccess(request.caller(), ReadKind.MEETING, id));
+              List<FileView> attached =
+                  files(
+                      request,
+                      Ids.ofBody(atMeeting.body()),
+                      files.entries(atMeeting.body(), atMeeting.meeting()));
+              boolean mayAttach = mayAttach(request, atMeeting);
               return new FilesView(
                   request.caller(),
                   Optional.empty(),
                   Optional.of(view),
-                  files(
-                      request,
-                      Ids.ofBody(atMeeting.body()),
-                      files.entries(atMeeting.body(), atMeeting.meeting())),
-                  vault.largest());
+                  attached,
+                  vault.largest(),
+                  mayAttach,
+                  places(attached, file -> mayAttach));
             });
   }
 

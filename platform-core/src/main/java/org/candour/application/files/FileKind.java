@@ -35,7 +35,7 @@ public enum FileKind {
 
   /** The accepted types, as listed to users. */
   static final String ACCEPTED_TYPES =
-      "PDF, Word, Excel, PowerPoint, OpenDocument, pictures (JPEG, PNG, GIF, TIFF, HEIC), e-mails"
+      "PDF, Word, Excel, PowerPoint, OpenDocument, images (JPEG, PNG, GIF, TIFF, HEIC), emails"
           + " and plain text";
 
   private static final String END_OF_ZIP = "PK\5\6";

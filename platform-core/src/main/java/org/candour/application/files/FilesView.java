@@ -2,6 +2,7 @@ package org.candour.application.files;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.meetings.MeetingView;
@@ -13,13 +14,17 @@ import org.candour.application.request.Caller;
  * @param inCase the case, if the files belong to one
  * @param atMeeting the meeting, if the files belong to one
  * @param largest the maximum file size in bytes
+ * @param canAttach whether the user may attach a file to the case or meeting as a whole
+ * @param replaceable the sequence numbers of the files of which the user may attach a new version
  */
 public record FilesView(
     Caller caller,
     Optional<CaseView> inCase,
     Optional<MeetingView> atMeeting,
     List<FileView> files,
-    long largest) {
+    long largest,
+    boolean canAttach,
+    Set<Long> replaceable) {
 
   /** Finds a file by id, including previous versions. */
   public Optional<FileView> find(String id) {

@@ -21,39 +21,38 @@ final class RejectedFileException extends Exception {
   static RejectedFileException empty(String name) {
     return new RejectedFileException(
         "“" + name + "” is empty.",
-        "Open it on your computer to see whether it holds anything. If it is kept online, download"
-            + " it first.");
+        "Check that it opens on your computer. If it is stored online, download it first.");
   }
 
   static RejectedFileException tooLarge(String name, long largest) {
     return new RejectedFileException(
         "“" + name + "” is larger than " + FileSize.format(largest) + ".",
-        "Split it, or save it with smaller pictures, and attach the parts.");
+        "Split it, or save it with smaller images, and try again.");
   }
 
   static RejectedFileException unsupportedType(String name) {
     return new RejectedFileException(
-        "“" + name + "” is not a kind of file that can be attached.",
+        "“" + name + "” is not a file type that can be attached.",
         name.toLowerCase(Locale.ROOT).endsWith(".zip")
-            ? "Unpack it, and attach the files that are in it. You can choose several at once."
+            ? "Unzip it and attach the files inside. You can select more than one."
             : "Save it as one of these: " + FileKind.ACCEPTED_TYPES + ".");
   }
 
   static RejectedFileException locked(String name) {
     return new RejectedFileException(
-        "“" + name + "” is locked with a password, so others here could not read it.",
-        "Save it without a password. It is encrypted here.");
+        "“" + name + "” is password protected.",
+        "Remove the password and try again. Candour encrypts every file.");
   }
 
   static RejectedFileException truncated(String name) {
     return new RejectedFileException(
-        "“" + name + "” is damaged: the end of it is missing.",
+        "“" + name + "” is damaged or incomplete.",
         "Open it on your computer, save it again and attach the new file.");
   }
 
   static RejectedFileException harmful(String name, String found) {
     return new RejectedFileException(
-        "“" + name + "” was not kept. The virus scanner found “" + found + "” in it.",
-        "Do not open the file, and tell whoever looks after your computer.");
+        "“" + name + "” was not attached because it contains a virus (" + found + ").",
+        "Do not open the file. Tell your IT team.");
   }
 }

@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ReviewStatus;
 
@@ -20,8 +21,19 @@ public record Addressee(LetterKind kind, ReviewStatus review, String agency, Str
   private static final Pattern PANEL =
       Pattern.compile("(?i).*\\b(national|safeguarding practice)\\b.*\\bpanel\\b.*");
 
+  /** Returns the letter's name, which differs for each recipient. */
+  public String title() {
+    return switch (kind) {
+      case NATIONAL ->
+          (review.type().report().isPresent() ? "Covering letter to the " : "Letter to the ")
+              + name;
+      case REFERRER -> "Letter to the referrer, " + name;
+      case AGENCY -> "Letter to " + name;
+    };
+  }
+
   /** Returns all possible recipients, newest review first. */
-  static List<Addressee> all(CaseView view) {
+  public static List<Addressee> all(CaseView view) {
     List<ReviewStatus> reviews = view.assessment().reviews();
     return Stream.iterate(reviews.size() - 1, at -> at >= 0, at -> at - 1)
         .map(reviews::get)
@@ -51,6 +63,9 @@ public record Addressee(LetterKind kind, ReviewStatus review, String agency, Str
    * Panel does not cover adults.
    */
   private static Optional<String> panel(ReviewStatus review) {
+    if (review.type().report().isPresent()) {
+      return review.type().report().map(ReportTemplate::recipient);
+    }
     return review.type().steps().stream()
         .filter(Step.Obligation.class::isInstance)
         .flatMap(step -> ((Step.Obligation) step).told().stream())

@@ -5,110 +5,195 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.candour.application.actions.ActionView;
 import org.candour.application.cases.CaseView;
+import org.candour.application.reports.Contributions;
+import org.candour.application.reports.DocumentNames;
+import org.candour.application.reports.ReviewRecord;
 import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.pdf.Letterhead;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.form.Field;
-import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.time.EventTime;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.reports.ReportStatus;
 
 /**
- * Builds the text of a letter from the writer's view of the case, with marked placeholders for
- * missing information.
+ * Builds a letter from the writer's view of the case.
  *
  * <p>Only the national Panel gets names and free-text reasons. Other recipients get the case
- * reference, because anyone might open the letter.
+ * reference and initials, because anyone might open the letter.
  */
-record LetterBuilder(CaseView view, Addressee to, LocalDate today) {
+record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDate today) {
+
   private static final String MARKING = "OFFICIAL-SENSITIVE";
   private static final String WHO_TO_RING = "who to ring";
+  private static final int MAX_NEXT_STEPS = 3;
 
   GeneratedPaper paper() {
-    List<Passage> passages = new ArrayList<>();
-    passages.add(
-        new Passage.Words(
-            "To: " + to.name() + "\n" + placeholder("the address, or whom it is for")));
-    passages.add(
-        new Passage.Words(
-            "From: "
-                + view.caller().framework().name()
-                + "\n"
-                + LondonTime.format(today)
-                + "\nOur reference: "
-                + view.reference()));
+    List<Passage> body = new ArrayList<>();
     switch (to.kind()) {
-      case NATIONAL -> panel(passages);
-      case AGENCY -> agency(passages);
-      case REFERRER -> referrer(passages);
+      case NATIONAL ->
+          report()
+              .ifPresentOrElse(report -> coveringLetter(report, body), () -> outcomeLetter(body));
+      case AGENCY -> agencyLetter(body);
+      case REFERRER -> referrerLetter(body);
     }
-    to.kind().policyText(view.framework()).map(Passage.Words::new).ifPresent(passages::add);
-    passages.add(new Passage.Heading("If you have a question"));
-    passages.add(
-        new Passage.Words(
-            Optional.ofNullable(view.framework().words().get(WHO_TO_RING))
-                .orElseGet(() -> placeholder("who to ring, and the number"))));
-    passages.add(
-        new Passage.Words(
-            view.caller().name() + "\n" + String.join(", ", view.caller().capacities())));
+    to.kind().policyText(view.framework()).map(Passage.Words::new).ifPresent(body::add);
+    body.add(new Passage.Words(contact()));
+    body.add(new Passage.Words("Yours faithfully,"));
+    body.add(new Passage.Words(signature()));
+    String subject = report().map(ReportTemplate::name).orElse(review().type().name());
     return new GeneratedPaper(
-        "Case " + view.reference() + ": " + review().type().name(), MARKING, passages);
+        subject + ": " + view.reference() + initials(),
+        report().isPresent() && signOff().isEmpty() ? MARKING + " - DRAFT" : MARKING,
+        body,
+        DocumentNames.of(view, review(), to.title()),
+        Optional.of(letterhead),
+        addressBlock());
   }
 
   private ReviewStatus review() {
     return to.review();
   }
 
-  /** Returns a conspicuous placeholder that can be found by searching for a bracket. */
-  private static String placeholder(String what) {
-    return "[TO FILL IN: " + what + "]";
+  private ReviewRecord record() {
+    return ReviewRecord.current(view, review());
   }
 
-  private void panel(List<Passage> passages) {
-    passages.add(
+  /** Returns the report that this letter covers, if it is a covering letter. */
+  private Optional<ReportTemplate> report() {
+    return review().type().report().filter(report -> to.kind() == LetterKind.NATIONAL);
+  }
+
+  private List<String> addressBlock() {
+    return List.of(
+        to.name() + report().flatMap(ReportTemplate::address).map("\n"::concat).orElse(""),
+        LondonTime.format(today)
+            + report()
+                .flatMap(record()::recipientReference)
+                .map("\nYour reference: "::concat)
+                .orElse("")
+            + "\nOur reference: "
+            + view.reference(),
+        to.kind() == LetterKind.NATIONAL ? "Dear Panel members," : "Dear colleague,");
+  }
+
+  private String initials() {
+    String initials = CaseSubject.of(view.assessment().facts()).initials();
+    return initials.isEmpty() ? "" : " (" + initials + ")";
+  }
+
+  private String contact() {
+    return Optional.ofNullable(view.framework().words().get(WHO_TO_RING))
+        .map(
+            contact ->
+                "If you have any questions, please contact: " + Sentence.withFullStop(contact))
+        .orElse(
+            letterhead.contact().isEmpty()
+                ? "Please contact me if you have any questions."
+                : "If you have any questions, please contact us using the details above.");
+  }
+
+  private Optional<JournalEntry> signOff() {
+    ReportStatus status = ReportStatus.of(review().review(), view.history());
+    return report()
+        .filter(report -> status.state() == ReportStatus.State.SIGNED_OFF)
+        .flatMap(report -> status.response());
+  }
+
+  /**
+   * A covering letter is from the chair who signed the report off; any other is from its writer.
+   */
+  private String signature() {
+    return signOff()
+            .map(entry -> entry.stamp().by())
+            .map(
+                chair ->
+                    view.names().getOrDefault(chair.person().value(), chair.person().value())
+                        + "\n"
+                        + chair.capacity())
+            .orElseGet(
+                () ->
+                    view.caller().name()
+                        + "\n"
+                        + view.caller().capacities().stream().findFirst().orElse(""))
+        + "\nOn behalf of "
+        + letterhead.organisation();
+  }
+
+  /** Adds two sentences. The contact details, which end every letter, are the third. */
+  private void coveringLetter(ReportTemplate report, List<Passage> body) {
+    String outcome =
+        decisions().stream()
+            .filter(step -> report.decisions().contains(step.step().id()))
+            .reduce((earlier, later) -> later)
+            .map(LetterBuilder::outcome)
+            .orElse("No decision has been recorded yet.");
+    body.add(
         new Passage.Words(
-            "We write to tell you what has been decided in this case, and why. It was referred to"
-                + " us on "
-                + review().opened().words()
+            "I enclose our "
+                + Sentence.uncapitalise(report.name())
+                + " on this case, which was referred to us on "
+                + referralDate()
+                + ". "
+                + outcome));
+  }
+
+  /** Without a report, the letter itself gives the national Panel the answers to the decision. */
+  private void outcomeLetter(List<Passage> body) {
+    String subject = CaseSubject.of(view.assessment().facts()).words();
+    body.add(
+        new Passage.Words(
+            "I am writing about "
+                + (subject.isEmpty() ? "this case" : "the case of " + subject)
+                + ", which was referred to us on "
+                + referralDate()
                 + "."));
-    passages.add(new Passage.Heading("Who it is about"));
-    String who = CaseSubject.of(view.assessment().facts()).words();
-    passages.add(
-        new Passage.Words(who.isEmpty() ? placeholder("the name and date of birth") : who));
-    passages.add(new Passage.Heading("What happened, and when"));
-    List<String> days = keyDates();
-    passages.add(
-        days.isEmpty()
-            ? new Passage.Words(placeholder("the day of the incident"))
-            : new Passage.Points(days));
-    passages.add(new Passage.Words(placeholder("what happened, in a few sentences")));
-    addDecisions(passages);
-    passages.add(new Passage.Heading("Who took part"));
-    passages.add(points(respondingAgencies(), "the agencies that took part"));
-    passages.add(new Passage.Heading("Safety, and what has been learnt"));
-    passages.add(
-        new Passage.Points(
-            List.of(
-                placeholder("whether the children involved are safe now"),
-                placeholder("what has been learnt already, and who is told of it"),
-                placeholder("what more could be learnt, or why there is nothing more"))));
+    List<String> dates = keyDates();
+    if (!dates.isEmpty()) {
+      body.add(new Passage.Points(dates));
+    }
+    ReviewRecord record = record();
+    if (decisions().isEmpty()) {
+      body.add(new Passage.Words("No decision has been recorded yet."));
+    }
+    for (StepStatus decision : decisions()) {
+      body.add(new Passage.Heading(decision.step().name()));
+      body.add(new Passage.Words(outcome(decision)));
+      List<List<String>> shortAnswers = new ArrayList<>();
+      for (ReviewRecord.Answer answer : record.answers(decision)) {
+        if (answer.isNarrative()) {
+          body.add(new Passage.Answer(answer.field().label(), answer.text()));
+        } else {
+          shortAnswers.add(List.of(answer.field().label(), answer.text()));
+        }
+      }
+      if (!shortAnswers.isEmpty()) {
+        body.add(
+            new Passage.Table(
+                "Points considered", List.of("Point considered", "Answer"), shortAnswers));
+      }
+    }
+    body.add(new Passage.Heading("Agencies"));
+    body.addAll(
+        Contributions.of(
+                record, step -> step.step() instanceof Step.Decision || !followsDecision(step))
+            .tables());
   }
 
   /** Returns the case's key dates, excluding personal ones such as dates of birth. */
   private List<String> keyDates() {
     return view.framework().facts().values().stream()
         .filter(field -> !field.personal())
-        .filter(field -> field.kind() == FieldKind.DAY || field.kind() == FieldKind.MOMENT)
         .flatMap(
             field ->
                 view.assessment().facts().of(field.id()) instanceof Value.Moment moment
@@ -117,111 +202,130 @@ record LetterBuilder(CaseView view, Addressee to, LocalDate today) {
         .toList();
   }
 
-  private List<String> respondingAgencies() {
-    Set<String> agencies = new TreeSet<>();
-    review().steps().forEach(step -> agencies.addAll(step.byAgency().keySet()));
-    return agencies.stream().map(view.framework().register()::agencyName).sorted().toList();
-  }
-
-  private void agency(List<Passage> passages) {
-    passages.add(
+  private void agencyLetter(List<Passage> body) {
+    List<StepStatus> requests =
+        review().steps().stream().filter(this::isOutstandingRequest).toList();
+    boolean decided = !decisions().isEmpty();
+    body.add(
         new Passage.Words(
-            "We write about case "
-                + view.reference()
-                + initials()
-                + ". It was referred to us on "
-                + review().opened().words()
-                + "."));
-    passages.add(new Passage.Heading("What we ask of you"));
-    List<String> asked =
-        due(due -> due.owes().equals("agency:" + to.agency())).map(LetterBuilder::byWhen).toList();
-    passages.add(
-        asked.isEmpty()
-            ? new Passage.Words("Nothing is asked of you at present.")
-            : new Passage.Points(asked));
-    addDecisions(passages);
-  }
-
-  private void referrer(List<Passage> passages) {
-    passages.add(
-        new Passage.Words(
-            "Thank you for your referral, which we received on "
-                + review().opened().words()
-                + ". It is case "
-                + view.reference()
-                + initials()
-                + "."));
-    addDecisions(passages);
-    passages.add(new Passage.Heading("What happens next"));
-    passages.add(
-        points(
-            due(due -> due.dueBefore().isPresent()).limit(3).map(LetterBuilder::byWhen).toList(),
-            "what happens next"));
-  }
-
-  private String initials() {
-    String initials = CaseSubject.of(view.assessment().facts()).initials();
-    return initials.isEmpty() ? "" : " (" + initials + ")";
-  }
-
-  private static Passage points(List<String> all, String missing) {
-    return all.isEmpty() ? new Passage.Words(placeholder(missing)) : new Passage.Points(all);
-  }
-
-  private Stream<StepDeadline> due(java.util.function.Predicate<StepDeadline> which) {
-    return review().steps().stream()
-        .flatMap(step -> step.due().stream())
-        .filter(due -> due.isOpen() && !due.target())
-        .filter(which)
-        .sorted(StepDeadline.SOONEST);
-  }
-
-  private static String byWhen(StepDeadline due) {
-    return due.stepName()
-        + due.dueBefore()
-            .map(before -> ", by " + LondonTime.format(LondonTime.lastDay(before)))
-            .orElse("");
-  }
-
-  /** Adds each decision with the reasons that the recipient may see. */
-  private void addDecisions(List<Passage> passages) {
-    passages.add(new Passage.Heading("What was decided, and why"));
-    List<StepStatus> decisions =
-        review().steps().stream()
-            .filter(step -> step.step() instanceof Step.Decision)
-            .filter(step -> step.outcomeLabel().isPresent() && step.met().isPresent())
-            .sorted(Comparator.comparing(step -> step.met().map(EventTime::start).orElseThrow()))
-            .toList();
-    decisions.forEach(
-        step ->
-            passages.add(
-                new Passage.Answer(
-                    step.step().name() + ": " + step.outcomeLabel().orElseThrow(),
-                    "Decided on " + step.met().orElseThrow().words() + ".\n" + why(step))));
-    if (decisions.isEmpty()) {
-      passages.add(
-          new Passage.Words(placeholder("what was decided: the case has no decision yet")));
+            "I am writing about a case that was referred to us on "
+                + referralDate()
+                + "."
+                + (decided || requests.isEmpty()
+                    ? ""
+                    : " The person or their family may be known to your service.")));
+    finalDecision().ifPresent(decision -> body.add(new Passage.Words(outcome(decision))));
+    List<String> tasks = new ArrayList<>();
+    requests.forEach(
+        step -> tasks.add(step.step().taskName() + dueDate(step.owedBy(Optional.of(to.agency())))));
+    view.assessment().plan().actions().stream()
+        .filter(action -> action.review().equals(review().review()))
+        .filter(action -> action.agency().equals(to.agency()) && action.state().isOpen())
+        .forEach(
+            action ->
+                tasks.add(
+                    "Complete action "
+                        + ActionView.number(action.action())
+                        + " by "
+                        + LondonTime.format(action.by())));
+    if (tasks.isEmpty()) {
+      body.add(
+          new Passage.Words(
+              decided
+                  ? "Thank you for your help. You do not need to do anything further."
+                  : "Thank you for your help so far. We will write again when a decision has been made."));
+      return;
+    }
+    body.add(
+        new Passage.Answer(
+            "What we need from you",
+            "Please sign in to Candour to see who the case is about, and:"));
+    body.add(new Passage.Points(tasks));
+    if (!requests.isEmpty()) {
+      body.add(
+          new Passage.Words(
+              "Please secure your records now. We need a reply even if you do not know the person or their"
+                  + " family. Please do not discuss this request with them."));
     }
   }
 
-  private String why(StepStatus step) {
-    List<String> reasons =
-        view.history().stream()
-            .filter(entry -> step.place().equals(Optional.of(entry.place())))
-            .flatMap(this::reasons)
+  /** A request that is only waiting for this letter to be sent counts as outstanding. */
+  private boolean isOutstandingRequest(StepStatus step) {
+    return step.step().owner() instanceof Owner.ByAgency
+        && !step.isDone()
+        && !step.byAgency().containsKey(to.agency())
+        && (step.state() == StepStatus.State.WAITS
+            ? decisions().isEmpty() && !followsDecision(step)
+            : step.agencies().isEmpty() || step.agencies().contains(to.agency()));
+  }
+
+  private boolean followsDecision(StepStatus step) {
+    return review().type().steps().stream()
+        .anyMatch(
+            other ->
+                other instanceof Step.Decision
+                    && review().type().precedes(other.id(), step.step().id()));
+  }
+
+  private void referrerLetter(List<Passage> body) {
+    body.add(
+        new Passage.Words(
+            "Thank you for your referral, which we received on " + referralDate() + "."));
+    body.add(
+        new Passage.Words(
+            finalDecision()
+                .map(LetterBuilder::outcome)
+                .orElse("We will write again when a decision has been made.")));
+    List<String> next =
+        review().steps().stream()
+            .filter(step -> deadline(step).isPresent())
+            .sorted(Comparator.comparing(step -> deadline(step).orElseThrow()))
+            .limit(MAX_NEXT_STEPS)
+            .map(step -> step.step().taskName() + dueDate(step))
             .toList();
-    return reasons.isEmpty() ? placeholder("why, naming nobody") : String.join("\n", reasons);
+    if (!next.isEmpty()) {
+      body.add(new Passage.Answer("What happens next", "The partnership’s next steps are:"));
+      body.add(new Passage.Points(next));
+    }
   }
 
-  private Stream<String> reasons(JournalEntry entry) {
-    return view.words().fields(entry).stream()
-        .filter(field -> to.kind() == LetterKind.NATIONAL || !field.personal())
-        .map(field -> formatAnswer(field, entry));
+  private String referralDate() {
+    return LondonTime.format(review().opened().day());
   }
 
-  private static String formatAnswer(Field field, JournalEntry entry) {
-    return field.label()
-        + ": "
-        + field.words(entry.what().answers().getOrDefault(field.id(), new Value.Nil()));
+  private static Optional<LocalDate> deadline(StepStatus step) {
+    return step.due().stream()
+        .filter(due -> due.isOpen() && !due.target())
+        .flatMap(due -> due.dueBefore().stream())
+        .min(Comparator.naturalOrder())
+        .map(LondonTime::lastDay);
+  }
+
+  private static String dueDate(StepStatus step) {
+    return deadline(step).map(day -> " by " + LondonTime.format(day)).orElse("");
+  }
+
+  private List<StepStatus> decisions() {
+    return review().steps().stream()
+        .filter(step -> step.step() instanceof Step.Decision)
+        .filter(step -> step.outcomeLabel().isPresent() && step.met().isPresent())
+        .sorted(Comparator.comparing(step -> step.met().orElseThrow().start()))
+        .toList();
+  }
+
+  /** Returns the latest decision on whether to hold a review, or else the latest of any kind. */
+  private Optional<StepStatus> finalDecision() {
+    List<String> reported =
+        review().type().report().map(ReportTemplate::decisions).orElse(List.of());
+    return decisions().stream()
+        .filter(step -> reported.isEmpty() || reported.contains(step.step().id()))
+        .reduce((earlier, later) -> later);
+  }
+
+  private static String outcome(StepStatus decision) {
+    return "The outcome on "
+        + LondonTime.format(decision.met().orElseThrow().day())
+        + " was: "
+        + Sentence.withFullStop(Sentence.uncapitalise(decision.outcomeLabel().orElseThrow()));
   }
 }

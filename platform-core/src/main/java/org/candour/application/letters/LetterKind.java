@@ -8,7 +8,7 @@ import org.candour.domain.framework.Framework;
 /** The type of a letter, by recipient. */
 public enum LetterKind {
   /**
-   * The Panel assesses each case itself, so its letter identifies the child and quotes the reasons.
+   * Covers the review's report. If there is none, it identifies the child and quotes the reasons.
    */
   NATIONAL("letter to the national Panel"),
   /** An agency knows the case by its reference. */

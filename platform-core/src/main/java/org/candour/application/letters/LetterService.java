@@ -5,14 +5,15 @@ import java.util.function.Function;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.command.TenantUser;
+import org.candour.application.reports.LetterheadService;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.store.ReadKind;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.domain.time.LondonTime;
 
 /**
- * Letters from a case, for the full readers of a review. What is written is kept nowhere here: it
- * is a file to be finished. That it was taken is recorded as a reading.
+ * Generates letters about a case for the full readers of a review. Letters are not stored, but each
+ * download is written to the access log.
  */
 public record LetterService(QueryRunner queries) {
 
@@ -54,7 +55,10 @@ public record LetterService(QueryRunner queries) {
                             .map(
                                 addressee ->
                                     new LetterBuilder(
-                                            view, addressee, LondonTime.dayOf(request.now()))
+                                            view,
+                                            addressee,
+                                            LetterheadService.printed(request),
+                                            LondonTime.dayOf(request.now()))
                                         .paper())),
         (request, row, shown) ->
             request.accessLog().logPaper(request.caller(), kind.title(), false, row.id()));

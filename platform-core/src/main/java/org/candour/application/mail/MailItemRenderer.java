@@ -66,6 +66,9 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
     if (!Engine.checkAccess(caseFile, whole, person).open()) {
       return Optional.empty();
     }
+    if (ReportNotifier.handles(row.about())) {
+      return ReportNotifier.render(row, caseRow.reference(), loaded);
+    }
     if (PrivateNote.isNoteKey(row.about())) {
       return privateTask(row, caseRow);
     }

@@ -1,4 +1,4 @@
-/** Users' private notes and self-set tasks on a case. */
+/** Shared case notes, and users' private notes and self-set tasks. */
 @NullMarked
 package org.candour.application.notes;
 

@@ -2,7 +2,9 @@ package org.candour.document.pdf;
 
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.document.pdf.Booklet.Body;
@@ -20,6 +22,9 @@ record BookletHtmlBuilder(String title, String marking, Typeface face) {
   /** The start of a placeholder link to a part, whose pages are in another segment. */
   static final String PART_LINK = "part://";
 
+  /** The start of the URL of an image that is embedded in the markup. */
+  static final String EMBEDDED_PNG = "data:image/png;base64,";
+
   /**
    * The byte order mark. It is invisible, arrives with pasted text and is not allowed in an
    * accessible PDF.
@@ -34,6 +39,10 @@ record BookletHtmlBuilder(String title, String marking, Typeface face) {
       html, body { font-family: Booklet; font-size: 10.5pt; line-height: 1.4; margin: 0 }
       h1 { font-size: 22pt; margin: 30mm 0 8mm 0; line-height: 1.2 }
       h1.paper { font-size: 18pt; margin: 0 0 5mm 0 }
+      h1.subject { font-size: 12pt; margin: 6mm 0 4mm 0 }
+      .letterhead { border-bottom: 1.5pt solid #0f385c; padding-bottom: 2mm; margin-bottom: 8mm }
+      .sender { font-size: 14pt; font-weight: bold; color: #0f385c; margin: 2mm 0 1mm 0 }
+      p.address { margin-bottom: 5mm }
       h2.heading { margin-top: 8mm; page-break-after: avoid }
       h2 { font-size: 15pt; margin: 0 0 2mm 0; line-height: 1.2 }
       .question { font-size: 11pt; margin: 5mm 0 1mm 0; line-height: 1.4; page-break-after: avoid }
@@ -70,7 +79,36 @@ record BookletHtmlBuilder(String title, String marking, Typeface face) {
 
   /** The heading of a paper that has no cover. */
   String opening(GeneratedPaper paper) {
-    return "<h1 class=\"paper\">" + escape(paper.title()) + "</h1>" + warning(paper.says(), "it");
+    StringBuilder out = new StringBuilder();
+    paper.letterhead().ifPresent(letterhead -> letterhead(out, letterhead));
+    paper
+        .addressBlock()
+        .forEach(text -> out.append("<p class=\"address\">").append(escape(text)).append("</p>"));
+    out.append(paper.isLetter() ? "<h1 class=\"subject\">" : "<h1 class=\"paper\">");
+    return out + escape(paper.title()) + "</h1>" + warning(paper.says(), "it");
+  }
+
+  private static void letterhead(StringBuilder out, Letterhead letterhead) {
+    out.append("<div class=\"letterhead\">");
+    letterhead
+        .logo()
+        .ifPresent(
+            logo ->
+                out.append(
+                    String.format(
+                        Locale.ROOT,
+                        "<div><img alt=\"Logo\" style=\"width: %.1fmm; height: %.1fmm\" src=\"%s%s\"/></div>",
+                        logo.widthInMillimetres(),
+                        logo.heightInMillimetres(),
+                        EMBEDDED_PNG,
+                        Base64.getEncoder().encodeToString(logo.png()))));
+    out.append("<p class=\"sender\">").append(escape(letterhead.organisation())).append("</p>");
+    if (!letterhead.contact().isEmpty()) {
+      out.append("<p class=\"from\">")
+          .append(escape(String.join("\n", letterhead.contact())))
+          .append("</p>");
+    }
+    out.append("</div>");
   }
 
   /** The heading of a part. */

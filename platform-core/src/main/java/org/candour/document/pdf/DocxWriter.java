@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -76,11 +77,25 @@ public final class DocxWriter {
     }
   }
 
+  /** The printed size of the logo in the template model, in English Metric Units. */
+  public record LogoSize(long width, long height) {
+
+    private static final int UNITS_PER_MILLIMETRE = 36_000;
+
+    static LogoSize of(Logo logo) {
+      return new LogoSize(
+          Math.round(logo.widthInMillimetres() * UNITS_PER_MILLIMETRE),
+          Math.round(logo.heightInMillimetres() * UNITS_PER_MILLIMETRE));
+    }
+  }
+
   /** Writes the document and leaves the stream open. */
   public void write(GeneratedPaper paper, OutputStream out) throws IOException {
     VelocityContext context = new VelocityContext();
     context.put("paper", paper);
     context.put("pieces", pieces(paper));
+    Optional<Logo> logo = paper.letterhead().flatMap(Letterhead::logo);
+    context.put("logos", logo.map(LogoSize::of).stream().toList());
     ReferenceInsertionEventHandler plain =
         (templateContext, reference, value) ->
             value instanceof String text ? BookletHtmlBuilder.escape(text) : value;
@@ -97,12 +112,27 @@ public final class DocxWriter {
       text.flush();
       zip.closeEntry();
     }
+    if (logo.isPresent()) {
+      ZipEntry entry = new ZipEntry("word/media/logo.png");
+      entry.setTimeLocal(ENTRY_TIME);
+      zip.putNextEntry(entry);
+      zip.write(logo.get().png());
+      zip.closeEntry();
+    }
     zip.finish();
   }
 
   private static List<Piece> pieces(GeneratedPaper paper) {
     List<Piece> pieces = new ArrayList<>();
-    pieces.add(paragraph("Heading1", paper.title()));
+    paper
+        .letterhead()
+        .ifPresent(
+            letterhead -> {
+              pieces.add(paragraph("Sender", letterhead.organisation()));
+              pieces.add(paragraph("SenderContact", String.join("\n", letterhead.contact())));
+            });
+    paper.addressBlock().forEach(text -> pieces.add(paragraph("Normal", text)));
+    pieces.add(paragraph(paper.isLetter() ? "Subject" : "Heading1", paper.title()));
     for (Passage passage : paper.says()) {
       if (passage instanceof Passage.Words words) {
         pieces.add(paragraph("Normal", words.text()));

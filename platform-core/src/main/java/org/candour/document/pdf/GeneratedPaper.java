@@ -1,15 +1,36 @@
 package org.candour.document.pdf;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A paper that the service generates, such as minutes or a letter.
  *
- * @param title its heading, also used as the file name
+ * @param title its heading
  * @param marking the protective marking, shown on every page
+ * @param fileName the name of a download, without the extension
+ * @param addressBlock the paragraphs between the letterhead and the heading of a letter
  */
-public record GeneratedPaper(String title, String marking, List<Passage> says) {
+public record GeneratedPaper(
+    String title,
+    String marking,
+    List<Passage> says,
+    String fileName,
+    Optional<Letterhead> letterhead,
+    List<String> addressBlock) {
+
   public GeneratedPaper {
     says = List.copyOf(says);
+    addressBlock = List.copyOf(addressBlock);
+  }
+
+  /** Creates a paper without a letterhead, whose file is named after its heading. */
+  public GeneratedPaper(String title, String marking, List<Passage> says) {
+    this(title, marking, says, title, Optional.empty(), List.of());
+  }
+
+  /** Whether it is laid out as a letter, whose heading is a subject line. */
+  boolean isLetter() {
+    return !addressBlock.isEmpty();
   }
 }

@@ -21,7 +21,11 @@ final class Segment implements AutoCloseable {
     builder.usePdfUaAccessibility(true);
     // nothing is fetched
     builder.useUriResolver(
-        (base, uri) -> uri.startsWith(BookletHtmlBuilder.PART_LINK) ? uri : null);
+        (base, uri) ->
+            uri.startsWith(BookletHtmlBuilder.PART_LINK)
+                    || uri.startsWith(BookletHtmlBuilder.EMBEDDED_PNG)
+                ? uri
+                : null);
     builder.withHtmlContent(html, null);
     renderer = builder.buildPdfRenderer();
     renderer.layout();

@@ -22,6 +22,7 @@ import org.candour.domain.rule.Rule;
  * @param until the last day for receiving referrals; empty if open-ended. Reviews already begun
  *     continue
  * @param mails step-specific email settings, by step
+ * @param report the report that it sends to an outside body, if any
  */
 public record ReviewType(
     String id,
@@ -36,7 +37,8 @@ public record ReviewType(
     Optional<LocalDate> until,
     Map<String, Set<String>> blind,
     Optional<String> otherwise,
-    Map<String, StepMailSettings> mails) {
+    Map<String, StepMailSettings> mails,
+    Optional<ReportTemplate> report) {
   public ReviewType {
     tests = List.copyOf(tests);
     steps = StepList.of(steps);
@@ -45,7 +47,7 @@ public record ReviewType(
     mails = Map.copyOf(mails);
   }
 
-  /** Creates a review type with no step-specific email settings. */
+  /** Creates a review type with no step-specific email settings and no report. */
   public ReviewType(
       String id,
       String name,
@@ -60,8 +62,20 @@ public record ReviewType(
       Map<String, Set<String>> blind,
       Optional<String> otherwise) {
     this(
-        id, name, concept, rule, onlyWhen, tests, referral, steps, prohibits, until, blind,
-        otherwise, Map.of());
+        id,
+        name,
+        concept,
+        rule,
+        onlyWhen,
+        tests,
+        referral,
+        steps,
+        prohibits,
+        until,
+        blind,
+        otherwise,
+        Map.of(),
+        Optional.empty());
   }
 
   /** Creates a review type with no prohibitions, blind steps or end date. */
@@ -118,7 +132,8 @@ public record ReviewType(
         Optional.empty(),
         Map.of(),
         Optional.empty(),
-        mails);
+        mails,
+        Optional.empty());
   }
 
   public boolean isOfCase() {

@@ -14,6 +14,7 @@ import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Verdict;
@@ -233,6 +234,11 @@ final class AnswerRedactor {
   }
 
   private boolean isHidden(JournalEvent event) {
+    if (event instanceof ReportEvent report) {
+      return now.review(report.review())
+          .filter(review -> ReportAccess.quotesRestrictedPaper(review, papers))
+          .isPresent();
+    }
     if (event instanceof FileAttached file) {
       return file.of()
           .map(reviewStepKey -> new ReviewStepKey(reviewStepKey.review(), reviewStepKey.step()))

@@ -21,10 +21,12 @@ import org.candour.domain.journal.InvitationEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.MinutesEvent;
+import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RestoreEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent;
@@ -45,6 +47,11 @@ public final class Audiences {
                   ReviewEvent.CaseOpened.class,
                   CaseMigrationEvent.GoesByVersion.class,
                   AccessEvent.DeclarationsMade.class,
+                  NoteEvent.CaseNoteAdded.class,
+                  ReportEvent.ReportSectionSaved.class,
+                  ReportEvent.ReportSubmitted.class,
+                  ReportEvent.ReportSignedOff.class,
+                  ReportEvent.ReportReturned.class,
                   ScrutinyEvent.ScrutinyNoted.class,
                   ScrutinyEvent.ChallengeAnswered.class)),
           Map.entry(

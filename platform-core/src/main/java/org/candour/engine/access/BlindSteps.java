@@ -14,6 +14,8 @@ import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.NoteEvent;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.ScrutinyEvent.ChallengeAnswered;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
@@ -161,6 +163,8 @@ record BlindSteps(CaseReader reader, Assessment whole) {
     boolean mayBeQuotedBy(JournalEvent event) {
       boolean unattributed =
           event instanceof ScrutinyNoted
+              || event instanceof NoteEvent
+              || event instanceof ReportEvent
               || (event instanceof Recommended recommended && recommended.step().isEmpty())
               || (event instanceof ActionAgreed agreed && agreed.step().isEmpty())
               || (event instanceof FileAttached file && file.of().isEmpty());

@@ -23,6 +23,7 @@ import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
@@ -132,6 +133,9 @@ final class EntryFilter {
   private static String reviewOf(JournalEvent event) {
     if (event instanceof ReviewOpened opened) {
       return opened.review();
+    }
+    if (event instanceof ReportEvent report) {
+      return report.review();
     }
     Optional<String> review =
         event instanceof FileAttached file ? file.review() : ReviewJournalIndex.reviewOf(event);

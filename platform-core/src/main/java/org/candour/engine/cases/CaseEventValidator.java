@@ -18,9 +18,11 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProgressEvent.NoticeSent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.RetentionEvent.RetentionEnded;
 import org.candour.domain.journal.ReviewEvent;
@@ -88,6 +90,10 @@ public final class CaseEventValidator {
       ScrutinyValidator.validate(scrutinyEvent, context, caseFile, judgement);
     } else if (event instanceof FamilyEvent familyEvent) {
       FamilyValidator.validate(familyEvent, context, caseFile, judgement);
+    } else if (event instanceof ReportEvent reportEvent) {
+      new ReportValidator(context, caseFile, judgement).validate(reportEvent);
+    } else if (event instanceof NoteEvent noteEvent) {
+      NoteValidator.validate(noteEvent, context, caseFile, judgement);
     } else if (event instanceof AccessEvent accessEvent) {
       new CaseAccessValidator(context, caseFile, judgement).validate(accessEvent);
     } else if (event instanceof ActionPlanEvent actionPlanEvent) {

@@ -15,6 +15,7 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
@@ -107,6 +108,12 @@ final class CorrectionValidator {
       judgement.addViolation(
           Reason.integrity("place", "The family’s details cannot be corrected in the history.")
               .withRemedy("Change or remove the person in the family instead."));
+      return;
+    }
+    if (event instanceof ReportEvent) {
+      judgement.addViolation(
+          Reason.integrity("place", "The history of a report cannot be corrected.")
+              .withRemedy("Edit the report and send it for sign-off again."));
       return;
     }
     if (event instanceof GoesByVersion) {

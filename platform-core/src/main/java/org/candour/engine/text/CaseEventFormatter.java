@@ -9,7 +9,9 @@ import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyEvent;
@@ -36,6 +38,12 @@ final class CaseEventFormatter {
     }
     if (event instanceof ScrutinyEvent scrutinyEvent) {
       return ScrutinyEntryFormatter.text(scrutinyEvent);
+    }
+    if (event instanceof ReportEvent reportEvent) {
+      return new ReportEntryFormatter(names).text(reportEvent);
+    }
+    if (event instanceof NoteEvent) {
+      return EntryText.of("Case note added");
     }
     if (event instanceof AccessEvent accessEvent) {
       return new AccessEntryFormatter(names).text(accessEvent);

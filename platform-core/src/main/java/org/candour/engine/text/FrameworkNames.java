@@ -13,6 +13,8 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.NoteEvent;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.rule.Sentence;
 
 /** Looks up the framework's display names for the ids in entries. */
@@ -42,6 +44,8 @@ public final class FrameworkNames {
       case ActionPlanEvent.ActionAgreed.TEXT -> "Action to be taken";
       case ActionPlanEvent.ActionReported.TEXT -> "Progress update";
       case "reason", "why" -> "Reason";
+      case NoteEvent.CaseNoteAdded.TEXT -> "Note";
+      case ReportEvent.ReportSectionSaved.TEXT -> "Text";
       case AttachedFile.NAME -> "File";
       case AttachedFile.HASH -> "SHA-256 of the file";
       default -> id;

@@ -61,6 +61,7 @@ public record ErasureTargets(Sql sql) {
           Map.entry("file_piece", "files, sealed with keys that go with the values of their entry"),
           Map.entry("pack", "entries and page numbers; files made of it go with any erasure"),
           Map.entry("head_key", "public keys"),
+          Map.entry("letterhead", "the partnership's own address and logo"),
           Map.entry("signed_head", "hashes and counts"),
           Map.entry("trial", "a policy, steps and days: no answer of a case"),
           Map.entry("move_case", "why a case stays on its version, by steps alone"),

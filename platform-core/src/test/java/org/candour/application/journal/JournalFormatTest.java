@@ -90,6 +90,7 @@ import org.candour.domain.journal.MeetingEvent.MeetingLinked;
 import org.candour.domain.journal.MeetingEvent.MeetingMoved;
 import org.candour.domain.journal.MinutesEvent.MinutesAnswered;
 import org.candour.domain.journal.MinutesEvent.MinutesSent;
+import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
@@ -104,6 +105,7 @@ import org.candour.domain.journal.ProgressEvent.Extended;
 import org.candour.domain.journal.ProgressEvent.SittingCalledOff;
 import org.candour.domain.journal.ProgressEvent.SittingPlanned;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RestoreEvent.DatabaseRestored;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
@@ -194,6 +196,11 @@ class JournalFormatTest {
         new ValuesErased(List.of(new Erasure(2, "name", "v1")), ANSWERS),
         new ScrutinyNoted(ScrutinyNoted.Note.CHALLENGE, ANSWERS),
         new ChallengeAnswered(4, ANSWERS),
+        new NoteEvent.CaseNoteAdded(ANSWERS),
+        new ReportEvent.ReportSectionSaved("review-1", "analysis", ANSWERS),
+        new ReportEvent.ReportSubmitted("review-1", MO),
+        new ReportEvent.ReportSignedOff("review-1", 7),
+        new ReportEvent.ReportReturned("review-1", 7, ANSWERS),
         new FamilyEvent.RelativeAdded("relative-1", ANSWERS),
         new FamilyEvent.FamilyMemberChanged("relative-1", ANSWERS),
         new FamilyEvent.RelativeRemoved("relative-1"),

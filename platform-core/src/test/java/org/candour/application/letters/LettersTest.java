@@ -1,5 +1,6 @@
 package org.candour.application.letters;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,7 +12,10 @@ import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.StubPolicyTextService;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.ReviewCommand;
+import org.candour.application.reports.ReportFixture;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.ReadKind;
 import org.candour.document.pdf.GeneratedPaper;
@@ -60,11 +64,11 @@ class LettersTest {
   void tells_the_national_panel_who_it_is_about_and_why_it_was_decided(TestStore db) {
     DecidedCase decidedCase = decided(db);
     String letter = letter(decidedCase, "manager", LetterKind.NATIONAL, "").orElseThrow();
-    assertTrue(letter.contains("To: The National Panel"), letter);
+    assertThat(letter).contains("The National Panel", "Northshire Council, Chaired the meeting");
     assertTrue(letter.contains(decidedCase.reference()), letter);
     assertTrue(letter.contains("Zoë O’Brien"), letter);
     assertTrue(letter.contains("It was serious."), letter);
-    assertTrue(letter.contains("[TO FILL IN: who to ring, and the number]"), letter);
+    assertThat(letter).doesNotContain("TO FILL IN");
   }
 
   @Test
@@ -73,12 +77,67 @@ class LettersTest {
     for (LetterKind kind : List.of(LetterKind.AGENCY, LetterKind.REFERRER)) {
       String letter = letter(decidedCase, "manager", kind, "police").orElseThrow();
       assertTrue(letter.contains("(ZO)"), letter);
-      assertTrue(letter.contains("What was decided, and why"), letter);
-      assertTrue(letter.contains("[TO FILL IN: why, naming nobody]"), letter);
+      assertThat(letter).contains("The outcome on 19 January 2026").doesNotContain("TO FILL IN");
       assertFalse(letter.contains("Zoë"), letter);
       assertFalse(letter.contains("It was serious."), letter);
       assertFalse(letter.contains("A fall."), letter);
     }
+  }
+
+  @Test
+  void covers_the_report_with_the_panels_address_and_reference_and_is_from_the_chair(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.signOff();
+
+    GeneratedPaper letter =
+        at.casework()
+            .letters()
+            .write(at.who("manager"), at.decided().reference(), "review-1", LetterKind.NATIONAL, "")
+            .orElseThrow();
+
+    assertThat(String.join("\n", letter.addressBlock()))
+        .contains("panel@example.org", "Your reference: A fall.");
+    assertThat(letter.says()).hasSize(4).last().asString().contains("director");
+    assertThat(letter.marking()).doesNotContain("DRAFT");
+  }
+
+  @Test
+  void has_its_own_file_name(TestStore db) {
+    DecidedCase on = decided(db);
+
+    assertThat(LetterKind.values())
+        .extracting(
+            kind ->
+                casework(on.at())
+                    .letters()
+                    .write(on.at().who("manager"), on.reference(), "review-1", kind, "police")
+                    .orElseThrow()
+                    .fileName())
+        .doesNotHaveDuplicates()
+        .allMatch(name -> name.startsWith(on.reference()));
+  }
+
+  @Test
+  void asks_an_agency_for_its_return_before_the_request_is_recorded(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db);
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
+            "rapid",
+            "police",
+            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
+            Map.of("summary", new Value.Text("A fall.")));
+    String reference =
+        PanelFixture.done(
+                at.casework().cases().refer(at.who("officer"), referral, CommandOptions.now()))
+            .reference();
+
+    GeneratedPaper letter =
+        at.casework()
+            .letters()
+            .write(at.who("manager"), reference, "review-1", LetterKind.AGENCY, "police")
+            .orElseThrow();
+
+    assertThat(letter.toString()).contains("Return what you hold", "secure your records");
   }
 
   @Test

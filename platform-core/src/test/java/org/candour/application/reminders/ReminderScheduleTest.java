@@ -74,7 +74,8 @@ class ReminderScheduleTest {
             rapid.until(),
             rapid.blind(),
             rapid.otherwise(),
-            own));
+            own,
+            Optional.empty()));
     return new Framework(
         framework.partnership(),
         framework.name(),

@@ -38,6 +38,7 @@ public final class SemanticChecks {
           new UnfillableSeatCheck(),
           new UnknownStepCheck(),
           new PaperEntriesCheck(),
+          new ReportCheck(),
           new ChronologyFieldCheck(),
           new AgendaMonthsCheck(),
           new UnenforcedRuleCheck());

@@ -14,6 +14,7 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.pathway.EndorsementOutcome.Effect;
 import org.candour.domain.pathway.NoResponseRule;
+import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.WeightedCriterion.Strength;
 import org.candour.domain.quorum.CappedQuorum;
 import org.candour.domain.quorum.RemoteAttendanceRule;
@@ -65,6 +66,8 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
           .and("agrees", NoResponseRule.AGREES)
           .and("refuses", NoResponseRule.REFUSES)
           .and("not set", NoResponseRule.NOT_SET);
+
+  static final KeywordSet<ReportTemplate.Listing> REPORT_LISTINGS = reportListings();
 
   static final KeywordSet<Integer> TIMES =
       new KeywordSet<>(1).and("once", 1).and("twice", 2).and("three times", 3);
@@ -150,6 +153,14 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
 
   private KeywordSet(T otherwise) {
     this(Map.of(), otherwise);
+  }
+
+  private static KeywordSet<ReportTemplate.Listing> reportListings() {
+    KeywordSet<ReportTemplate.Listing> all = new KeywordSet<>(ReportTemplate.Listing.CASE_DETAILS);
+    for (ReportTemplate.Listing listing : ReportTemplate.Listing.values()) {
+      all = all.and(listing.keyword(), listing);
+    }
+    return all;
   }
 
   private KeywordSet<T> and(String word, T meaning) {

@@ -1,5 +1,6 @@
 package org.candour.config.parser;
 
+import jakarta.ws.rs.POST;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,7 +52,7 @@ final class OwnerParser {
     return section.texts(key).stream().map(this::owner).toList();
   }
 
-  private Owner owner(YamlNode.Text who) {
+  Owner owner(YamlNode.Text who) {
     String id = who.text();
     if (id.equals(EACH_INVOLVED)) {
       return new Owner.EachInvolvedAgency("each involved agency");

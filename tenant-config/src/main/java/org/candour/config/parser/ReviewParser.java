@@ -49,7 +49,8 @@ public final class ReviewParser {
         section.optionalText("until").map(text -> FrameworkDateParser.parse(text, known.defects())),
         step.blind(),
         section.optionalText("otherwise").map(YamlNode.Text::text),
-        step.mails());
+        step.mails(),
+        section.subsection("report", new ReportParser(known)::report));
   }
 
   private Prohibition prohibition(YamlSection section, StepSymbolTable steps) {

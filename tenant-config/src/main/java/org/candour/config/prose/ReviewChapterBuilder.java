@@ -21,6 +21,8 @@ record ReviewChapterBuilder(FrameworkDisplayNames naming, ReviewType type) {
     }
     below.add(referral());
     type.steps().forEach(step -> below.add(new StepChapterBuilder(naming, type, step).chapter()));
+    type.report()
+        .ifPresent(report -> below.add(new ReportChapterBuilder(naming, type, report).chapter()));
     return new PolicyChapter(id(), "Review: " + type.name(), path(), ownClauses(), below);
   }
 

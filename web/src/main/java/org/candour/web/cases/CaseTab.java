@@ -14,7 +14,7 @@ enum CaseTab {
   FAMILY("Family and chronology", "/family", view -> !view.isLimited()),
   MEETINGS("Meetings", "/meetings", view -> !view.isLimited()),
 
-  DOCUMENTS("Documents", "/files", view -> true, "/papers", "/letters"),
+  DOCUMENTS("Documents", "/documents", view -> true, "/files", "/papers", "/letters"),
 
   ACTIONS("Actions", "/actions", view -> true),
 

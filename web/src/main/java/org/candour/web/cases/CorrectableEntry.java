@@ -9,6 +9,7 @@ import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyEvent;
@@ -21,6 +22,10 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
   private static final Set<Class<?>> NOTHING_TO_CORRECT =
       Set.of(
           Corrected.class,
+          ReportEvent.ReportSectionSaved.class,
+          ReportEvent.ReportSubmitted.class,
+          ReportEvent.ReportSignedOff.class,
+          ReportEvent.ReportReturned.class,
           ErasureEvent.ValuesErased.class,
           RetentionEvent.HoldPlaced.class,
           RetentionEvent.HoldLifted.class,

@@ -51,7 +51,9 @@ record AttachmentTargetOptions(FilesView view, String picked) {
     view.inCase()
         .ifPresent(
             caseView -> {
-              places.add(option("", "The case as a whole"));
+              if (view.canAttach()) {
+                places.add(option("", "The whole case"));
+              }
               caseView.assessment().all().forEach(review -> places.addAll(of(review, caseView)));
             });
     return places;
@@ -59,7 +61,7 @@ record AttachmentTargetOptions(FilesView view, String picked) {
 
   private List<FilesPage.Target> of(ReviewStatus review, CaseView caseView) {
     List<FilesPage.Target> places = new ArrayList<>();
-    if (!review.type().isOfCase()) {
+    if (!review.type().isOfCase() && view.canAttach()) {
       places.add(
           option(review.review() + "/" + Paper.REFERRAL, "The referral: " + review.type().name()));
     }
@@ -134,6 +136,6 @@ record AttachmentTargetOptions(FilesView view, String picked) {
             .review(of.review())
             .flatMap(review -> review.step(of.step()))
             .map(step -> describe(step, agency, caseView))
-            .orElse("A step of this case");
+            .orElse("A task in this case");
   }
 }

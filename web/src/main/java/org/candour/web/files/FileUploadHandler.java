@@ -56,8 +56,7 @@ public class FileUploadHandler {
   private static final FieldError TOO_LARGE =
       FieldError.input(
           FILES,
-          "Together these files are larger than 4 GB. Attach fewer at once. If it is one file,"
-              + " split it into parts no larger than this page allows for a file");
+          "The selected files must total less than 4 GB. Attach fewer at a time, or split a large file");
 
   @Inject AttachmentService attachments;
   @Inject TemplateRenderer templates;
@@ -211,7 +210,7 @@ public class FileUploadHandler {
 
   private Response respond(TenantUser who, AttachmentTarget where, UploadResult result) {
     if (result.accepted().isEmpty() && result.errors().isEmpty()) {
-      result.errors().add(FieldError.input(FILES, "Choose at least one file"));
+      result.errors().add(FieldError.input(FILES, "Select at least one file"));
     }
     FilesView view = attachments.list(who, where).orElseThrow(NotFoundException::new);
     FilesPageLayout frame = FilesPageLayout.of(view);

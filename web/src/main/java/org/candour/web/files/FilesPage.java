@@ -1,6 +1,5 @@
 package org.candour.web.files;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.candour.application.files.FileSize;
@@ -16,26 +15,28 @@ import org.candour.web.form.FieldError;
  * View model of the files of a case or a meeting, with the upload form.
  *
  * @param heads the case header; empty for a meeting
- * @param of the name of the meeting; empty for a case
+ * @param meetingName the name of the meeting; empty for a case
  * @param address the URL of this page
- * @param places what a file can be attached to; empty for a meeting
+ * @param targets what a file can be attached to; empty for a meeting
  * @param replaces the file being replaced by a new version, if any
- * @param largest the maximum file size, formatted
- * @param bytes the same limit in bytes, for the client-side check
+ * @param maxSize the maximum file size, formatted
+ * @param maxBytes the same limit in bytes, for the client-side check
  * @param key the idempotency key
+ * @param attached the names of the files that were accepted when others were rejected
  */
 public record FilesPage(
     List<CaseHeader> heads,
-    String of,
+    String meetingName,
     String address,
     List<Line> files,
-    List<Target> places,
+    boolean canUpload,
+    List<Target> targets,
     List<Line> replaces,
-    String largest,
-    long bytes,
+    String maxSize,
+    long maxBytes,
     String key,
     List<String> attached,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
 
   /**
    * One file.
@@ -44,6 +45,7 @@ public record FilesPage(
    * @param state the reason why it cannot; empty if it can
    * @param where what it is attached to, as text
    * @param to the same as a form value
+   * @param version the URL for attaching a new version; empty if the user may not
    * @param erase the erasure URL; empty if the user may not erase it
    */
   public record Line(
@@ -61,48 +63,60 @@ public record FilesPage(
       List<Line> earlier) {}
 
   /** Something that a file can be attached to. */
-  public record Target(String value, String label, boolean picked) {}
+  public record Target(String value, String label, boolean selected) {}
 
-  /** Returns a copy that replaces the file with the given sequence number, if there is one. */
+  /** Returns a copy that replaces the file with the given sequence number, if the user may. */
   FilesPage replacing(String place) {
+    List<Line> replaced =
+        files.stream()
+            .filter(file -> Long.toString(file.place()).equals(place) && !file.version().isEmpty())
+            .toList();
     return new FilesPage(
         heads,
-        of,
+        meetingName,
         address,
         files,
-        places,
-        files.stream().filter(f -> Long.toString(f.place()).equals(place)).toList(),
-        largest,
-        bytes,
+        canUpload || !replaced.isEmpty(),
+        targets,
+        replaced,
+        maxSize,
+        maxBytes,
         key,
         attached,
-        wrong);
+        errors);
   }
 
   /** Returns a copy that shows the result of an upload in which some files were rejected. */
-  FilesPage withUploadResult(List<String> taken, List<FieldError> errors) {
+  FilesPage withUploadResult(List<String> accepted, List<FieldError> rejections) {
     return new FilesPage(
         heads,
-        of,
+        meetingName,
         address,
         files,
-        places,
+        canUpload,
+        targets,
         replaces,
-        largest,
-        bytes,
+        maxSize,
+        maxBytes,
         key,
-        taken,
-        ErrorSummary.of(errors));
+        accepted,
+        ErrorSummary.of(rejections));
   }
 
-  static FilesPage of(FilesView view, FilesPageLayout frame, String picked) {
-    List<Target> places = new AttachmentTargetOptions(view, picked).all();
+  /** Lists the files for another page, which links to this one. */
+  public static FilesPage of(FilesView view) {
+    return of(view, FilesPageLayout.of(view), "");
+  }
+
+  static FilesPage of(FilesView view, FilesPageLayout layout, String selected) {
+    List<Target> targets = new AttachmentTargetOptions(view, selected).all();
     return new FilesPage(
-        frame.heads(),
-        frame.of(),
-        frame.address(),
-        view.files().stream().map(file -> line(file, view, frame)).toList(),
-        places,
+        layout.heads(),
+        layout.of(),
+        layout.address(),
+        view.files().stream().map(file -> line(file, view, layout)).toList(),
+        view.canAttach() || (!targets.isEmpty() && !view.caller().closed()),
+        targets,
         List.of(),
         FileSize.format(view.largest()),
         view.largest(),
@@ -111,34 +125,31 @@ public record FilesPage(
         ErrorSummary.of(List.of()));
   }
 
-  private static Line line(FileView file, FilesView view, FilesPageLayout frame) {
-    List<Line> earlier = new ArrayList<>();
-    file.earlier().forEach(before -> earlier.add(line(before, view, frame)));
-    boolean opens = file.state() == FileView.State.OPENS;
+  private static Line line(FileView file, FilesView view, FilesPageLayout layout) {
     boolean erased = file.state() == FileView.State.ERASED;
     return new Line(
         file.place(),
-        erased ? "A file that was erased" : file.name(),
-        opens ? frame.address() + Urls.of(file.id()) : "",
+        erased ? "Erased file" : file.name(),
+        file.state() == FileView.State.OPENS ? layout.address() + Urls.of(file.id()) : "",
         state(file.state()),
         erased ? "" : file.size(),
         new AttachmentTargetOptions(view, "").describe(file),
         AttachmentTargetOptions.value(file),
         file.by(),
         LondonTime.format(file.attached()),
-        erased ? "" : frame.address() + "?replaces=" + file.place(),
-        view.caller().runs() && !erased ? frame.eraseUrl(file.place()) : "",
-        earlier);
+        !erased && view.replaceable().contains(file.place())
+            ? layout.address() + "?replaces=" + file.place()
+            : "",
+        view.caller().runs() && !erased ? layout.eraseUrl(file.place()) : "",
+        file.earlier().stream().map(earlier -> line(earlier, view, layout)).toList());
   }
 
   private static String state(FileView.State state) {
     return switch (state) {
       case OPENS -> "";
-      case BEING_CHECKED ->
-          "It is being checked for viruses. It opens once that is done: look again in a few"
-              + " minutes.";
-      case HARMFUL -> "It does not open: the virus scanner found something harmful in it.";
-      case ERASED -> "Nothing of it is kept. That there was one stays in the record.";
+      case BEING_CHECKED -> "This file is being checked for viruses. Try again in a few minutes.";
+      case HARMFUL -> "This file cannot be opened because it contains a virus.";
+      case ERASED -> "The file has been erased. The history still shows that it was attached.";
     };
   }
 }

@@ -25,7 +25,7 @@ record FilesPageLayout(
     String base = CaseHeader.url(view.caller(), view.reference());
     return new FilesPageLayout(
         CaseHeader.subpage(view, view.title() + ": files"),
-        List.of(CaseHeader.of(view, PATH)),
+        List.of(CaseHeader.of(view, "/documents")),
         "",
         base + PATH,
         base);

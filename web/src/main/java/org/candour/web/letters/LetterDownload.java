@@ -17,7 +17,9 @@ import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.web.common.PageCallerResolver;
 
-/** Downloads a letter as a Word document. It renders no page, so it is not an MVC controller. */
+/**
+ * Downloads a letter as a Word document or PDF. It renders no page, so it is not an MVC controller.
+ */
 @Path(
     "p/{partnership}/cases/{reference}/reviews/{review}/letters/{letter: national|agency|referrer}")
 @RequestScoped
@@ -32,6 +34,7 @@ public class LetterDownload {
       @PathParam("review") String review,
       @PathParam("letter") String letter,
       @QueryParam("agency") @DefaultValue("") String agency,
+      @QueryParam("format") @DefaultValue("") String format,
       @Context SecurityContext security) {
     return LetterKind.of(letter)
         .flatMap(
@@ -44,7 +47,9 @@ public class LetterDownload {
                         review,
                         kind,
                         agency))
-        .map(DownloadResponses::word)
+        .map(
+            paper ->
+                format.equals("pdf") ? DownloadResponses.pdf(paper) : DownloadResponses.word(paper))
         .orElseThrow(NotFoundException::new);
   }
 }

@@ -8,16 +8,18 @@ import org.candour.application.letters.Addressee;
 import org.candour.application.letters.LetterKind;
 import org.candour.application.letters.LettersView;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 
-/** View model of the possible letter recipients for each review of a case. */
+/** View model of the letters that can be downloaded for each review of a case. */
 public record LettersPage(CaseHeader head, List<OfReview> reviews) {
 
   /** The letters of one review. */
-  public record OfReview(String type, List<Link> letters) {}
+  public record OfReview(String type, List<Letter> letters) {}
 
-  static LettersPage of(LettersView view) {
+  /** A letter, with the URLs of its two formats. */
+  public record Letter(String title, String wordHref, String pdfHref) {}
+
+  public static LettersPage of(LettersView view) {
     String base = CaseHeader.url(view.inCase().caller(), view.inCase().reference());
     Map<String, OfReview> reviews = new LinkedHashMap<>();
     for (Addressee addressee : view.to()) {
@@ -26,22 +28,19 @@ public record LettersPage(CaseHeader head, List<OfReview> reviews) {
               addressee.review().review(),
               id -> new OfReview(addressee.review().type().name(), new ArrayList<>()))
           .letters()
-          .add(link(addressee, base));
+          .add(letter(addressee, base));
     }
-    return new LettersPage(CaseHeader.of(view.inCase(), "/letters"), List.copyOf(reviews.values()));
+    return new LettersPage(
+        CaseHeader.of(view.inCase(), "/documents"), List.copyOf(reviews.values()));
   }
 
-  private static Link link(Addressee addressee, String base) {
-    return Link.to(
-        switch (addressee.kind()) {
-          case NATIONAL -> "To the " + addressee.name();
-          case REFERRER -> "To whoever referred it: " + addressee.name();
-          case AGENCY -> "To " + addressee.name();
-        },
-        base
-            + Urls.of("reviews", addressee.review().review(), "letters", addressee.kind().code())
-            + (addressee.kind() == LetterKind.AGENCY
-                ? "?agency=" + Urls.encode(addressee.agency())
-                : ""));
+  private static Letter letter(Addressee addressee, String base) {
+    String url =
+        base + Urls.of("reviews", addressee.review().review(), "letters", addressee.kind().code());
+    if (addressee.kind() != LetterKind.AGENCY) {
+      return new Letter(addressee.title(), url, url + "?format=pdf");
+    }
+    String toAgency = url + "?agency=" + Urls.encode(addressee.agency());
+    return new Letter(addressee.title(), toAgency, toAgency + "&format=pdf");
   }
 }

@@ -59,7 +59,7 @@ record PrivateNoteForm(FormData said, Optional<PrivateNote> before) {
       }
       DateInput.read(BY, said)
           .wrong()
-          .ifPresent(says -> wrong.add(FieldError.input(BY, "The day " + says)));
+          .ifPresent(says -> wrong.add(FieldError.input(BY, "The due date " + says)));
     }
     return wrong;
   }

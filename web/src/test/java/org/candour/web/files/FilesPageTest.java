@@ -1,5 +1,6 @@
 package org.candour.web.files;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.files.AttachmentTarget;
 import org.candour.application.files.FileView;
@@ -41,7 +43,13 @@ class FilesPageTest {
 
   private static FilesView view(CaseView caseView, FileView... files) {
     return new FilesView(
-        caseView.caller(), Optional.of(caseView), Optional.empty(), List.of(files), LARGEST);
+        caseView.caller(),
+        Optional.of(caseView),
+        Optional.empty(),
+        List.of(files),
+        LARGEST,
+        true,
+        Set.of(4L));
   }
 
   private static String page(FilesView view, String replaces) {
@@ -55,9 +63,9 @@ class FilesPageTest {
   void lists_files_and_accepts_uploads_under_any_framework(CasePageFixture scenes) {
     CaseView caseView = scenes.advance().view();
     String empty = page(view(caseView), "");
-    assertTrue(empty.contains("Nothing has been attached yet"), empty);
+    assertTrue(empty.contains("No files have been attached yet"), empty);
     assertTrue(empty.contains("enctype=\"multipart/form-data\""), empty);
-    assertTrue(empty.contains("The case as a whole"), empty);
+    assertTrue(empty.contains("The whole case"), empty);
     assertTrue(empty.contains("up to 100 MB each"), empty);
     FileView first = file(3, "First.pdf", FileView.State.OPENS);
     String page =
@@ -72,7 +80,7 @@ class FilesPageTest {
     assertTrue(page.contains("First.pdf"), page);
     assertTrue(page.contains("being checked for viruses"), page);
     assertFalse(page.contains("/files/f5\""), page);
-    assertTrue(page.contains("A file that was erased"), page);
+    assertTrue(page.contains("Erased file"), page);
     assertFalse(page.contains("<b>"), page);
   }
 
@@ -94,6 +102,19 @@ class FilesPageTest {
                     List.of("One.pdf"), List.of(FieldError.input("files", "“Two” is empty."))));
     assertTrue(wrong.contains("<a href=\"#files\">“Two” is empty.</a>"), wrong);
     assertTrue(wrong.contains("<li>One.pdf</li>"), wrong);
+  }
+
+  @Test
+  void offers_a_new_version_only_of_files_that_the_user_may_replace() {
+    CaseView caseView = CasePageFixture.all().findFirst().orElseThrow().view();
+    FilesView view =
+        view(
+            caseView,
+            file(4, "Ours.pdf", FileView.State.OPENS),
+            file(5, "Theirs.pdf", FileView.State.OPENS));
+
+    assertThat(page(view, "")).contains("?replaces=4").doesNotContain("?replaces=5");
+    assertThat(page(view, "5")).doesNotContain("name=\"replaces\"");
   }
 
   @Test

@@ -41,9 +41,9 @@ class LettersPageTest {
                     List.of(
                         new Addressee(LetterKind.NATIONAL, review, "", "National Panel"),
                         new Addressee(LetterKind.AGENCY, review, "a&b", "The <A>")))));
-    assertTrue(html.contains("To the National Panel"), html);
+    assertTrue(html.contains("to the National Panel"), html);
     assertTrue(html.contains("/reviews/review-1/letters/national\""), html);
     assertTrue(html.contains("/letters/agency?agency=a%26b\""), html);
-    assertTrue(html.contains("To The &lt;A&gt;"), html);
+    assertTrue(html.contains("Letter to The &lt;A&gt;"), html);
   }
 }

@@ -17,22 +17,23 @@ import org.candour.web.form.FormData;
 import org.candour.web.form.Question;
 
 /**
- * View model of a user's private notes and tasks on a case, with a form to add or edit one.
+ * View model of the Notes tab: the shared notes, and the user's private notes and tasks.
  *
  * @param note the id under which the form saves, so that submitting twice creates only one note
- * @param changes whether the form edits an existing note
- * @param writes whether notes can be saved; false if the partnership is closed
+ * @param editing whether the form edits an existing note
+ * @param canSave whether notes can be saved; false if the partnership is closed
  */
-public record PrivateNotesPage(
+public record NotesPage(
     CaseHeader head,
     String address,
     List<Group> groups,
     String note,
-    boolean changes,
-    boolean writes,
+    boolean editing,
+    boolean canSave,
     String text,
-    Question.Parts by,
-    ErrorSummary wrong) {
+    Question.Parts dueDate,
+    ErrorSummary errors,
+    SharedNotesPanel shared) {
 
   /** Either the open tasks or all other notes. */
   public record Group(String heading, List<Line> lines) {}
@@ -55,7 +56,7 @@ public record PrivateNotesPage(
       boolean done,
       String at) {}
 
-  static PrivateNotesPage of(
+  static NotesPage of(
       CaseView view,
       List<PrivateNote> notes,
       Optional<PrivateNote> changed,
@@ -64,12 +65,12 @@ public record PrivateNotesPage(
       LocalDate today) {
     String address = address(view);
     boolean sent = !formData.text(PrivateNoteForm.NOTE).isEmpty();
-    return new PrivateNotesPage(
+    return new NotesPage(
         CaseHeader.of(view, "/notes"),
         address,
         Stream.of(
-                new Group("To do", lines(notes, true, address, today)),
-                new Group("Notes", lines(notes, false, address, today)))
+                new Group("Your tasks", lines(notes, true, address, today)),
+                new Group("Your notes", lines(notes, false, address, today)))
             .filter(group -> !group.lines().isEmpty())
             .toList(),
         sent
@@ -80,11 +81,9 @@ public record PrivateNotesPage(
         sent ? formData.text(PrivateNoteForm.TEXT) : changed.map(PrivateNote::text).orElse(""),
         sent
             ? Question.Parts.of(PrivateNoteForm.BY, formData)
-            : changed
-                .flatMap(PrivateNote::by)
-                .map(PrivateNotesPage::parts)
-                .orElseGet(PrivateNotesPage::none),
-        ErrorSummary.of(wrong));
+            : changed.flatMap(PrivateNote::by).map(NotesPage::parts).orElseGet(NotesPage::none),
+        ErrorSummary.of(wrong),
+        SharedNotesPanel.of(view, formData));
   }
 
   static String address(CaseView view) {
@@ -107,7 +106,7 @@ public record PrivateNotesPage(
         privateNote.text(),
         privateNote.isOpen()
             ? Badge.due(LondonTime.endOf(privateNote.by().orElseThrow()), LondonTime.startOf(today))
-            : new Badge(Badge.Look.DONE, privateNote.done() ? "Done" : ""),
+            : new Badge(Badge.Look.DONE, privateNote.done() ? "Completed" : ""),
         privateNote.by().map(LondonTime::format).orElse(""),
         privateNote.done(),
         LondonTime.format(LondonTime.dayOf(privateNote.at())));

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.NoteCommand;
 import org.candour.application.notes.PrivateNote;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
@@ -27,13 +30,14 @@ import org.candour.web.common.PageResponses;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
+import org.candour.web.form.OutcomePage;
 import org.jspecify.annotations.Nullable;
 
-/** Manages a user's private notes and tasks on a case, which no other user can see. */
+/** The Notes tab of a case: its shared notes, and the user's private notes and tasks. */
 @Path("p/{partnership}/cases/{reference}/notes")
 @Controller
 @RequestScoped
-public class PrivateNotesController {
+public class NotesController {
   @Inject Casework casework;
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
@@ -58,7 +62,9 @@ public class PrivateNotesController {
         .orElseGet(() -> PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference())));
   }
 
-  /** Saves, completes or removes a note, according to the {@code do} field. */
+  /**
+   * Shares a note, or saves, completes or deletes a private one, according to the {@code do} field.
+   */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(MultivaluedMap<String, String> form, @Context SecurityContext security) {
@@ -66,6 +72,9 @@ public class PrivateNotesController {
     FormData formData = new FormData(form);
     List<PrivateNote> notes =
         casework.notes().list(view.caller().who(), reference).orElseGet(List::of);
+    if (formData.is("do", "share")) {
+      return share(view, notes, formData);
+    }
     PrivateNoteForm filled =
         new PrivateNoteForm(formData, findNote(notes, formData.text(PrivateNoteForm.NOTE)));
     List<FieldError> wrong = filled.validate();
@@ -84,7 +93,7 @@ public class PrivateNotesController {
         .map(
             kept ->
                 PageResponses.redirectTo(
-                    PrivateNotesPage.address(view),
+                    NotesPage.address(view),
                     filled.removes() ? FlashMessage.NOTE_GONE : FlashMessage.NOTED))
         .orElseGet(
             () ->
@@ -98,9 +107,30 @@ public class PrivateNotesController {
                         FieldError.input(
                             PrivateNoteForm.TEXT,
                             view.erased().isPresent()
-                                ? "This case was erased, so nothing more can be kept on it"
-                                : "Nothing more can be kept on this case. Take a note away first")),
+                                ? "You cannot add notes because this case has been erased"
+                                : "You cannot add any more private notes to this case. Delete one first")),
                     null));
+  }
+
+  private Response share(CaseView view, List<PrivateNote> notes, FormData form) {
+    CommandOptions options =
+        new CommandOptions(
+            EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), form.key());
+    NoteCommand.AddCaseNote command = new NoteCommand.AddCaseNote(form.text(SharedNotesPanel.TEXT));
+    return OutcomePage.of(
+        casework.sharedNotes().add(view.caller().who(), reference, command, options),
+        updated -> PageResponses.redirectTo(NotesPage.address(view), FlashMessage.NOTE_SHARED),
+        (status, reasons) ->
+            show(
+                status,
+                view,
+                notes,
+                "",
+                form,
+                reasons.stream()
+                    .map(reason -> FieldError.of(reason, SharedNotesPanel.TEXT))
+                    .toList(),
+                null));
   }
 
   private static Optional<PrivateNote> findNote(List<PrivateNote> notes, String id) {
@@ -118,10 +148,10 @@ public class PrivateNotesController {
     return pages.show(
         status,
         "notes/notes.vm",
-        CaseHeader.subpage(view, "Your notes and tasks")
+        CaseHeader.subpage(view, "Notes")
             .failing(!wrong.isEmpty())
             .withBanner(FlashMessage.textFor(done)),
-        PrivateNotesPage.of(
+        NotesPage.of(
             view, notes, findNote(notes, note), formData, wrong, LondonTime.dayOf(casework.now())));
   }
 }

@@ -19,8 +19,8 @@ import org.candour.web.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The private notes page")
-class PrivateNotesPageTest {
+@DisplayName("The Notes tab")
+class NotesPageTest {
   private static final LocalDate TODAY = LocalDate.of(2026, 3, 16);
   private static final PrivateNote TASK =
       new PrivateNote(
@@ -33,8 +33,8 @@ class PrivateNotesPageTest {
     CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
     return TestPageRenderer.page(
         "notes/notes.vm",
-        CaseHeader.subpage(view, "Your notes and tasks"),
-        PrivateNotesPage.of(view, List.of(TASK, NOTE), changed, formData, wrong, TODAY));
+        CaseHeader.subpage(view, "Notes"),
+        NotesPage.of(view, List.of(TASK, NOTE), changed, formData, wrong, TODAY));
   }
 
   private static FormData formData(String... fields) {
@@ -50,13 +50,13 @@ class PrivateNotesPageTest {
     String html = render(Optional.empty(), FormData.empty(), List.of());
     assertTrue(html.contains("Ring &lt;Jo&gt;."), html);
     assertTrue(html.contains("Due tomorrow"), html);
-    assertTrue(html.indexOf("To do") < html.indexOf("Ask Sam."), html);
+    assertTrue(html.indexOf("Your tasks") < html.indexOf("Ask Sam."), html);
   }
 
   @Test
   void prefills_the_form_with_the_note_being_edited() {
     String html = render(Optional.of(TASK), FormData.empty(), List.of());
-    assertTrue(html.contains("Change your note"), html);
+    assertTrue(html.contains("Change your private note"), html);
     assertTrue(html.contains("name=\"by-day\" type=\"text\" value=\"17\""), html);
   }
 
@@ -80,7 +80,7 @@ class PrivateNotesPageTest {
     assertEquals(List.of("text", "by"), form.validate().stream().map(FieldError::control).toList());
     String html = render(Optional.empty(), formData, form.validate());
     assertTrue(html.contains("Enter your note"), html);
-    assertTrue(html.contains("The day must be a real date"), html);
+    assertTrue(html.contains("The due date must be a real date"), html);
     assertTrue(html.contains("name=\"note\" value=\"c\""), html);
   }
 

@@ -1,0 +1,27 @@
+package org.candour.application.cases;
+
+import org.candour.application.request.CommandContext;
+import org.candour.application.store.reports.ReportTaskRepository;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReportEvent;
+import org.candour.engine.reports.ReportStatus;
+
+/** Keeps the projection of who has to act next on each report up to date. */
+final class ReportTaskProjector implements CaseListener {
+
+  @Override
+  public void onAppend(CommandContext change, CaseUpdate update) {
+    for (JournalEntry entry : update.appended()) {
+      if (entry.what() instanceof ReportEvent event) {
+        change
+            .tx()
+            .repository(ReportTaskRepository.class)
+            .assign(
+                change.partnership(),
+                update.caseId(),
+                event.review(),
+                ReportStatus.of(event.review(), update.journal()).assignee());
+      }
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package org.candour.application.mail;
+
+import java.util.Optional;
+import org.candour.application.cases.CaseUpdate;
+import org.candour.application.reports.ReportTask;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.PartnershipData;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.reports.ReportStatus;
+
+/** Emails the person who has to sign off a review's report, or make the chair's changes to it. */
+public final class ReportNotifier {
+
+  private static final String KEY_PREFIX = "report#";
+
+  private ReportNotifier() {}
+
+  /** Queues an email for each submission or request for changes that assigns another person. */
+  public static void enqueue(CommandContext change, CaseUpdate update) {
+    for (JournalEntry entry : update.appended()) {
+      if (entry.what() instanceof ReportEvent event
+          && !(event instanceof ReportEvent.ReportSectionSaved)) {
+        MailEnqueuer.of(change.request())
+            .enqueue(
+                ReportStatus.of(event.review(), update.journal())
+                    .assignee()
+                    .filter(person -> !person.equals(change.person()))
+                    .stream()
+                    .toList(),
+                MailKind.YOURS,
+                update.caseId(),
+                KEY_PREFIX + event.review(),
+                Long.toString(entry.place()));
+      }
+    }
+  }
+
+  static boolean handles(String about) {
+    return about.startsWith(KEY_PREFIX);
+  }
+
+  /** Returns empty if the report no longer awaits the recipient. */
+  static Optional<MailItem> render(OutboxRow row, String reference, PartnershipData.Loaded loaded) {
+    String review = row.about().substring(KEY_PREFIX.length());
+    return ReportTask.of(
+            reference, loaded.assessment(), loaded.journal().entries(), review, row.person())
+        .map(ReportNotifier::item);
+  }
+
+  private static MailItem item(ReportTask task) {
+    boolean signOff = task.kind() == ReportTask.Kind.SIGN_OFF;
+    return MailItem.of(
+        MailKind.YOURS,
+        "Action needed: " + task.name() + " (" + task.reference() + ")",
+        "The "
+            + Sentence.uncapitalise(task.report())
+            + " for case "
+            + task.reference()
+            + (signOff
+                ? " is ready for you to sign off."
+                : " has been returned to you for changes.")
+            + task.dueDate()
+                .map(day -> " It is due to be sent by " + MailDates.full(day) + ".")
+                .orElse(""),
+        MailItem.Link.to(
+            signOff
+                ? "Read the report, then sign it off or ask for changes"
+                : "Read the comments and revise the report",
+            "cases",
+            task.reference(),
+            "reviews",
+            task.review(),
+            "report"));
+  }
+}

@@ -1,0 +1,50 @@
+package org.candour.application.notes;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.cases.CaseService;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.NoteCommand;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RequestContext;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.TextInput;
+import org.candour.domain.journal.NoteEvent;
+
+/** Adds shared notes to a case. They are journal entries, which {@link SharedNote#in} reads. */
+public record SharedNoteService(CommandRunner runner, QueryRunner queries) {
+
+  public Outcome<CaseView> add(
+      TenantUser who, String reference, NoteCommand.AddCaseNote command, CommandOptions options) {
+    return runner.write(
+        who,
+        command,
+        options,
+        Optional.of(reference),
+        change -> {
+          CaseCommandHandler handler = new CaseCommandHandler(change);
+          RequestContext.OpenedCase opened = handler.find(reference);
+          Value text = new Value.Text(TextInput.strip(command.text().replace("\r\n", "\n")));
+          handler.append(
+              opened.row(),
+              opened.journal(),
+              List.of(new NoteEvent.CaseNoteAdded(Map.of(NoteEvent.CaseNoteAdded.TEXT, text))));
+          CaseView view =
+              new CaseViewBuilder(change.request())
+                  .ofCase(handler.find(reference), Optional.empty());
+          return new CommandRunner.Written<>(view, opened.row().reference());
+        },
+        where ->
+            new CaseService(runner, queries)
+                .view(who, where)
+                .<Outcome<CaseView>>map(Outcome.Done::new)
+                .orElseGet(() -> new Outcome.NotFound<>("case")));
+  }
+}

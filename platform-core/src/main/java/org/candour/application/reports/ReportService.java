@@ -1,0 +1,124 @@
+package org.candour.application.reports;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.ReportCommand;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RequestContext;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.ReadKind;
+import org.candour.application.store.reports.ReportTaskRepository;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.domain.journal.JournalEvent;
+
+/** Commands and queries on the report that a review sends to an outside body. */
+public record ReportService(CommandRunner runner, QueryRunner queries) {
+
+  /** Returns a report and logs the access. Empty if there is none that the user may read. */
+  public Optional<ReportView> view(TenantUser who, String reference, String review) {
+    return read(who, reference, review, (request, report) -> report);
+  }
+
+  /** Returns a report for printing, marked as a draft unless it is signed off. */
+  public Optional<GeneratedPaper> paper(TenantUser who, String reference, String review) {
+    return read(
+        who,
+        reference,
+        review,
+        (request, report) -> ReportPaper.of(report, LetterheadService.printed(request)));
+  }
+
+  private <T> Optional<T> read(
+      TenantUser who,
+      String reference,
+      String review,
+      BiFunction<RequestContext, ReportView, T> result) {
+    return queries
+        .<Map.Entry<String, T>>ofCase(
+            who,
+            ReadKind.PAPER,
+            reference,
+            (request, opened) ->
+                new ReportViewBuilder(request, opened)
+                    .of(review)
+                    .map(
+                        report ->
+                            Map.entry(report.template().name(), result.apply(request, report))),
+            (request, row, shown) ->
+                request.accessLog().logPaper(request.caller(), shown.getKey(), false, row.id()))
+        .map(Map.Entry::getValue);
+  }
+
+  /**
+   * Executes a command. Saving a section that a colleague has saved in the meantime gives {@link
+   * Outcome.Changed} with their text.
+   */
+  public Outcome<ReportView> execute(
+      TenantUser who, String reference, ReportCommand command, CommandOptions options) {
+    return runner.write(
+        who,
+        command,
+        options,
+        Optional.of(reference),
+        change -> {
+          CaseCommandHandler handler = new CaseCommandHandler(change);
+          RequestContext.OpenedCase opened = handler.find(reference);
+          ReportView before = require(change.request(), opened, command.review());
+          List<JournalEvent> events = new ReportEventMapper(before).eventsFor(command);
+          if (events.isEmpty()) {
+            return new CommandRunner.Written<>(before, opened.row().reference());
+          }
+          handler.append(opened.row(), opened.journal(), events);
+          return new CommandRunner.Written<>(
+              require(change.request(), handler.find(reference), command.review()),
+              opened.row().reference());
+        },
+        where ->
+            view(who, where, command.review())
+                .<Outcome<ReportView>>map(Outcome.Done::new)
+                .orElseGet(() -> new Outcome.NotFound<>("report")));
+  }
+
+  private static ReportView require(
+      RequestContext request, RequestContext.OpenedCase opened, String review) {
+    return new ReportViewBuilder(request, opened)
+        .of(review)
+        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("report")));
+  }
+
+  /** Returns the reports that the user has to sign off or change. */
+  public List<ReportTask> tasks(TenantUser who) {
+    return queries.read(who, ReportService::tasks).orElse(List.of());
+  }
+
+  /** Returns the caller's report tasks within an existing request. */
+  public static List<ReportTask> tasks(RequestContext request) {
+    List<ReportTask> tasks = new ArrayList<>();
+    for (ReportTaskRepository.ReportKey key :
+        request
+            .tx()
+            .repository(ReportTaskRepository.class)
+            .assignedTo(request.partnership(), request.person())) {
+      if (request.reads(key.caseId(), key.review())) {
+        PartnershipData.Loaded loaded = request.data().caseFile(key.caseId(), request.now());
+        ReportTask.of(
+                loaded.assessment().reference().orElseThrow(),
+                loaded.assessment(),
+                loaded.journal().entries(),
+                key.review(),
+                request.person())
+            .ifPresent(tasks::add);
+      }
+    }
+    return tasks;
+  }
+}

@@ -1,0 +1,60 @@
+package org.candour.domain.journal;
+
+import java.util.Map;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.storage.Stored;
+import org.candour.domain.tenancy.PersonId;
+
+/** An edit to a review's report, or a step in its sign-off. */
+public sealed interface ReportEvent extends JournalEvent {
+
+  String review();
+
+  /** A section's text was saved. Without a text, the section is drafted from the record again. */
+  @Stored("report-section-saved")
+  record ReportSectionSaved(String review, String section, Map<String, Value> answers)
+      implements ReportEvent {
+
+    /** The answer key for the text. */
+    public static final String TEXT = "report-text";
+
+    public ReportSectionSaved {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new ReportSectionSaved(review, section, other);
+    }
+  }
+
+  /** The report, as the earlier entries define it, was sent to the chair for sign-off. */
+  @Stored("report-submitted")
+  record ReportSubmitted(String review, PersonId chair) implements ReportEvent {}
+
+  /**
+   * The chair signed the report off.
+   *
+   * @param submission the sequence number of the entry that submitted the signed version
+   */
+  @Stored("report-signed-off")
+  record ReportSignedOff(String review, long submission) implements ReportEvent {}
+
+  /** The chair asked for changes to a submitted version. */
+  @Stored("report-returned")
+  record ReportReturned(String review, long submission, Map<String, Value> answers)
+      implements ReportEvent {
+
+    /** The answer key for the changes that the chair asks for. */
+    public static final String REASON = "reason";
+
+    public ReportReturned {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new ReportReturned(review, submission, other);
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package org.candour.domain.pathway;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The report that a type of review sends to an outside body, such as the national Panel.
+ *
+ * @param recipient the name of the body that receives it
+ * @param address the recipient's postal or email address
+ * @param referenceQuestion the question whose answer is the recipient's own reference for the case
+ * @param decisions the decisions and endorsements that it reports, in order
+ * @param sentAt the steps that record sending it
+ * @param signer who signs it off; empty for the chair of the meeting that decided
+ */
+public record ReportTemplate(
+    String name,
+    String recipient,
+    Optional<String> address,
+    Optional<String> referenceQuestion,
+    List<String> decisions,
+    List<String> sentAt,
+    Optional<Owner> signer,
+    List<Section> sections) {
+
+  public ReportTemplate {
+    decisions = List.copyOf(decisions);
+    sentAt = List.copyOf(sentAt);
+    sections = List.copyOf(sections);
+  }
+
+  /**
+   * One heading of the report.
+   *
+   * @param shows the parts of the case record that are listed under it
+   * @param answers the ids of the facts and questions that it is drafted from
+   * @param optional whether the report can be signed off while this section is empty
+   */
+  public record Section(
+      String id,
+      String name,
+      Optional<String> hint,
+      List<Listing> shows,
+      List<String> answers,
+      boolean optional) {
+
+    public Section {
+      shows = List.copyOf(shows);
+      answers = List.copyOf(answers);
+    }
+  }
+
+  /** A part of the case record that a section can list. */
+  public enum Listing {
+    CASE_DETAILS("case details"),
+    FAMILY("family"),
+    DECISION("decision"),
+    ACTIONS("actions"),
+    AGENCIES("agencies"),
+    DECISION_MAKERS("decision makers");
+
+    private final String keyword;
+
+    Listing(String keyword) {
+      this.keyword = keyword;
+    }
+
+    /** Returns its name in a framework. */
+    public String keyword() {
+      return keyword;
+    }
+  }
+
+  public Optional<Section> section(String id) {
+    return sections.stream().filter(section -> section.id().equals(id)).findFirst();
+  }
+
+  /** Whether the report can quote a step. It quotes none that follows its decisions. */
+  public boolean drawsOn(ReviewType type, String step) {
+    return step.equals(Paper.REFERRAL)
+        || decisions.contains(step)
+        || decisions.stream().noneMatch(decision -> type.precedes(decision, step));
+  }
+}

@@ -1,0 +1,94 @@
+package org.candour.engine.cases;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.reports.ReportSigners;
+import org.candour.engine.reports.ReportStatus;
+import org.candour.engine.validation.ValidationResult;
+
+/** Validates editing a review's report, sending it to the chair and the chair's response. */
+record ReportValidator(CaseContext context, CaseFile caseFile, ValidationResult result) {
+
+  void validate(ReportEvent event) {
+    Optional<ReviewStatus> review = context.review(event.review(), result);
+    Optional<ReportTemplate> template = review.flatMap(found -> found.type().report());
+    if (review.isEmpty() || template.isEmpty()) {
+      result.addViolation(Reason.integrity("review", "This review has no report."));
+      return;
+    }
+    if (context.reported()) {
+      result.addViolation(
+          Reason.integrity("basis", "Work on a report cannot be recorded for an earlier date."));
+    }
+    List<PersonId> signers =
+        new ReportSigners(caseFile, context.assessment(), review.get(), template.get()).all();
+    if (event instanceof ReportEvent.ReportSectionSaved saved) {
+      requireEditor(signers);
+      validateSection(saved, template.get());
+    } else if (event instanceof ReportEvent.ReportSubmitted submitted) {
+      requireEditor(signers);
+      requireDecision(review.get(), template.get());
+      if (!signers.contains(submitted.chair())) {
+        result.addViolation(Reason.input("chair", "Select a person who can sign off this report."));
+      }
+    } else if (event instanceof ReportEvent.ReportSignedOff signed) {
+      requireDecision(review.get(), template.get());
+      requireAwaited(event, signed.submission());
+    } else if (event instanceof ReportEvent.ReportReturned returned) {
+      requireAwaited(event, returned.submission());
+      NarrativeCheck.required(
+              returned.answers(), ReportEvent.ReportReturned.REASON, "Enter the changes you need.")
+          .ifPresent(result::addViolation);
+    }
+  }
+
+  private PersonId person() {
+    return context.proposal().by().person();
+  }
+
+  private void requireEditor(List<PersonId> signers) {
+    if (!context.isBusinessUnit() && !signers.contains(person())) {
+      result.addViolation(
+          Reason.authority("Only the business unit and the chair can change this report.")
+              .withRemedy("Send your comments to the business unit."));
+    }
+  }
+
+  private void validateSection(ReportEvent.ReportSectionSaved saved, ReportTemplate template) {
+    if (template.section(saved.section()).isEmpty()) {
+      result.addViolation(Reason.input("section", "This report has no such section."));
+    }
+    result.addViolation(
+        NarrativeCheck.optional(saved.answers(), ReportEvent.ReportSectionSaved.TEXT));
+  }
+
+  private void requireDecision(ReviewStatus review, ReportTemplate template) {
+    if (!ReportStatus.isDecided(review, template)) {
+      result.addViolation(
+          Reason.integrity(
+              "review", "The report cannot be signed off until the decision is final."));
+    }
+  }
+
+  private void requireAwaited(ReportEvent event, long submission) {
+    ReportStatus status = ReportStatus.of(event.review(), caseFile.journal());
+    if (status.state() == ReportStatus.State.SIGNED_OFF) {
+      result.addViolation(
+          Reason.integrity("submission", "This report has already been signed off."));
+    } else if (status.fixedVersion().filter(entry -> entry.place() == submission).isEmpty()) {
+      result.addViolation(
+          Reason.integrity("submission", "The report has changed since you opened it.")
+              .withRemedy("Read the latest version before you sign it off."));
+    } else if (!status.awaitedChair().equals(Optional.of(person()))) {
+      result.addViolation(
+          Reason.authority(
+              "Only the chair it was sent to can sign off this report or ask for changes."));
+    }
+  }
+}

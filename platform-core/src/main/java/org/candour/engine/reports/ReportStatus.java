@@ -1,0 +1,115 @@
+package org.candour.engine.reports;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+
+/**
+ * The progress of a review's report, read from the journal.
+ *
+ * @param edits the latest saved entry of each section, by section id
+ * @param submission the latest submission, unless a section has been saved since
+ * @param response the chair's sign-off or request for changes to the latest submission
+ * @param submittedBy who last sent it for sign-off
+ * @param signOffLapsed whether the report was signed off and has been changed since
+ */
+public record ReportStatus(
+    Map<String, JournalEntry> edits,
+    Optional<JournalEntry> submission,
+    Optional<JournalEntry> response,
+    Optional<PersonId> submittedBy,
+    boolean signOffLapsed) {
+
+  public ReportStatus {
+    edits = Map.copyOf(edits);
+  }
+
+  /** The stages of a report. */
+  public enum State {
+    DRAFT,
+    AWAITING_SIGN_OFF,
+    CHANGES_REQUESTED,
+    SIGNED_OFF
+  }
+
+  public static ReportStatus of(String review, List<JournalEntry> journal) {
+    Map<String, JournalEntry> edits = new HashMap<>();
+    Optional<JournalEntry> submission = Optional.empty();
+    Optional<JournalEntry> response = Optional.empty();
+    Optional<PersonId> submittedBy = Optional.empty();
+    boolean everSigned = false;
+    for (JournalEntry entry : journal) {
+      if (!(entry.what() instanceof ReportEvent event) || !event.review().equals(review)) {
+        continue;
+      }
+      if (event instanceof ReportEvent.ReportSectionSaved saved) {
+        edits.put(saved.section(), entry);
+        submission = Optional.empty();
+        // a request for changes stays on show while the changes are made
+        response = response.filter(ReportStatus::requestsChanges);
+      } else if (event instanceof ReportEvent.ReportSubmitted submitted) {
+        submission = Optional.of(entry);
+        PersonId author = entry.stamp().by().person();
+        if (submittedBy.isEmpty() || !submitted.chair().equals(author)) {
+          submittedBy = Optional.of(author);
+        }
+        response = Optional.empty();
+      } else {
+        response = Optional.of(entry);
+        everSigned |= event instanceof ReportEvent.ReportSignedOff;
+      }
+    }
+    boolean signed = response.filter(entry -> !requestsChanges(entry)).isPresent();
+    return new ReportStatus(edits, submission, response, submittedBy, everSigned && !signed);
+  }
+
+  private static boolean requestsChanges(JournalEntry entry) {
+    return entry.what() instanceof ReportEvent.ReportReturned;
+  }
+
+  /** Whether the decisions that a review's report describes have all been taken. */
+  public static boolean isDecided(ReviewStatus review, ReportTemplate template) {
+    List<StepStatus> steps =
+        template.decisions().stream().flatMap(id -> review.step(id).stream()).toList();
+    return steps.stream().allMatch(StepStatus::isDone)
+        && steps.stream().anyMatch(step -> step.state() == StepStatus.State.MET);
+  }
+
+  public State state() {
+    if (response.isPresent()) {
+      return requestsChanges(response.get()) ? State.CHANGES_REQUESTED : State.SIGNED_OFF;
+    }
+    return submission.isPresent() ? State.AWAITING_SIGN_OFF : State.DRAFT;
+  }
+
+  /**
+   * Returns the submission whose content is fixed: the one awaiting sign-off, or the signed one.
+   */
+  public Optional<JournalEntry> fixedVersion() {
+    return submission.filter(entry -> state() != State.CHANGES_REQUESTED);
+  }
+
+  /** Returns the chair who has to sign the report off now. */
+  public Optional<PersonId> awaitedChair() {
+    return submission
+        .filter(entry -> state() == State.AWAITING_SIGN_OFF)
+        .map(entry -> ((ReportEvent.ReportSubmitted) entry.what()).chair());
+  }
+
+  /** Returns who has to act next: the chair, or the person who has to make the chair's changes. */
+  public Optional<PersonId> assignee() {
+    return state() == State.CHANGES_REQUESTED ? submittedBy : awaitedChair();
+  }
+
+  /** Returns the sequence number of a section's latest edit, or 0 if it has none. */
+  public long revision(String section) {
+    return Optional.ofNullable(edits.get(section)).map(JournalEntry::place).orElse(0L);
+  }
+}

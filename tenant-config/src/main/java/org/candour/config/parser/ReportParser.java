@@ -1,0 +1,53 @@
+package org.candour.config.parser;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReportTemplate;
+
+/** Parses the report that a review sends to an outside body. */
+record ReportParser(FrameworkParseContext context) {
+
+  ReportTemplate report(YamlSection section) {
+    OwnerParser owners = new OwnerParser(context);
+    section.required("sections");
+    return new ReportTemplate(
+        section.text("name"),
+        section
+            .required("to")
+            .flatMap(section::text)
+            .map(owners::recipient)
+            .map(Owner::name)
+            .orElse(""),
+        section.optionalText("address").map(YamlNode.Text::text),
+        section.optionalText("their reference").map(YamlNode.Text::text),
+        requiredIds(section, "decided at"),
+        requiredIds(section, "sent at"),
+        section.optionalText("signed off by").map(owners::owner),
+        List.copyOf(section.subsections("sections", this::section).values()));
+  }
+
+  private ReportTemplate.Section section(YamlSection section) {
+    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    return new ReportTemplate.Section(
+        section.id(),
+        section.text("name"),
+        section.optionalText("hint").map(YamlNode.Text::text),
+        section.texts("shows").stream()
+            .map(text -> KeywordSet.REPORT_LISTINGS.of(Optional.of(text), context.defects()))
+            .toList(),
+        ids(section, "drafted from"),
+        section.flag("optional", false));
+  }
+
+  private static List<String> requiredIds(YamlSection section, String key) {
+    section.required(key);
+    return ids(section, key);
+  }
+
+  private static List<String> ids(YamlSection section, String key) {
+    return section.texts(key).stream().map(YamlNode.Text::text).toList();
+  }
+}
