@@ -3735,6 +3735,55 @@ paths:
         "404": { $ref: "#/components/responses/NotFound" }
         "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/packs/dispatch:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/body"
+      - $ref: "#/components/parameters/meeting"
+    get:
+      operationId: getPackDispatch
+      tags: [meetings]
+      summary: See what sending a meeting's pack would do
+      description: For the business unit. Lists the recipients, and the tasks that sending completes.
+      responses:
+        "200":
+          description: The recipients and tasks.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PackDispatch" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+    post:
+      operationId: sendPack
+      tags: [meetings]
+      summary: Send a meeting's pack to its members
+      description: >
+        For the business unit. Emails each recipient a link, once for each pack, and completes the steps marked
+        `done by sending papers`. Refused until a pack is ready, and for a cancelled meeting.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/SendPack" }
+            example: {}
+      responses:
+        "200":
+          description: The state after sending.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PackDispatch" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/packs/{number}/notes:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -7548,6 +7597,39 @@ components:
         packs: { type: array, items: { $ref: "#/components/schemas/PackLine" } }
         fresh: { type: integer, description: "The number of parts added since the last pack. Counted only for users who may create a pack." }
         mayMake: { type: boolean }
+    SendPack:
+      type: object
+      additionalProperties: false
+      properties:
+        answers: { $ref: "#/components/schemas/AnswerMap" }
+    PackDispatch:
+      type: object
+      required: [packs, omitted, recipients, tasks, asks]
+      additionalProperties: false
+      properties:
+        packs: { type: integer, description: "The number of finished packs, counting supplements." }
+        sent: { type: string, format: date-time, description: When the latest pack was sent. }
+        omitted: { type: integer, description: The number of papers added since the last pack was created. }
+        recipients: { type: array, items: { $ref: "#/components/schemas/PackRecipient" } }
+        tasks: { type: array, items: { $ref: "#/components/schemas/PackTask" } }
+        asks: { type: array, items: { type: string }, description: The ids of the questions to answer when sending. }
+    PackRecipient:
+      type: object
+      required: [person, name, emailed]
+      additionalProperties: false
+      properties:
+        person: { type: string }
+        name: { type: string }
+        emailed: { type: boolean, description: "Whether sending emails them. False without an address or a mail server." }
+    PackTask:
+      type: object
+      required: [reference, review, step]
+      additionalProperties: false
+      properties:
+        reference: { type: string }
+        review: { type: string }
+        step: { type: string }
+        obstacle: { type: string, description: Why sending the pack will not complete this step. }
     PackLine:
       type: object
       required: [number, made, by, pages]

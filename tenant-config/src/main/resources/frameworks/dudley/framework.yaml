@@ -350,6 +350,7 @@ reviews:
         task: Book the Rapid Review meeting
         done: Rapid Review meeting booked
         who: business-manager
+        done by booking: rapid-review
         after: [scoping-sent]
         rule: DU-D-03
         says: The date of the meeting is set as soon as the scoping templates have been sent.
@@ -401,6 +402,7 @@ reviews:
         task: Send the papers for the meeting
         done: Papers sent for the meeting
         who: business-manager
+        done by sending papers: rapid-review
         after: [scoping-sent]
         rule: DU-M-01
         says: Everyone attending the meeting receives the referral form, the local authority's serious incident notification and all scoping returns.

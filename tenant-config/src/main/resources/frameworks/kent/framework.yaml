@@ -382,6 +382,7 @@ reviews:
         done: Papers sent to the Rapid Review Group
         event: the report was sent
         who: partnership-manager
+        done by sending papers: decision
         after: [collated]
         rule: KE-G-01
         also carries: [KE-M-01]

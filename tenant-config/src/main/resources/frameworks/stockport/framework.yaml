@@ -270,6 +270,7 @@ reviews:
         task: Circulate the details to the panel
         done: Details circulated to the panel
         who: head-of-safeguarding
+        done by sending papers: panel-decision
         rule: ST-G-10
         says: Panel members are sent the details before they meet.
         cites: Policy, Learning and Improvement Panel

@@ -1,6 +1,7 @@
 package org.candour.engine;
 
 import java.util.List;
+import java.util.Optional;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.Owner;
@@ -69,7 +70,7 @@ public record DutyBuilder(Step.Obligation step) {
         step.byReferral(),
         step.involving(),
         true,
-        StepLabels.NONE);
+        StepLabels.NONE, Optional.empty());
   }
 
   DutyBuilder answering(String... answers) {

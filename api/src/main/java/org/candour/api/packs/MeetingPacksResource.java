@@ -1,11 +1,28 @@
 package org.candour.api.packs;
 
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.filter.CommandOptionsParser;
+import org.candour.api.filter.OutcomeResponses;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.problem.ProblemException;
+import org.candour.api.view.FrameworkAnswerParsers;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.PackCommand;
+import org.candour.application.packs.PackDispatch;
 import org.candour.application.packs.PackTarget;
+import org.candour.http.Heavy;
+import org.eclipse.microprofile.config.Config;
 
 /** REST endpoint for a meeting's packs. */
 @Path("partnerships/{partnership}/bodies/{body}/meetings/{meeting}/packs")
@@ -18,8 +35,39 @@ public class MeetingPacksResource extends AbstractPacksResource {
   @PathParam("meeting")
   String meeting = "";
 
+  @Inject Config config;
+
   @Override
-  PackTarget target() {
+  PackTarget.OfMeeting target() {
     return new PackTarget.OfMeeting(body, meeting);
+  }
+
+  /** Returns who the pack goes to and which tasks sending it completes. */
+  @GET
+  @Path("dispatch")
+  @Heavy
+  public PackDispatchResponse dispatch() {
+    return response(requireDispatch());
+  }
+
+  /** Sends the pack to the meeting's members. */
+  @POST
+  @Path("dispatch")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Heavy
+  public Response send(JsonRequest form, @Context HttpHeaders headers) {
+    PackCommand.SendPack command =
+        new PackCommand.SendPack(FrameworkAnswerParsers.asks(requireDispatch().meeting().framework()).parseAll(form, "answers"));
+    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    form.validate();
+    return OutcomeResponses.withoutETag(packs.send(callers.tenantUser(partnership), target(), command, options), Response.Status.OK, this::response);
+  }
+
+  private PackDispatch requireDispatch() {
+    return packs.dispatch(callers.tenantUser(partnership), target()).orElseThrow(ProblemException::notFound);
+  }
+
+  private PackDispatchResponse response(PackDispatch dispatch) {
+    return PackDispatchResponse.of(dispatch, config.getOptionalValue("candour.mail.host", String.class).isPresent());
   }
 }

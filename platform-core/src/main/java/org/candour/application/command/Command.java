@@ -26,6 +26,7 @@ public sealed interface Command
         NewMeetingCommand,
         OrganisationCommand,
         NoteCommand,
+        PackCommand,
         PeopleCommand,
         PolicyDraftCommand,
         PolicyVersionCommand,

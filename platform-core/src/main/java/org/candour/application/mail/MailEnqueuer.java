@@ -68,13 +68,13 @@ public record MailEnqueuer(PartnershipId p, Store.Tx tx, PartnershipData data, I
   }
 
   /**
-   * Gives meetings and notices their own email. A notice is sent immediately, even to digest users,
+   * Gives meetings, papers and notices their own email. A notice is sent immediately, even to digest users,
    * because it counts from the time it was sent.
    */
   private OutboxRow standaloneIfRequired(MailKind kind, OutboxRow row) {
     return switch (kind) {
       case MEETING -> row.unbatched(now.plus(QUIET_PERIOD));
-      case NOTICE -> row.unbatched(now);
+      case NOTICE, PAPERS -> row.unbatched(now);
       default -> row;
     };
   }

@@ -39,6 +39,9 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
     if (AccountRequestNotifier.handles(row.about())) {
       return new AccountRequestNotifier(context).render(row);
     }
+    if (MailKind.of(row.kind()) == MailKind.PAPERS) {
+      return new PackNotifier(context).render(row);
+    }
     if (MailKind.of(row.kind()) == MailKind.POLICY) {
       return new PolicyNotifier(context).render(row.about());
     }
@@ -117,7 +120,7 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
     TaskMailText text = new TaskMailText(kind, reference, task.before(), context.now(), sender);
     if (!(step.owner() instanceof Owner.ByAgency) || review.type().isOfCase()) {
       return Optional.of(
-          text.task(step.name(), MailItem.Link.to("Open the case", "cases", reference)));
+          text.task(step.taskName(), MailItem.Link.to("Open the case", "cases", reference)));
     }
     List<String> path =
         List.of("cases", reference, "reviews", task.review(), "steps", task.step(), "return");
@@ -125,7 +128,7 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
         asksForInformation(step, review.type())
             ? text.request(
                 review.type().name(), task.owner().name(), meetingThatNeeds(review), path)
-            : text.task(step.name(), new MailItem.Link("Reply for " + task.owner().name(), path)));
+            : text.task(step.taskName(), new MailItem.Link("Reply for " + task.owner().name(), path)));
   }
 
   /**

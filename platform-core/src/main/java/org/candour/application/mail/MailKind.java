@@ -26,6 +26,8 @@ public enum MailKind {
    * file.
    */
   MEETING("Meeting", "mail about a meeting"),
+  /** The pack for a meeting is ready to read. Sent as a separate email. */
+  PAPERS("Meeting papers", "mail about a meeting"),
   /** An invitation link for a new user. Sent as a separate email. */
   INVITED("Account invitation", "mail about an invitation");
 

@@ -2,6 +2,7 @@ package org.candour.application.mail;
 
 import java.util.List;
 import org.candour.domain.body.MeetingMode;
+import org.candour.engine.meetings.MeetingStatus;
 
 /** Words the emails about a meeting. They name no case, because every invitee receives them. */
 final class MeetingMailText {
@@ -35,6 +36,22 @@ final class MeetingMailText {
                 ? "Please confirm again whether you can attend"
                 : "Please confirm whether you can attend",
             path),
+        APOLOGIES);
+  }
+
+  /**
+   * Words the email that sends a pack.
+   *
+   * @param late whether it adds to papers that were sent earlier
+   * @param path the page of the pack, or of the list if there are several
+   */
+  static MailItem papers(MeetingStatus meeting, boolean late, int pages, List<String> path) {
+    return MailItem.of(
+        MailKind.PAPERS,
+        (late ? "Late papers: " : "Papers ready: ") + meeting.bodyName() + ", " + MailDates.brief(meeting.startsAt()),
+        (late ? "There are late papers for " : "The papers are ready for ") + MailDates.full(meeting.startsAt()) + ", " + place(meeting.mode()) + ".",
+        new MailItem.Link(
+            "Please declare any interests, then read " + (late ? "them" : "the pack") + " (" + pages + (pages == 1 ? " page)" : " pages)"), path),
         APOLOGIES);
   }
 

@@ -11,6 +11,7 @@ import org.candour.application.mail.NoticeView.Sending;
 import org.candour.application.mail.OutboxRow.State;
 import org.candour.application.request.RequestContext;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
@@ -42,10 +43,14 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
   }
 
   /**
-   * Returns the topic of the email: the policy's wording if it has one, otherwise the step name.
+   * Returns the topic of the email: the policy's wording if it has one, otherwise the step name. A
+   * notice carries no pack, so it never says that papers were sent.
    */
   static String topic(ReviewStatus review, Step step) {
-    return review.type().mails(step.id()).notice().orElse(step.name());
+    if (step instanceof Step.Obligation duty && duty.completedBy(MeetingTask.Kind.PAPERS).isPresent()) {
+      return "A case is coming to a meeting.";
+    }
+    return review.type().mails(step.id()).notice().orElse(step.doneName());
   }
 
   /** Returns a partnership's notice rows that have not yet been settled. */

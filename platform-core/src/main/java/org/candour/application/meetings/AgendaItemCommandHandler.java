@@ -53,7 +53,7 @@ record AgendaItemCommandHandler(
       throw new RollbackException(
           new Outcome.Refused<>(
               List.of(
-                  Reason.authority("This review has not been passed to you yet.")
+                  Reason.authority("You do not have access to this review yet.")
                       .withRemedy("Ask the business unit to put it on the agenda."))));
     }
     String item = Ids.next(work.now());

@@ -164,11 +164,9 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
           new Outcome.Refused<>(
               List.of(
                   Reason.authority(
-                          "This meeting has decided something that rests on who was there. What"
-                              + " changes that afterwards is recorded by the business unit.")
+                          "Only the business unit can change the attendance once a decision has been recorded.")
                       .withRemedy(
-                          "Ask somebody of the business unit to whom everything on the agenda is"
-                              + " open to record it."))));
+                          "Ask a member of the business unit who has access to every case on the agenda."))));
     }
   }
 

@@ -279,8 +279,8 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
     return new RollbackException(
         new Outcome.Refused<>(
             List.of(
-                Reason.integrity("item", "This meeting shows you no such item on its agenda.")
-                    .withRemedy("Choose one of the items that the meeting shows you."))));
+                Reason.integrity("item", "That item is not on the agenda, or you do not have access to it.")
+                    .withRemedy("Select an item from the agenda."))));
   }
 
   CaseRow caseOf(ItemStanding item) {

@@ -70,9 +70,9 @@ record MeetingDateAdvisor(RequestContext request) {
         .map(
             due ->
                 LondonTime.format(day)
-                    + " leaves no day for “"
+                    + " leaves no time for “"
                     + due.stepName()
-                    + "”, which has to follow"
+                    + "”, which must follow the meeting"
                     + due.day().map(last -> " by " + LondonTime.format(last)).orElse("")
                     + ".")
         .distinct();

@@ -179,8 +179,8 @@ record MeetingRescheduler(
             reason.field())
         : new Reason(
             reason.kind(),
-            "Something on the agenda that is not shown to you stands against this.",
-            Optional.of("Ask the business unit, or give the reason why it has to be so."),
+            "An agenda item that you do not have access to prevents this change.",
+            Optional.of("Ask the business unit, or give a reason for the change."),
             reason.rule(),
             reason.field());
   }

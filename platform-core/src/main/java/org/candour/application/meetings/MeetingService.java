@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.command.AgendaCommand;
 import org.candour.application.command.CommandOptions;
@@ -129,6 +130,20 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
                             new MeetingDateAdvisor(request).of(openedCase.assessment(), item, days))
                     .orElse(Map.of()))
         .orElse(Map.of());
+  }
+
+  /** Returns the ids of the bodies whose meetings the user may book. */
+  public Set<String> bookableBodies(TenantUser who) {
+    return queries
+        .read(
+            who,
+            request -> {
+              Authority now = Authority.at(request.now(), request.data().history(), request.data().appointments());
+              return request.caller().framework().bodies().keySet().stream()
+                  .filter(body -> !request.caller().closed() && MeetingRecorders.includes(request.person(), body, now))
+                  .collect(Collectors.toSet());
+            })
+        .orElse(Set.of());
   }
 
   /** Returns warnings about a candidate date for a meeting that has no cases yet. */

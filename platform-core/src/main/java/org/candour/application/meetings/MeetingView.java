@@ -8,6 +8,7 @@ import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.Seat;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.Invitees.Invitee;
 import org.candour.engine.meetings.MeetingStatus;
 
@@ -78,6 +79,11 @@ public record MeetingView(
         .findFirst();
   }
 
+  /** Returns the references of the cases on the agenda for which a person has yet to declare. */
+  public List<String> undeclaredCases(PersonId person) {
+    return cases.values().stream().filter(label -> label.undeclared().contains(person)).map(CaseLabel::reference).toList();
+  }
+
   /** A person with an appointment, who may be marked present. */
   public record Candidate(
       String person, String name, String agency, List<String> seats, String capacity) {}
@@ -87,6 +93,8 @@ public record MeetingView(
    *
    * @param opens whether the viewer has access to the whole case, not just this item
    * @param challenges the scrutineer's unanswered challenges in the case
+   * @param undeclared the attendees who have yet to declare their interests in the case; only the
+   *     viewer, unless they administer the body's meetings
    */
   public record CaseLabel(
       String reference,
@@ -94,5 +102,6 @@ public record MeetingView(
       List<org.candour.domain.pathway.DecisionOption> options,
       String stepName,
       boolean opens,
-      List<Challenge> challenges) {}
+      List<Challenge> challenges,
+ List<PersonId> undeclared) {}
 }

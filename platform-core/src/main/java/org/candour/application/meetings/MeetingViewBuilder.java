@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.journal.JournalWriter;
 import org.candour.application.mail.MeetingInvitationNotifier;
@@ -16,6 +17,7 @@ import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.CaseRow;
 import org.candour.domain.body.Actor;
+import org.candour.domain.body.Attendee;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.SeatResolver;
 import org.candour.domain.body.SeatingResult;
@@ -160,7 +162,7 @@ record MeetingViewBuilder(RequestContext request) {
         standing,
         body.seats(),
         candidates(framework, body, standing, bodyFile, names),
-        labels(standing, bodyFile),
+        labels(standing, bodyFile, expected),
         names,
         new BodyVisibility(request.person(), administers(standing))
             .history(journal.entries(), entry -> isVisible(entry, standing)),
@@ -212,7 +214,15 @@ record MeetingViewBuilder(RequestContext request) {
         .orElse(true);
   }
 
-  private Map<String, MeetingView.CaseLabel> labels(MeetingStatus standing, BodyFile bodyFile) {
+  private Map<String, MeetingView.CaseLabel> labels(MeetingStatus standing, BodyFile bodyFile, List<Invitee> expected) {
+    List<PersonId> attendees =
+        Stream.of(
+                Stream.of(request.person()),
+                expected.stream().map(Invitee::person),
+                standing.present().stream().map(Attendee::person).filter(person -> administers(standing)))
+            .flatMap(people -> people)
+            .distinct()
+            .toList();
     Map<String, MeetingView.CaseLabel> labels = new LinkedHashMap<>();
     Map<String, String> references =
         request.tx().cases().atMeeting(partnership(), standing.body(), standing.meeting()).stream()
@@ -225,13 +235,13 @@ record MeetingViewBuilder(RequestContext request) {
               .getOrDefault(item.caseId(), new BodyFile.CaseSummary(Facts.none(), Map.of()));
       labels.put(
           item.caseId(),
-          label(reference, CaseViewBuilder.title(summary.facts(), reference), item, summary));
+          label(reference, CaseViewBuilder.title(summary.facts(), reference), item, summary, attendees));
     }
     return labels;
   }
 
   private MeetingView.CaseLabel label(
-      String reference, String title, ItemStanding item, BodyFile.CaseSummary summary) {
+      String reference, String title, ItemStanding item, BodyFile.CaseSummary summary, List<PersonId> attendees) {
     Optional<Step> step = type(summary, item.review()).flatMap(type -> type.step(item.step()));
     boolean opens = request.reads(item.caseId(), item.review());
     String initials = opens && declared(item) ? CaseSubject.of(summary.facts()).initials() : "";
@@ -241,7 +251,17 @@ record MeetingViewBuilder(RequestContext request) {
         step.map(MeetingViewBuilder::options).orElse(List.of()),
         step.map(Step::name).orElse(item.step()),
         opens,
-        opens ? challenges(item) : List.of());
+        opens ? challenges(item) : List.of(),
+        opens ? undeclared(item, attendees) : List.of());
+  }
+
+  /** Leaves out those without access, who have nothing to declare. */
+  private List<PersonId> undeclared(ItemStanding item, List<PersonId> attendees) {
+    PartnershipData.Loaded file = request.data().caseFile(item.caseId(), request.now());
+    return attendees.stream()
+        .filter(person -> !Engine.outstandingDeclarations(file.caseFile(), file.assessment(), person).isEmpty())
+        .filter(person -> Engine.checkAccess(file.caseFile(), file.assessment(), person).open())
+        .toList();
   }
 
   /** Returns no challenges until the caller has made the required declarations. */

@@ -26,6 +26,7 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.MinutesEvent.MinutesAnswered;
 import org.candour.domain.journal.MinutesEvent.MinutesSent;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.MinutesStatus.Submission;
 import org.candour.engine.retention.RetentionStatus;
@@ -75,8 +76,8 @@ record MinutesCommandHandler(CommandContext change, String body, String meeting)
             .orElseThrow(
                 () ->
                     refused(
-                        Reason.integrity("part", "These minutes show you no such part.")
-                            .withRemedy("Choose one of the parts that they have.")));
+                        Reason.integrity("part", "That section is not in these minutes.")
+                            .withRemedy("Select a section of the minutes.")));
     new Field("text", "Notes", Optional.empty(), FieldKind.NARRATIVE, List.of(), true)
         .validate(new Value.Text(writeMinutes.text()))
         .ifPresent(
@@ -131,8 +132,8 @@ record MinutesCommandHandler(CommandContext change, String body, String meeting)
             .orElseThrow(
                 () ->
                     refused(
-                        Reason.integrity("chair", "Nobody is there to confirm these minutes.")
-                            .withRemedy("Record who was at the meeting, and who chaired it.")));
+                        Reason.integrity("chair", "There is no chair or member to confirm these minutes.")
+                            .withRemedy("Record the attendance and the chair first.")));
     Map<String, MinutesTextRow> rows = views().texts();
     Map<String, String> texts = new HashMap<>(MinutesViewBuilder.lastSentTexts(views().status()));
     rows.forEach((part, row) -> texts.put(part, row.content().utf8()));
@@ -155,7 +156,23 @@ record MinutesCommandHandler(CommandContext change, String body, String meeting)
     assignTo(Optional.of(chair), entry);
   }
 
+  private void requireReadable() {
+    Optional<MinutesView> unread = views().of(Optional.empty()).filter(view -> view.confirms() && !view.readEnough());
+    if (unread.isPresent()) {
+      List<String> undeclared = unread.get().undeclared();
+      throw refused(
+          Reason.integrity("minutes", "You cannot confirm minutes that you cannot read in full.")
+              .withRemedy(
+                  undeclared.isEmpty()
+                      ? "Return them, so that the business unit can send them to another member."
+                      : "Declare any interests in " + Sentence.and(undeclared) + " first."));
+    }
+  }
+
   private void answer(MinutesCommand.AnswerMinutes answerMinutes) {
+    if (answerMinutes.confirms()) {
+      requireReadable();
+    }
     Optional<Submission> sent =
         views().status().waiting().filter(waiting -> waiting.place() == answerMinutes.place());
     String hash =

@@ -75,10 +75,10 @@ record MinutesGenerator(
   /** Returns the parts the caller may read, in order. Items of inaccessible cases are omitted. */
   List<Part> parts() {
     List<Part> parts = new ArrayList<>();
-    parts.add(part(MEETING, "The meeting", held()));
-    parts.add(part(ATTENDANCE, "Who was there", attendance()));
+    parts.add(part(MEETING, "Meeting details", held()));
+    parts.add(part(ATTENDANCE, "Attendance", attendance()));
     new MinutesItemGenerator(this).all().forEach(parts::add);
-    parts.add(part(OTHER, "Other business", List.of()));
+    parts.add(part(OTHER, "Any other business", List.of()));
     parts.add(part(NEXT, "Next meeting", List.of(new Passage.Words(next()))));
     return parts;
   }
@@ -103,13 +103,13 @@ record MinutesGenerator(
   private List<Passage> held() {
     List<PersonId> chaired = new MinutesConfirmers(bodyFile, meeting).chaired();
     return List.of(
-        new Passage.Answer("Started", meeting.startsAt().words()),
+        new Passage.Answer("Date and time", meeting.startsAt().words()),
         new Passage.Answer(
-            "Held",
-            meeting.mode() == MeetingMode.REMOTE ? "Online" : "In a room, and online for some"),
+            "Format",
+            meeting.mode() == MeetingMode.REMOTE ? "Online" : "In person"),
         new Passage.Answer(
-            "In the chair",
-            chaired.isEmpty() ? "Nobody is recorded as chairing." : names(chaired.stream())));
+            "Chair",
+            chaired.isEmpty() ? "Not recorded" : names(chaired.stream())));
   }
 
   private List<Passage> attendance() {
@@ -121,8 +121,8 @@ record MinutesGenerator(
             .toList();
     says.add(
         rows.isEmpty()
-            ? new Passage.Words("Nobody is recorded as having been there.")
-            : new Passage.Table("Who was there", List.of("Name", "For", "As"), rows));
+            ? new Passage.Words("No attendance was recorded.")
+            : new Passage.Table("Attendance", List.of("Name", "Representing", "Attended as"), rows));
     List<String> apologies =
         new Invitees(bodyFile, meeting)
             .all().stream()
@@ -151,7 +151,7 @@ record MinutesGenerator(
         + invitee
             .said()
             .flatMap(MeetingEvent.MeetingAnswered::deputy)
-            .map(deputy -> ", who sent " + name(deputy))
+            .map(deputy -> ", represented by " + name(deputy))
             .orElse("");
   }
 
@@ -170,7 +170,7 @@ record MinutesGenerator(
     return set.values().stream()
         .filter(when -> when.start().isAfter(meeting.startsAt().start()))
         .min(Comparator.comparing(EventTime::start))
-        .map(when -> "On " + when.words() + ".")
-        .orElse("None has been set.");
+        .map(when -> when.words())
+        .orElse("To be confirmed");
   }
 }

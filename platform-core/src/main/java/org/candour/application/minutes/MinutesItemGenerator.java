@@ -75,7 +75,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
     List<Passage> says = new ArrayList<>();
     String aside = of.names(stoodAside(item));
     if (!aside.isEmpty()) {
-      says.add(new Passage.Answer("Stood aside because of an interest", aside));
+      says.add(new Passage.Answer("Declared an interest and withdrew", aside));
     }
     List<KnownEntry> known =
         KnownEntry.upTo(of.knownAt().orElse(Instant.MAX), view.history()).stream()
@@ -93,7 +93,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
             .toList();
     decided.forEach(entry -> says.addAll(passages(entry, view)));
     if (decided.isEmpty()) {
-      says.add(new Passage.Words("Nothing was decided."));
+      says.add(new Passage.Words("No decision was made."));
     }
     List<List<String>> actions =
         first ? known.stream().flatMap(entry -> action(entry, item, view)).toList() : List.of();
@@ -101,7 +101,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
       says.add(
           new Passage.Table(
               "Actions agreed in case " + view.reference(),
-              List.of("Action", "Who", "By"),
+              List.of("Action", "Owner", "Due date"),
               actions));
     }
     return says;
@@ -135,7 +135,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
         new Passage.Answer(
             words.title(),
             String.join("\n", words.says())
-                + (known.hasEffect() ? "" : "\nThis was reported and has no effect yet.")));
+                + (known.hasEffect() ? "" : "\nThis was reported afterwards and has not taken effect.")));
     for (FormattedAnswer answer : words.answers()) {
       says.add(new Passage.Answer(answer.label(), answer.answer()));
     }

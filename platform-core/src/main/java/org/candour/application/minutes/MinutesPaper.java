@@ -15,11 +15,11 @@ public final class MinutesPaper {
 
   public static GeneratedPaper of(MinutesView view) {
     List<Passage> passages = new ArrayList<>();
-    passages.add(new Passage.Words(status(view)));
-    passages.add(
-        new Passage.Words(
-            "What stands under “Notes” was written by the business unit. All else is what the"
-                + " record says."));
+    passages.add(new Passage.Answer("Partnership", view.caller().framework().name()));
+    passages.add(new Passage.Words((view.state() == State.CONFIRMED ? "" : "Draft. ") + status(view)));
+    view.sent()
+        .filter(sent -> sent.confirmed().isPresent())
+        .ifPresent(sent -> passages.add(new Passage.Answer("Audit trail reference", "Entry " + sent.place() + ", " + sent.hash())));
     if (view.leftOut() > 0) {
       passages.add(new Passage.Words(leftOut(view)));
     }
@@ -29,7 +29,7 @@ public final class MinutesPaper {
         passages.addAll(part.says());
       }
       if (!part.now().isEmpty()) {
-        passages.add(new Passage.Words("The record has been corrected since. It now says:"));
+        passages.add(new Passage.Words("The record has since been corrected to:"));
         passages.addAll(part.now());
       }
       if (!part.text().isEmpty()) {
@@ -43,7 +43,7 @@ public final class MinutesPaper {
     return "Minutes of the " + view.bodyName() + ", " + view.startsAt().words();
   }
 
-  /** Describes the version and whether it has been confirmed. */
+  /** Describes the version, and who confirmed it or has yet to. */
   public static String status(MinutesView view) {
     String version = view.version() > 1 ? "Version " + view.version() + ". " : "";
     return version
@@ -52,24 +52,15 @@ public final class MinutesPaper {
             .map(
                 sent ->
                     sent.confirmed()
-                        .map(
-                            at ->
-                                "Confirmed by "
-                                    + sent.chair()
-                                    + " on "
-                                    + LondonTime.format(at)
-                                    + ". Entry "
-                                    + sent.place()
-                                    + " of the record of this body, "
-                                    + sent.hash()
-                                    + ".")
-                        .orElse("Draft, which waits for " + sent.chair() + " to confirm it."))
-            .orElse("Draft, which nobody has confirmed.");
+                        .map(at -> "Confirmed by " + sent.chair() + " on " + LondonTime.format(at) + ".")
+                        .orElse("Waiting for " + sent.chair() + " to confirm."))
+            .orElse("Not yet sent for confirmation.");
   }
 
   /** Returns the note that some items have been omitted. */
   public static String leftOut(MinutesView view) {
     return (view.leftOut() == 1 ? "1 item is" : view.leftOut() + " items are")
-        + " left out here, because the case does not open for you.";
+        + " not shown because you "
+        + (view.undeclared().isEmpty() ? "do not have access." : "have not declared your interests.");
   }
 }

@@ -18,6 +18,8 @@ import org.candour.proof.ByteString;
  * @param writes whether the viewer may edit the minutes
  * @param confirms whether the minutes await the viewer's confirmation
  * @param chairs the people who may confirm the minutes, if the viewer may send them
+ * @param undeclared the references of the cases omitted until the viewer declares their interests
+ * @param readEnough whether the viewer is shown enough of the minutes to confirm them
  */
 public record MinutesView(
     Caller caller,
@@ -34,10 +36,13 @@ public record MinutesView(
     int leftOut,
     boolean writes,
     boolean confirms,
-    List<Person> chairs) {
+    List<Person> chairs,
+    List<String> undeclared,
+    boolean readEnough) {
   public MinutesView {
     parts = List.copyOf(parts);
     chairs = List.copyOf(chairs);
+    undeclared = List.copyOf(undeclared);
   }
 
   /** The status of the minutes. */

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.candour.application.minutes.MinutesView.State;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
+import org.candour.application.store.CaseRow;
 import org.candour.application.store.Ids;
 import org.candour.application.store.ReadKind;
 import org.candour.application.store.minutes.DraftMinutesRepository;
@@ -178,6 +179,8 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
             && request.caller().runs()
             && !request.caller().closed()
             && !awaitsCaller(sent, state);
+    int leftOut = version == 0 ? 0 : leftOut(today, parts.stream().map(MinutesPart::id).toList());
+    List<String> undeclared = leftOut == 0 ? List.of() : undeclared(today);
     return new MinutesView(
         request.caller(),
         body,
@@ -190,10 +193,27 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
         sent.map(submission -> sending(submission, today)),
         back.map(answer -> comment(answer, today)).orElse(""),
         parts,
-        version == 0 ? 0 : leftOut(today, parts.stream().map(MinutesPart::id).toList()),
+        leftOut,
         writes,
         awaitsCaller(sent, state),
-        writes ? chairs(today) : List.of());
+        writes ? chairs(today) : List.of(),
+        undeclared,
+        leftOut == 0 || (undeclared.isEmpty() && leftOut < today.meeting().items().size() && everyMemberHasAConflict(today)));
+  }
+
+  private List<String> undeclared(MinutesGenerator today) {
+    return today.meeting().items().stream()
+        .filter(item -> request.reads(item.caseId(), item.review()))
+        .flatMap(item -> request.tx().cases().byId(request.partnership(), item.caseId()).stream())
+        .filter(row -> request.open(row).filter(opened -> !opened.undeclared().isEmpty()).isPresent())
+        .map(CaseRow::reference)
+        .distinct()
+        .toList();
+  }
+
+  /** The minutes could then never be confirmed, so the chair confirms the items that they can read. */
+  private boolean everyMemberHasAConflict(MinutesGenerator today) {
+    return !new MinutesConfirmers(today.bodyFile(), today.meeting()).anyWithoutConflict(request.now());
   }
 
   /** A comment can be about any case on the agenda, so reading it needs access to all of them. */

@@ -163,7 +163,7 @@ record PackContent(
     List<Passage> passages = new ArrayList<>();
     List<String> own = view.agenda().stream().map(AgendaItem::words).toList();
     if (!own.isEmpty()) {
-      passages.add(new Passage.Answer("At this meeting", String.join("\n", own)));
+      passages.add(new Passage.Answer("Standing items", String.join("\n", own)));
     }
     List<List<String>> cases =
         view.standing().items().stream()
@@ -171,7 +171,7 @@ record PackContent(
             .map(label -> List.of(named(label.title(), label.reference()), label.stepName()))
             .toList();
     if (!cases.isEmpty()) {
-      passages.add(new Passage.Table("Cases", List.of("Case", "What is to be decided"), cases));
+      passages.add(new Passage.Table("Cases", List.of("Case", "Decision required"), cases));
     }
     String items =
         view.standing().items().stream().map(ItemStanding::item).collect(Collectors.joining(","));

@@ -18,33 +18,26 @@ public record PackCover(String title, String marking, String number, List<Passag
     says = List.copyOf(says);
   }
 
+  /** Returns the name of a pack, counting from 1. */
+  public static String name(int number) {
+    return number == 1 ? "The pack" : "Late papers " + (number - 1);
+  }
+
   static PackCover of(PackContent about, PackRow pack, String by) {
     boolean first = pack.number() == 1;
     List<Passage> says = new ArrayList<>();
+    says.add(new Passage.Answer("Partnership", about.caller().framework().name()));
     if (!first) {
-      says.add(
-          new Passage.Words(
-              "New: what has come, or was corrected, since the last pack. It has page numbers of"
-                  + " its own. The pages of the packs before it stay as they are."));
+      says.add(new Passage.Words("These papers were added or corrected after the last pack was created. They have their own page numbers."));
     }
     says.addAll(about.about());
-    says.add(new Passage.Answer("Put together", LondonTime.format(pack.made()) + ", by " + by));
-    says.add(
-        new Passage.Answer(
-            "Who may read it",
-            "Each part is for those who may read it in the case. What is not for you is left out"
-                + " of your copy, and its pages say so."));
-    says.add(
-        new Passage.Answer(
-            "If you use a screen reader",
-            "Read the same pack as a page in Candour. It has the same page numbers, and the"
-                + " attached files themselves. In the PDF attached files are pictures without"
-                + " text."));
+    says.add(new Passage.Answer("Created", LondonTime.format(pack.made()) + ", by " + by));
+    says.add(new Passage.Answer("Handling", "Do not forward this pack. Papers that you do not have access to are left blank in your copy."));
+    says.add(new Passage.Answer("If you use a screen reader", "Read the pack online, where you can open the attachments. In the PDF they are images without text."));
     return new PackCover(
-        (first ? "Pack for " : "Supplement " + (pack.number() - 1) + " to the pack for ")
-            + about.title(),
+        (first ? "Pack" : name(pack.number())) + " for " + about.title(),
         MARKING,
-        first ? "Page" : "Supplement " + (pack.number() - 1) + ", page",
+        first ? "Page" : name(pack.number()) + ", page",
         says);
   }
 }

@@ -3,7 +3,7 @@ package org.candour.application.packs;
 /** Why the PDF of a pack could not be created. The names are stored. */
 public enum PackFailure {
   TOO_LARGE("It has more text or more papers than a pack can hold."),
-  NO_ROOM("A part no longer fits on the pages that it had when the pack was created."),
+  NO_ROOM("A paper no longer fits on the pages that it had when the pack was created."),
   NO_ACCESS("The person who asked for it can no longer open it."),
   STORAGE("A file could not be read or saved. Try again in a few minutes."),
   INTERNAL("There was a problem with the service. If it happens again, contact support.");

@@ -33,5 +33,5 @@ public record PackListView(
    *
    * @param pages the page count; 0 while the pack is being generated
    */
-  public record Line(int number, Instant made, String by, int pages, int parts) {}
+  public record Line(int number, Instant made, String by, int pages, int parts, Optional<Instant> sent) {}
 }

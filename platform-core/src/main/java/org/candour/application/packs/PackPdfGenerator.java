@@ -284,8 +284,7 @@ public class PackPdfGenerator {
         "Not in this copy",
         "",
         new Body.Missing(
-            "This part is not for those who may read this copy, or was erased. Its pages are left"
-                + " empty, so that all others keep their number."),
+            "You do not have access to this paper, or it has been erased. Its pages are blank so that the page numbers match other copies."),
         pages);
   }
 

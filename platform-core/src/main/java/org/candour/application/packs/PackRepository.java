@@ -1,5 +1,6 @@
 package org.candour.application.packs;
 
+import java.time.Instant;
 import java.util.List;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
@@ -18,6 +19,9 @@ public interface PackRepository {
 
   /** Stores a pack's layout, which is then immutable. Returns false if it is already set. */
   boolean saveLayout(PartnershipId partnership, String pack, ByteString layout);
+
+  /** Records when a pack was sent. Returns false if it had already been sent. */
+  boolean markSent(PartnershipId partnership, String pack, Instant at);
 
   /** Requests a file of a pack. A copy that is already queued or generated is left unchanged. */
   void requestCopy(PartnershipId partnership, PackCopyRow copy);

@@ -12,6 +12,7 @@ import org.candour.proof.ByteString;
  * @param about the review or meeting
  * @param number 1 for the first pack; later ones are supplements
  * @param laid the page-by-page layout; empty while the pack is being built
+ * @param sent when it was first sent to the members of its meeting
  */
 public record PackRow(
     String id,
@@ -20,4 +21,14 @@ public record PackRow(
     int number,
     PersonId person,
     Instant made,
-    Optional<ByteString> laid) {}
+    Optional<ByteString> laid, Optional<Instant> sent) {
+  /** Creates a pack that has not been sent. */
+  public PackRow(String id, String subject, String about, int number, PersonId person, Instant made, Optional<ByteString> laid) {
+    this(id, subject, about, number, person, made, laid, Optional.empty());
+  }
+
+  /** Returns the page count, which is 0 while the pack is being built. */
+  public int pages() {
+    return laid.map(PackLayout::read).map(PackLayout::pages).orElse(0);
+  }
+}

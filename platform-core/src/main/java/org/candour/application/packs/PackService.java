@@ -10,13 +10,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.candour.application.cdi.SingletonBean;
+import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PackCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.files.FileStorageConfig;
 import org.candour.application.files.StoredFileService;
+import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.request.RequestContext;
+import org.candour.application.request.RollbackException;
 import org.candour.application.store.Ids;
 import org.candour.application.store.ReadKind;
 import org.candour.application.store.Store;
@@ -34,6 +38,7 @@ public class PackService {
   /** The maximum length of a note, in characters. */
   public static final int MAX_NOTE_LENGTH = 10_000;
 
+  private final CommandRunner runner;
   private final QueryRunner queries;
   private final StoredFileService files;
   private final PackWorkTrigger errands;
@@ -45,6 +50,7 @@ public class PackService {
       InstantSource clock,
       FileStorageConfig vault,
       PackWorkTrigger errands) {
+    this.runner = new CommandRunner(store, policies, clock);
     this.queries = new QueryRunner(store, policies, clock);
     this.files = new StoredFileService(store, vault);
     this.errands = errands;
@@ -80,7 +86,7 @@ public class PackService {
         row.made(),
         PackViewBuilder.creatorName(request, row),
         laid.map(PackLayout::pages).orElse(0),
-        laid.map(packLayout -> packLayout.slots().size()).orElse(0));
+        laid.map(packLayout -> packLayout.slots().size()).orElse(0), row.sent());
   }
 
   private static boolean mayCreate(RequestContext request) {
@@ -119,7 +125,7 @@ public class PackService {
     List<PackRow> before = rows(request, of, all);
     if (!mayCreate(request)) {
       return refused(
-          "The business unit puts packs together.", "Ask it to make one, or to add what is new.");
+          "Only the business unit can create a pack.", "Ask them to create it or to add late papers.");
     }
     Optional<PackRow> unfinished = before.stream().filter(row -> row.laid().isEmpty()).findFirst();
     Optional<String> excess = PackLimits.excess(newParts(all, before));
@@ -134,7 +140,7 @@ public class PackService {
       requestPdf(request, unfinished.get(), "");
     } else if (newParts(all, before).isEmpty()) {
       return refused(
-          "Nothing has come since the last pack was made.", "Wait until something is answered.");
+          "There are no new papers since the last pack was created.", "Try again when a return or file has been added.");
     } else {
       PackRow row =
           new PackRow(
@@ -163,6 +169,40 @@ public class PackService {
         .requestCopy(
             request.partnership(),
             PackCopyRow.asked(row.id(), readers, request.person(), request.now()));
+  }
+
+  /** Returns how far a meeting's papers have got. The caller has already opened the meeting. */
+  public PackStatus status(TenantUser who, PackTarget.OfMeeting of) {
+    return queries
+        .read(who, request -> PackStatus.of(request.tx().repository(PackRepository.class).of(request.partnership(), Ids.ofBody(of.body()), of.about())))
+        .orElse(PackStatus.NONE);
+  }
+
+  /** Returns what sending a meeting's pack would do. Empty for users outside the business unit. */
+  public Optional<PackDispatch> dispatch(TenantUser who, PackTarget.OfMeeting of) {
+    return query(who, of, request -> sender(request, of).map(PackSender::preview));
+  }
+
+  /** Sends a meeting's finished packs to its members, and returns the state afterwards. */
+  public Outcome<PackDispatch> send(TenantUser who, PackTarget.OfMeeting of, PackCommand.SendPack command, CommandOptions options) {
+    return runner.write(
+        who,
+        command,
+        options,
+        Optional.of(of.about()),
+        change -> {
+          sender(change.request(), of)
+              .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("pack")))
+              .send(change, command.answers());
+          return new CommandRunner.Written<>(sender(change.request(), of).orElseThrow().preview(), of.meeting());
+        },
+        meeting -> dispatch(who, of).<Outcome<PackDispatch>>map(Outcome.Done::new).orElseGet(() -> new Outcome.NotFound<>("pack")));
+  }
+
+  private static Optional<PackSender> sender(RequestContext request, PackTarget.OfMeeting of) {
+    return request.caller().runs()
+        ? PackContent.of(request, of, request.now()).map(content -> new PackSender(request, of, content, rows(request, of, content)))
+        : Optional.empty();
   }
 
   /** Returns a pack as the user may read it, and logs the access in each of its cases. */

@@ -62,11 +62,11 @@ record PackViewBuilder(
 
   /** Returns the name of the pack's creator. */
   static String creatorName(RequestContext request, PackRow pack) {
-    return request.data().names().getOrDefault(pack.person().value(), "somebody");
+    return request.data().names().getOrDefault(pack.person().value(), "a former user");
   }
 
   private String name() {
-    return row.number() == 1 ? "The pack" : "Supplement " + (row.number() - 1) + " to the pack";
+    return PackCover.name(row.number());
   }
 
   PackView view() {

@@ -103,7 +103,7 @@ record ReviewPartsBuilder(PackReviewSnapshot of) {
     boolean back = of.takenBack().contains(drawn.place());
     List<Passage> passages = new ArrayList<>();
     if (back) {
-      passages.add(new Passage.Words("This was taken back after the pack was made."));
+      passages.add(new Passage.Words("This was withdrawn after the pack was created."));
     } else {
       drawn.cameTo().ifPresent(outcome -> passages.add(new Passage.Words(outcome)));
       drawn.lines().forEach(l -> passages.add(new Passage.Answer(l.label(), l.words())));
@@ -113,7 +113,7 @@ record ReviewPartsBuilder(PackReviewSnapshot of) {
             + Optional.ofNullable(of.corrected().get(drawn.place())).map(at -> "." + at).orElse(""),
         drawn.agency().map(id -> of.agency(id) + ": " + name).orElse(name),
         drawn.happened().words()
-            + (of.corrected().containsKey(drawn.place()) ? ", corrected since" : ""),
+            + (of.corrected().containsKey(drawn.place()) ? ", since corrected" : ""),
         back ? "back" : "",
         passages);
   }

@@ -108,6 +108,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
    * @param answers the possible responses, which never include silence; empty if it is simply done
    *     or not
    * @param tells who is notified by it; empty if it is not a notice
+   * @param meetingTask the preparation for a meeting that completes it, if any
    * @param byReferral whether the referral itself completes it
    * @param involving the responses by which an agency declares itself involved; it is then treated
    *     like a named agency
@@ -127,7 +128,8 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       boolean byReferral,
       Set<String> involving,
       boolean agreedFirst,
-      StepLabels labels)
+      StepLabels labels,
+      Optional<MeetingTask> meetingTask)
       implements Step {
     public Obligation {
       limits = List.copyOf(limits);
@@ -139,6 +141,11 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       asks = List.copyOf(asks);
       tells = List.copyOf(tells);
       involving = Set.copyOf(involving);
+    }
+
+    /** Returns the decision for whose meeting this kind of preparation completes the duty. */
+    public Optional<String> completedBy(MeetingTask.Kind kind) {
+      return meetingTask.filter(task -> task.kind() == kind).map(MeetingTask::decision);
     }
 
     /** Returns the names of those notified. */
@@ -182,8 +189,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
           tells,
           byReferral,
           involving,
-          false,
-          StepLabels.NONE);
+          false, StepLabels.NONE, Optional.empty());
     }
 
     /** Creates a duty that the referral does not complete and that involves no further agencies. */

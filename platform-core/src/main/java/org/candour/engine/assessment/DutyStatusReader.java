@@ -9,6 +9,7 @@ import java.util.Set;
 import org.candour.domain.body.Register;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.validation.KnownEntry;
@@ -28,7 +29,8 @@ record DutyStatusReader(ReviewJournalIndex review, Register register) {
               Optional<String> answer = ((StepDone) done.what()).answer();
               return StepStatus.met(step, done, answer.orElse("done"), label(step, answer));
             })
-        .or(() -> byReferral(step));
+        .or(() -> byReferral(step))
+.or(() -> byBooking(step));
   }
 
   /** Returns the agencies that owe an individual answer. */
@@ -51,6 +53,12 @@ record DutyStatusReader(ReviewJournalIndex review, Register register) {
     return step.byReferral()
         ? Optional.of(StepStatus.met(step, review.opening(), "done", "Completed at referral"))
         : Optional.empty();
+  }
+
+  private Optional<StepStatus> byBooking(Step.Obligation step) {
+    return step.completedBy(MeetingTask.Kind.BOOKING)
+        .flatMap(review::firstBooking)
+        .map(booking -> StepStatus.met(step, booking, "done", "Meeting booked"));
   }
 
   /** Adds each agency's answer so far to the status. */

@@ -289,6 +289,11 @@ public final class ReviewJournalIndex {
         .reduce((a, b) -> b);
   }
 
+  /** Returns the entry that first put a step on the agenda of a meeting that is not cancelled. */
+  Optional<KnownEntry> firstBooking(String step) {
+    return of(step).stream().filter(k -> k.what() instanceof SittingPlanned && !isCalledOff(k)).findFirst();
+  }
+
   /** Returns whether the entry schedules a meeting that was later cancelled. */
   private boolean isCalledOff(KnownEntry known) {
     return known.what() instanceof SittingPlanned sittingPlanned

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.form.Option;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Owner;
@@ -106,7 +107,7 @@ final class ObligationValidator {
   }
 
   /**
-   * Refuses a duplicate. A duty fulfilled by the referral may still be recorded separately, with
+   * Refuses a duplicate. A duty fulfilled by the referral or a booking may still be recorded separately, with
    * the date on which it was done.
    */
   private static void requireNotYetRecorded(
@@ -114,7 +115,7 @@ final class ObligationValidator {
     boolean again =
         (stepDone.agency().isPresent() && isPerAgency(standing.step()))
             ? standing.byAgency().containsKey(stepDone.agency().get())
-            : standing.state() == StepStatus.State.MET && !byReferral(standing, caseFile);
+            : standing.state() == StepStatus.State.MET && !isImplied(standing, caseFile);
     if (again) {
       judgement.addViolation(
           Reason.integrity("step", "“" + standing.step().name() + "” has already been recorded.")
@@ -122,11 +123,10 @@ final class ObligationValidator {
     }
   }
 
-  private static boolean byReferral(StepStatus standing, CaseFile caseFile) {
-    return ((Step.Obligation) standing.step()).byReferral()
-        && caseFile.journal().stream()
+  private static boolean isImplied(StepStatus standing, CaseFile caseFile) {
+    return caseFile.journal().stream()
             .filter(e -> standing.place().filter(place -> place == e.place()).isPresent())
-            .anyMatch(e -> e.what() instanceof ReviewOpened);
+            .anyMatch(e -> e.what() instanceof ReviewOpened || e.what() instanceof ProgressEvent.SittingPlanned);
   }
 
   private static void validateAnswer(

@@ -178,6 +178,9 @@ record OfferBuilder(
 
   /** Only immediate acts can be too early; a plan can be made for a later day. */
   private List<Reason> blockingReasons(Act act, StepStatus standing) {
+    if (act == Act.PLAN_MEETING && canBookAhead(standing.step())) {
+      return List.of();
+    }
     List<Reason> reasons = new ArrayList<>(standing.waitsFor());
     if (act == Act.DO || act == Act.DECIDE || act == Act.ENDORSE) {
       standing.due().stream()
@@ -191,6 +194,20 @@ record OfferBuilder(
       new RequiredReasons(standing.step(), facts).beforehand().forEach(reasons::add);
     }
     return reasons;
+  }
+
+  /**
+   * A meeting can be booked before the work for it is done, unless another body or an endorser has
+   * yet to say whether there will be anything to decide.
+   */
+  private boolean canBookAhead(Step step) {
+    return step instanceof Step.Decision
+        && step.guard().onlyWhen().map(c -> c.evaluate(facts).answer() == Answer.YES).orElse(true)
+        && steps.stream()
+            .filter(other -> !other.isDone())
+            .map(StepStatus::step)
+            .filter(other -> other instanceof Step.Endorsement || other.owner() instanceof Owner.OfBody)
+            .noneMatch(other -> type.precedes(other.id(), step.id()));
   }
 
   private List<PathwayQuestion> applicableQuestions(Step step) {

@@ -2,7 +2,6 @@ package org.candour.engine.meetings;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.appointment.Appointments;
@@ -29,26 +28,35 @@ public record MinutesConfirmers(BodyFile bodyFile, MeetingStatus meeting) {
 
   /**
    * Returns the last chair. If no chair is recorded, or they no longer have a role, returns the
-   * members who attended.
+   * members who attended. Anyone with a conflict of interest in a case on the agenda cannot read all
+   * the minutes, and is returned only if every other member has one too.
    */
   public List<PersonId> at(Instant moment) {
     Appointments held = bodyFile.appointments().at(moment);
-    List<PersonId> chaired = chaired();
-    Optional<PersonId> chair =
-        Optional.of(chaired)
-            .filter(persons -> !persons.isEmpty())
-            .map(persons -> persons.get(persons.size() - 1))
-            .filter(person -> hasRole(held, person, moment));
-    return chair
-        .map(List::of)
-        .orElseGet(
-            () ->
-                Stream.concat(meeting.present().stream(), meeting.left().stream())
-                    .filter(attendee -> attendee.as().seated())
-                    .map(Attendee::person)
-                    .distinct()
-                    .filter(person -> hasRole(held, person, moment))
-                    .toList());
+    List<PersonId> chair =
+        chaired().stream().reduce((earlier, later) -> later).filter(person -> hasRole(held, person, moment)).stream().toList();
+    List<PersonId> members =
+        Stream.concat(meeting.present().stream(), meeting.left().stream())
+            .filter(attendee -> attendee.as().seated())
+            .map(Attendee::person)
+            .distinct()
+            .filter(person -> hasRole(held, person, moment))
+            .toList();
+    return Stream.of(withoutConflict(chair), withoutConflict(members), chair)
+        .filter(people -> !people.isEmpty())
+        .findFirst()
+        .orElse(members);
+  }
+
+  /** Returns whether a member who attended is free to read every item. */
+  public boolean anyWithoutConflict(Instant moment) {
+    return !withoutConflict(at(moment)).isEmpty();
+  }
+
+  private List<PersonId> withoutConflict(List<PersonId> people) {
+    return people.stream()
+        .filter(person -> bodyFile.cases().values().stream().noneMatch(summary -> summary.excluded().contains(person)))
+        .toList();
   }
 
   private static boolean hasRole(Appointments held, PersonId person, Instant moment) {

@@ -2,6 +2,8 @@ package org.candour.persistence.sql;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.packs.PackCopyRow;
@@ -35,7 +37,7 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
   @Override
   public List<PackRow> of(PartnershipId partnership, String subject, String about) {
     return sql.query(
-        "select * from pack where partnership = ? and subject = ? and about = ? order by number",
+        "select k.*, k.sent_at from pack k where partnership = ? and subject = ? and about = ? order by number",
         SqlPackRepository::pack,
         List.of(partnership.value(), subject, about));
   }
@@ -47,6 +49,14 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
             laid.array(),
             partnership.value(),
             pack)
+        > 0;
+  }
+
+  @Override
+  public boolean markSent(PartnershipId partnership, String pack, Instant at) {
+    return sql.update(
+            "update pack set sent_at = ? where partnership = ? and id = ? and sent_at is null",
+            SqlTimestamps.forStorage(at), partnership.value(), pack)
         > 0;
   }
 
@@ -81,7 +91,7 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
   @Override
   public List<PackRow> waiting(PartnershipId partnership, int most) {
     return sql.query(
-        "select k.* from pack k where k.partnership = ? and exists (select 1 from pack_copy c"
+        "select k.*, k.sent_at from pack k where k.partnership = ? and exists (select 1 from pack_copy c"
             + " where c.partnership = k.partnership and c.pack = k.id and c.state = ?)"
             + " order by k.made_at limit ?",
         SqlPackRepository::pack,
@@ -139,7 +149,8 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
         row.getInt("number"),
         new PersonId(row.getString("person")),
         row.getTimestamp("made_at").toInstant(),
-        Optional.ofNullable(row.getBytes("laid")).map(ByteString::of));
+        Optional.ofNullable(row.getBytes("laid")).map(ByteString::of),
+Optional.ofNullable(row.getTimestamp("sent_at")).map(Timestamp::toInstant));
   }
 
   private static PackCopyRow copy(ResultSet row) throws SQLException {

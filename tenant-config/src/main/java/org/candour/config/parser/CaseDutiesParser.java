@@ -46,6 +46,6 @@ public final class CaseDutiesParser {
                         section.id(),
                         "a duty of the case",
                         "a step of “" + review + "”"));
-    return step.duty(section, Optional.empty());
+    return step.caseDuty(section);
   }
 }

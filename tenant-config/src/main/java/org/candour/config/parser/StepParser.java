@@ -15,6 +15,7 @@ import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.EndorsementOutcome;
+import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -26,6 +27,8 @@ import org.candour.domain.rule.Rule;
 /** Parses one step of a review: a duty, a decision or an endorsement. */
 final class StepParser {
   private static final String NOT_SET = "not set";
+  private static final String BY_BOOKING = "done by booking";
+  private static final String BY_PAPERS = "done by sending papers";
   private static final String AGREES = "a manager agrees first";
 
   private final FrameworkParseContext known;
@@ -59,7 +62,7 @@ final class StepParser {
     if (section.has("decision")) {
       return decision(section);
     }
-    return section.has("endorsement") ? endorsement(section) : duty(section, neededUntil(section));
+    return section.has("endorsement") ? endorsement(section) : reviewDuty(section);
   }
 
   /** Parses the decision after which a duty is no longer needed. */
@@ -67,7 +70,16 @@ final class StepParser {
     return section.optionalText("needed until").map(steps::checkDecision);
   }
 
-  Step duty(YamlSection section, Optional<String> neededUntil) {
+  private Step reviewDuty(YamlSection section) {
+    return duty(section, neededUntil(section), true);
+  }
+
+  /** Parses a duty of the case itself, which has no decisions to refer to. */
+  Step caseDuty(YamlSection section) {
+    return duty(section, Optional.empty(), false);
+  }
+
+  private Step duty(YamlSection section, Optional<String> neededUntil, boolean inReview) {
     checkIdentity(section);
     List<Option> answers = new FieldParser(known).options(section, "answers");
     boolean byReferral = section.flag("done by referral", false);
@@ -89,8 +101,32 @@ final class StepParser {
         section.texts("tells").stream().map(new OwnerParser(known)::recipient).toList(),
         byReferral,
         involving(section, answers.stream().map(Option::id).collect(Collectors.toSet())),
-        needsManagerApproval(section, common.owner()),
-        labels.labels(section));
+        needsManagerApproval(section, common.owner()), labels.labels(section), inReview ? meetingTask(section, common.owner()) : Optional.empty());
+  }
+
+  /**
+   * Parses the preparation for a meeting that completes a duty. Neither kind can choose between
+   * answers or act for an agency, and a booking cannot answer questions.
+   */
+  private Optional<MeetingTask> meetingTask(YamlSection section, Owner owner) {
+    Optional<MeetingTask> booking = meetingTask(section, BY_BOOKING, MeetingTask.Kind.BOOKING);
+    Optional<MeetingTask> papers = meetingTask(section, BY_PAPERS, MeetingTask.Kind.PAPERS);
+    if (booking.isEmpty() && papers.isEmpty()) {
+      return Optional.empty();
+    }
+    String key = booking.isPresent() ? BY_BOOKING : BY_PAPERS;
+    (booking.isPresent() ? List.of("answers", "asks", "must contain", BY_PAPERS) : List.of("answers"))
+        .stream()
+        .filter(section::peek)
+        .forEach(other -> section.reportError(Kind.NOT_TOGETHER, key, other));
+    if (owner instanceof Owner.ByAgency) {
+      section.reportError(Kind.NOT_TOGETHER, key, "who: " + owner.name());
+    }
+    return booking.or(() -> papers);
+  }
+
+  private Optional<MeetingTask> meetingTask(YamlSection section, String key, MeetingTask.Kind kind) {
+    return section.optionalText(key).map(steps::checkDecision).map(decision -> new MeetingTask(kind, decision));
   }
 
   /** Parses the text of the notification email, which requires recipients under {@code tells}. */

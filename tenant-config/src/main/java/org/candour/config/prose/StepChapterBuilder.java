@@ -6,6 +6,7 @@ import java.util.Set;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.BusinessRules;
+import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReasonRequirement;
 import org.candour.domain.pathway.ReviewType;
@@ -184,6 +185,10 @@ final class StepChapterBuilder {
             .forKey("done by referral")
             .addStatement(rule, "When", "The referral is this. Nothing more has to be recorded.");
       }
+      duty.completedBy(MeetingTask.Kind.BOOKING)
+          .ifPresent(decision -> clauses.forKey("done by booking").addStatement(rule, "When", "Booking the meeting for " + stepName(decision) + " completes this task."));
+      duty.completedBy(MeetingTask.Kind.PAPERS)
+          .ifPresent(decision -> clauses.forKey("done by sending papers").addStatement(rule, "When", "Sending the pack of the meeting for " + stepName(decision) + " completes this task."));
       if (!duty.tells().isEmpty()) {
         clauses
             .forKey("tells")

@@ -1,9 +1,13 @@
 package org.candour.web.access;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.candour.application.cases.CaseView;
 import org.candour.application.request.Caller;
+import org.candour.domain.pathway.CaseAccessRules;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.ReasonView;
@@ -13,11 +17,14 @@ import org.candour.web.form.FieldError;
 /**
  * View model of the declarations required before a case is shown.
  *
+ * @param onBehalfOf the name of the person whose declarations the business unit records; empty for
+ *     the user's own
  * @param reviews each review's type and referring agency, which is enough for the user to recognise
  *     a conflict of interest
  */
 public record DeclarationPage(
     String caseTitle,
+    String onBehalfOf,
     List<String> reviews,
     String action,
     String conflict,
@@ -26,18 +33,25 @@ public record DeclarationPage(
     String key,
     ErrorSummary wrong) {
   /** One declaration. */
-  public record Item(String id, String says, ReasonView rule) {}
+  public record Item(String id, String says, ReasonView rule, boolean ticked) {}
 
-  static DeclarationPage of(CaseView view, Caller caller, List<FieldError> wrong) {
+  /** Returns the user's outstanding declarations, or all of them if they are another person's. */
+  static List<CaseAccessRules.Declaration> required(CaseView view, Optional<PersonId> other) {
+    return other.isPresent() ? List.copyOf(view.caller().framework().access().declarations().values()) : view.toDeclare();
+  }
+
+  static DeclarationPage of(CaseView view, Optional<PersonId> other, String returnTo, Set<String> ticked, List<FieldError> wrong) {
+    Caller caller = view.caller();
     String address = CaseHeader.url(caller, view.reference());
     return new DeclarationPage(
         CaseHeader.name(view),
+        other.map(person -> view.names().getOrDefault(person.value(), person.value())).orElse(""),
         view.assessment().reviews().stream().map(r -> review(r, view)).toList(),
-        address + "/declare",
-        address + "/conflict",
-        view.toDeclare().stream()
-            .map(d -> new Item(d.id(), d.name(), ReasonView.of(d.rule())))
-            .toList(),
+        other
+            .map(person -> DeclarationLinks.onBehalfOf(caller, person, view.reference(), returnTo))
+            .orElse(returnTo.equals(address) ? address + "/declare" : DeclarationLinks.url(caller, view.reference(), returnTo)),
+        address + (other.isPresent() ? "/access" : "/conflict"),
+        required(view, other).stream().map(d -> new Item(d.id(), d.name(), ReasonView.of(d.rule()), ticked.contains(d.id()))).toList(),
         FieldError.messageFor("declarations", wrong),
         UUID.randomUUID().toString(),
         ErrorSummary.of(wrong));

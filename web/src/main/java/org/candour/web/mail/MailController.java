@@ -40,6 +40,7 @@ public class MailController {
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
   @Inject Config config;
+  @Inject EmailAvailability email;
 
   @PathParam("partnership")
   String partnership = "";
@@ -65,7 +66,7 @@ public class MailController {
             PageResponses.redirectTo(
                 MailPage.address(caller),
                 command.get() instanceof MailCommand.SendAgain
-                    ? FlashMessage.SENT_AGAIN
+                    ? email.isEnabled(caller) ? FlashMessage.SENT_AGAIN : FlashMessage.NOT_SENT_AGAIN
                     : FlashMessage.RECORDED),
         (status, reasons) ->
             show(
@@ -77,13 +78,13 @@ public class MailController {
 
   private Response show(int status, Caller caller, List<FieldError> wrong, String done) {
     MailView view = casework.mail().view(caller.who()).orElseThrow(NotFoundException::new);
-    boolean sends = config.getOptionalValue("candour.mail.host", String.class).isPresent();
+    boolean sends = email.isEnabled(caller);
     String from =
         sends ? config.getOptionalValue("candour.mail.from", String.class).orElse("") : "";
     return pages.show(
         status,
         "mail/mail.vm",
-        Page.of(caller, MenuSection.WORK, "Mail").failing(!wrong.isEmpty()).withBanner(done),
+        Page.of(caller, MenuSection.WORK, "Emails").failing(!wrong.isEmpty()).withBanner(done),
         MailPage.of(view, caller, from, wrong));
   }
 }

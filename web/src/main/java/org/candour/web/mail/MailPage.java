@@ -81,7 +81,7 @@ public record MailPage(
   }
 
   static FieldError chooseOne() {
-    return FieldError.input(HOW, "Choose how you want to be told");
+    return FieldError.input(HOW, "Select how often you want emails");
   }
 
   static MailPage of(MailView view, Caller caller, String from, List<FieldError> wrong) {

@@ -77,7 +77,7 @@ public class AgendaController {
         now ->
             PageResponses.redirectTo(
                 MeetingPage.address(now.caller(), filled.body(), now.standing().meeting()),
-                FlashMessage.LISTED),
+                filled.isNewMeeting() ? FlashMessage.CALLED : FlashMessage.LISTED),
         (status, reasons) -> showRefusal(status, security, formData, reasons));
   }
 
@@ -107,7 +107,7 @@ public class AgendaController {
     return pages.show(
         status,
         "meetings/agenda.vm",
-        CaseHeader.subpage(view, "Set the meeting").failing(!wrong.isEmpty()),
+        CaseHeader.subpage(view, "Book the meeting").failing(!wrong.isEmpty()),
         requireForm(view, formData).page(wrong));
   }
 

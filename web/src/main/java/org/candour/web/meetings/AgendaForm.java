@@ -143,7 +143,7 @@ record AgendaForm(
     List<FieldError> wrong = new ArrayList<>(CommandOptionFields.validate(said));
     wrong.addAll(ScheduleMeetingForm.validateMode(said));
     if (!isNewMeeting() && meetings.stream().noneMatch(m -> said.is("meeting", m.meeting()))) {
-      wrong.add(FieldError.input("meeting", "Choose a meeting"));
+      wrong.add(FieldError.input("meeting", "Select a meeting"));
     }
     if (isNewMeeting()) {
       wrong.addAll(ScheduleMeetingForm.validateStart(said));

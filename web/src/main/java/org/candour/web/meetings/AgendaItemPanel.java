@@ -1,5 +1,6 @@
 package org.candour.web.meetings;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.meetings.MeetingView;
@@ -23,11 +24,14 @@ import org.candour.web.form.Question.Pick;
  * One agenda item, with its quorum as text and as a seat diagram.
  *
  * @param look the quorum style: met, short or silent
+ * @param underWay whether the item is undecided at a meeting that has started with attendees
+ * @param withheld whether the user may not yet know if it has been decided
+ * @param mustDeclare whether the user has yet to declare their interests in the case
  * @param underChair any objections to deciding under the current chair
  * @param concluded the outcome; empty while the item is open
- * @param unsure the reasons why the outcome cannot be treated as final
+ * @param caveats the reasons why the outcome cannot be treated as final
  * @param rule the quorum rule; empty if the framework sets none
- * @param whole whether the user has access to the whole case and not only this item
+ * @param hasAccess whether the user has access to the whole case and not only this item
  * @param invited the people invited to this item
  * @param mayBeInvited the people who can be invited
  * @param challenges the scrutineer's unanswered challenges in the case
@@ -38,6 +42,7 @@ public record AgendaItemPanel(
     String caseHref,
     String step,
     String look,
+    boolean underWay,
     String headline,
     List<String> says,
     List<SeatBox> needs,
@@ -48,19 +53,21 @@ public record AgendaItemPanel(
     String voting,
     String rule,
     String cites,
+    boolean withheld,
+    boolean mustDeclare,
     String concluded,
-    List<String> unsure,
+    List<String> caveats,
     String decide,
     String report,
     boolean open,
     List<Pick> present,
-    List<String> aside,
-    boolean whole,
+    List<String> withdrawn,
+    boolean hasAccess,
     List<Pick> invited,
     List<Pick> mayBeInvited,
     List<ChallengeView> challenges) {
 
-  static AgendaItemPanel of(ItemStanding item, MeetingView view, Caller caller, String address) {
+  static AgendaItemPanel of(ItemStanding item, MeetingView view, Caller caller, String address, Instant now) {
     QuorumVerdict quorum = item.quorum();
     Optional<MeetingView.CaseLabel> label = Optional.ofNullable(view.cases().get(item.caseId()));
     String reference = label.map(MeetingView.CaseLabel::reference).orElse("");
@@ -73,7 +80,8 @@ public record AgendaItemPanel(
         label.map(MeetingView.CaseLabel::title).orElse(""),
         CaseHeader.url(caller, reference),
         label.map(MeetingView.CaseLabel::stepName).orElse(item.step()),
-        look(quorum),
+        isUnderWay(view, item, now) ? look(quorum) : "silent",
+        isUnderWay(view, item, now),
         SentenceSplitter.first(quorum.says()),
         SentenceSplitter.rest(quorum.says()),
         SeatBox.needs(item),
@@ -84,7 +92,9 @@ public record AgendaItemPanel(
         constitution.map(c -> c.voting().words()).orElse(""),
         rule.map(r -> r.id().value()).orElse(""),
         rule.map(r -> r.cites().words()).orElse(""),
-        item.concluded().map(o -> outcome(o, label)).orElse(""),
+        isWithheld(item),
+        view.undeclaredCases(caller.who().person()).contains(reference),
+        item.concluded().filter(o -> !isWithheld(item)).map(o -> outcome(o, label)).orElse(""),
         view.unsure().getOrDefault(item.item(), List.of()),
         here,
         here + "?basis=report",
@@ -97,6 +107,16 @@ public record AgendaItemPanel(
         label
             .map(l -> ChallengeView.of(l.challenges(), caller, reference, caller.runs()))
             .orElse(List.of()));
+  }
+
+  private static boolean isWithheld(ItemStanding item) {
+    return item.concluded().equals(Optional.of(MeetingStatus.NOT_SHOWN));
+  }
+
+  /** Until then the quorum cannot be judged, so it is not shown as a failure. */
+  private static boolean isUnderWay(MeetingView view, ItemStanding item, Instant now) {
+    MeetingStatus meeting = view.standing();
+    return !meeting.calledOff() && meeting.attended() && !now.isBefore(meeting.startsAt().start()) && item.concluded().isEmpty();
   }
 
   private static List<Pick> invited(ItemStanding item, MeetingView view, boolean are) {
@@ -128,9 +148,7 @@ public record AgendaItemPanel(
 
   /** Returns the outcome as display text, never as a framework id. */
   private static String outcome(String option, Optional<MeetingView.CaseLabel> label) {
-    if (option.equals(MeetingStatus.NOT_SHOWN)) {
-      return option;
-    }
+    
     return label.stream()
         .flatMap(l -> l.options().stream())
         .filter(o -> o.id().equals(option))
@@ -138,8 +156,8 @@ public record AgendaItemPanel(
         .findFirst()
         .orElse(
             option.equals("disagreement")
-                ? "No agreement: it goes up"
-                : "What it came to stands in the case");
+                ? "Not agreed, and escalated"
+                : "See the case for the outcome");
   }
 
   private static List<Pick> present(ItemStanding item, MeetingView view) {

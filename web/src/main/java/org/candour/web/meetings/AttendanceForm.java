@@ -69,8 +69,8 @@ record AttendanceForm(MeetingView view, FormData said) {
             FieldError.input(
                 control,
                 place
-                    ? "Choose what " + candidate.name() + " is there as"
-                    : "Choose whether " + candidate.name() + " is there, and where"));
+                    ? "Select how " + candidate.name() + " is attending"
+                    : "Select whether " + candidate.name() + " is in the room, online or absent"));
   }
 
   private AttendanceCommand.Arrive arrival(PersonId person, String where, Candidate candidate) {

@@ -12,15 +12,15 @@ import org.candour.web.form.FormData;
 /**
  * Shows who chairs a meeting and who may take the chair.
  *
- * @param now the name of the current chair; empty if there is none
+ * @param current the name of the current chair; empty if there is none
  * @param says the framework's rule on chairing, for each item where it differs
  */
-public record ChairPanel(String now, List<String> says, List<Choice> people, String error) {
+public record ChairPanel(String current, List<String> says, List<Choice> people, String error) {
   /** The field that selects the chair. */
   static final String FIELD = "chair";
 
   /** An attendee and the items that they may chair. */
-  public record Choice(String id, String name, String may, boolean picked) {}
+  public record Choice(String id, String name, String hint, boolean picked) {}
 
   static ChairPanel of(MeetingView view, FormData formData, List<FieldError> wrong) {
     return new ChairPanel(
@@ -51,16 +51,19 @@ public record ChairPanel(String now, List<String> says, List<Choice> people, Str
   }
 
   private static String may(MeetingView view, PersonId person) {
+    if (!view.undeclaredCases(person).isEmpty()) {
+      return "Must declare any interests first";
+    }
     List<ItemStanding> all = view.standing().items();
     List<ItemStanding> may = all.stream().filter(i -> i.mayChair().contains(person)).toList();
     if (may.isEmpty()) {
-      return all.isEmpty() ? "" : "May not chair any item on this agenda";
+      return all.isEmpty() ? "" : "Cannot chair any item on this agenda";
     }
     return may.size() == all.size()
-        ? "May chair every item on this agenda"
+        ? "Can chair every item on this agenda"
         : may.stream()
             .map(i -> title(view, i))
-            .collect(Collectors.joining(", ", "May chair: ", ""));
+            .collect(Collectors.joining(", ", "Can chair: ", ""));
   }
 
   private static String title(MeetingView view, ItemStanding item) {

@@ -24,8 +24,8 @@ record MeetingChangeForm(Kind kind, MeetingView view, FormData said) {
 
   /** The kind of change. */
   enum Kind {
-    MOVE("move", "Move the meeting"),
-    CALL_OFF("call-off", "Call the meeting off");
+    MOVE("move", "Reschedule the meeting"),
+    CALL_OFF("call-off", "Cancel the meeting");
 
     private final String path;
     private final String title;
@@ -105,7 +105,7 @@ record MeetingChangeForm(Kind kind, MeetingView view, FormData said) {
     if (kind == Kind.CALL_OFF) {
       wrong.addAll(CommandOptionFields.checkLength(REASON, said));
       if (said.text(REASON).isEmpty()) {
-        wrong.add(FieldError.input(REASON, "Say why the meeting is not held"));
+        wrong.add(FieldError.input(REASON, "Enter the reason for cancelling the meeting"));
       }
       return wrong;
     }

@@ -24,8 +24,13 @@ import org.candour.application.command.AttendanceCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.MeetingCommand;
 import org.candour.application.command.ScheduleCommand;
+import org.candour.application.mail.MailView;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.packs.PackService;
+import org.candour.application.packs.PackStatus;
+import org.candour.application.packs.PackTarget;
 import org.candour.application.request.Caller;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.FlashMessage;
@@ -37,6 +42,7 @@ import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
+import org.candour.web.mail.EmailAvailability;
 import org.jspecify.annotations.Nullable;
 
 /** The page of a meeting: who is present, and whether each item can be decided. */
@@ -48,6 +54,8 @@ public class MeetingController {
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
   @Inject PageClock now;
+  @Inject PackService packs;
+  @Inject EmailAvailability email;
 
   @PathParam("partnership")
   String partnership = "";
@@ -66,7 +74,7 @@ public class MeetingController {
     return pages.show(
         "meetings/meeting.vm",
         MeetingPage.layout(caller, view).withBanner(FlashMessage.textFor(done)),
-        new MeetingPageFactory(view, caller, FormData.empty()).page(List.of(), now.instant()));
+        page(view, FormData.empty(), List.of()));
   }
 
   /**
@@ -122,10 +130,18 @@ public class MeetingController {
           422,
           security,
           formData,
-          List.of(FieldError.input(ChairPanel.FIELD, "Choose who is in the chair")));
+          List.of(FieldError.input(ChairPanel.FIELD, "Select the chair")));
+    }
+    MeetingView view = open(security);
+    List<String> undeclared = view.undeclaredCases(person.get());
+    if (!undeclared.isEmpty()) {
+      String name = view.names().getOrDefault(person.get().value(), "The chair");
+      return showErrors(
+          422, security, formData,
+          List.of(FieldError.input(ChairPanel.FIELD, name + " must declare any interests in " + Sentence.and(undeclared) + " before taking the chair")));
     }
     MeetingCommand command = new AttendanceCommand.TakeChair(person.get());
-    CommandOptions terms = new AttendanceForm(open(security), formData).terms();
+    CommandOptions terms = new AttendanceForm(view, formData).terms();
     return record(security, formData, command, terms, FlashMessage.CHAIR, ChairPanel.FIELD);
   }
 
@@ -141,7 +157,7 @@ public class MeetingController {
           422,
           security,
           formData,
-          List.of(FieldError.input(control, "Choose who has an interest")));
+          List.of(FieldError.input(control, "Select the person who has an interest")));
     }
     MeetingCommand command = new AgendaCommand.DeclareInterest(item, person.get());
     return record(
@@ -202,7 +218,7 @@ public class MeetingController {
     Optional<PersonId> person = formData.person("person");
     if (person.isEmpty()) {
       return showErrors(
-          422, security, formData, List.of(FieldError.input(control, "Choose who is invited")));
+          422, security, formData, List.of(FieldError.input(control, "Select a person to invite")));
     }
     return record(
         security,
@@ -272,7 +288,7 @@ public class MeetingController {
                 meeting,
                 filled.command(),
                 CommandOptionFields.options(formData)),
-        after -> PageResponses.redirectTo(url(after.caller()), FlashMessage.RECORDED),
+        after -> PageResponses.redirectTo(url(after.caller()), kind == MeetingChangeForm.Kind.MOVE ? FlashMessage.RESCHEDULED : FlashMessage.CANCELLED),
         (status, reasons) ->
             showChangeForm(
                 status,
@@ -304,7 +320,28 @@ public class MeetingController {
         status,
         "meetings/meeting.vm",
         MeetingPage.layout(caller, view).failing(true),
-        new MeetingPageFactory(view, caller, formData).page(wrong, now.instant()));
+        page(view, formData, wrong));
+  }
+
+  private MeetingPage page(MeetingView view, FormData formData, List<FieldError> wrong) {
+    PackStatus pack = packs.status(view.caller().who(), new PackTarget.OfMeeting(body, meeting));
+    return new MeetingPageFactory(view, view.caller(), formData).page(wrong, now.instant(), pack, emailWarning(view));
+  }
+
+  private String emailWarning(MeetingView view) {
+    if (!view.keeps() || view.caller().scrutinises()) {
+      return "";
+    }
+    if (!email.isEnabled(view.caller())) {
+      return "Email is not set up here. Tell members yourself about this meeting and any changes.";
+    }
+    List<String> names =
+        casework.mail().view(view.caller().who()).stream()
+            .flatMap(mail -> mail.unreached().stream())
+            .filter(person -> view.expected().stream().anyMatch(invitee -> invitee.person().equals(person.person())))
+            .map(MailView.Unreached::name)
+            .toList();
+    return names.isEmpty() ? "" : "We have no email address for " + Sentence.or(names) + ". Tell them yourself about this meeting and any changes.";
   }
 
   private String url(Caller caller) {

@@ -48,7 +48,7 @@ public class MeetingListController {
     return pages.show(
         "meetings/meetings.vm",
         Page.of(caller, MenuSection.MEETINGS, "Meetings"),
-        MeetingListPage.of(casework.lists().meetings(caller.who()), caller, now.instant()));
+        MeetingListPage.of(casework.lists().meetings(caller.who()), caller, now.instant(), !casework.meetings().bookableBodies(caller.who()).isEmpty()));
   }
 
   @GET
@@ -105,9 +105,9 @@ public class MeetingListController {
     return pages.show(
         status,
         "meetings/call.vm",
-        Page.of(caller, MenuSection.MEETINGS, "Set a meeting")
+        Page.of(caller, MenuSection.MEETINGS, "Book a meeting")
             .withBreadcrumbs(Link.to("Meetings", list))
             .failing(!wrong.isEmpty()),
-        filled.page(wrong, filled.proposed(casework)));
+        filled.page(wrong, filled.proposed(casework), casework.meetings().bookableBodies(caller.who())));
   }
 }

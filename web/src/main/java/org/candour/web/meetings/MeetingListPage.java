@@ -12,18 +12,19 @@ import org.candour.web.meetings.bodies.BodyPage;
 /**
  * View model of the meeting list.
  *
+ * @param bookUrl the URL for booking a meeting; empty if the user may not
  * @param bodies a link to each body's programme and duties
  * @param duties the URL of the duties that belong to no review
  */
 public record MeetingListPage(
-    String call, List<Row> ahead, List<Row> past, List<Link> bodies, String duties) {
+    String bookUrl, List<Row> ahead, List<Row> past, List<Link> bodies, String duties) {
   public record Row(String body, String when, String href, String items) {}
 
-  static MeetingListPage of(List<MeetingRow> all, Caller caller, Instant now) {
+  static MeetingListPage of(List<MeetingRow> all, Caller caller, Instant now, boolean canBook) {
     String base = Urls.of("p", caller.who().partnership().value(), "meetings");
     Comparator<MeetingRow> soonest = Comparator.comparing(m -> m.startsAt().start());
     return new MeetingListPage(
-        base + "/call",
+        canBook ? base + "/call" : "",
         all.stream().filter(m -> !past(m, now)).sorted(soonest).map(m -> row(m, base)).toList(),
         all.stream()
             .filter(m -> past(m, now))
@@ -47,6 +48,6 @@ public record MeetingListPage(
         m.bodyName(),
         m.startsAt().words(m.closed()),
         base + Urls.of(m.body(), m.meeting()),
-        m.items() == 0 ? "No cases to show" : m.items() == 1 ? "1 item" : m.items() + " items");
+        m.items() == 0 ? "" : m.items() == 1 ? "1 item" : m.items() + " items");
   }
 }

@@ -14,8 +14,8 @@ import org.candour.web.meetings.bodies.BodyPage;
 /**
  * View model of a meeting.
  *
- * @param closed why its date is not a working day; empty if it is one
- * @param calledOff why it was cancelled; empty if it was not
+ * @param nonWorkingDay why its date is not a working day; empty if it is one
+ * @param cancellationReason why it was cancelled; empty if it was not
  * @param mayChange whether the user may reschedule or cancel it
  * @param agenda the standing agenda items that the framework adds to the cases
  * @param bodyAddress the URL of its body's page
@@ -23,27 +23,36 @@ import org.candour.web.meetings.bodies.BodyPage;
  * @param chair the current chair and who may take the chair
  * @param begun whether it has started, so that decisions can be recorded
  * @param today whether its day has begun, so that arrivals can be recorded
- * @param held whether its day is over, so that attendance is reported afterwards
+ * @param over whether its day is over, so that attendance is reported afterwards
+ * @param canRecord whether the user may record the attendance and the chair
  * @param hasFiles whether the user may see its files
  * @param hasMinutes whether the user may see its minutes
- * @param runs whether the user is in the business unit
- * @param coming the replies to invitations and the joining link
+ * @param businessUnit whether the user is in the business unit
+ * @param declarations links to the declarations that the user has yet to make
+ * @param undeclared the other attendees who have yet to make theirs
+ * @param emailWarning who is not emailed about this meeting; empty if everyone is
+ * @param replies the replies to invitations and the joining link
  */
 public record MeetingPage(
     String body,
     String when,
-    String closed,
+    String nonWorkingDay,
     String mode,
     String address,
-    String calledOff,
+    String cancellationReason,
     boolean mayChange,
     boolean begun,
     boolean today,
-    boolean held,
+    boolean over,
+    boolean canRecord,
     boolean hasFiles,
     boolean hasMinutes,
-    boolean runs,
-    RsvpPanel coming,
+    boolean businessUnit,
+    PapersPanel papers,
+    List<Link> declarations,
+    List<Undeclared> undeclared,
+    String emailWarning,
+    RsvpPanel replies,
     List<AgendaItemPanel> items,
     List<BodyPage.Item> agenda,
     String bodyAddress,
@@ -62,6 +71,13 @@ public record MeetingPage(
    */
   public record Person(
       String id, String name, String capacity, String seats, String where, List<Pick> classes) {}
+
+  /**
+   * An attendee who has yet to declare their interests in a case.
+   *
+   * @param recordUrl where the business unit records their declaration; empty for other users
+   */
+  public record Undeclared(String name, String reference, String recordUrl) {}
 
   /** Returns the URL of a meeting. */
   public static String address(Caller caller, String body, String meeting) {

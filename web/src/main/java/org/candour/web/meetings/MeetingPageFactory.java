@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingView.Candidate;
+import org.candour.application.packs.PackStatus;
 import org.candour.application.request.Caller;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
@@ -17,6 +18,7 @@ import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.MeetingStatus;
+import org.candour.web.access.DeclarationLinks;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
@@ -26,7 +28,12 @@ import org.candour.web.meetings.bodies.BodyPage;
 /** Builds the view model of a meeting. */
 record MeetingPageFactory(MeetingView view, Caller caller, FormData said) {
 
-  MeetingPage page(List<FieldError> wrong, Instant now) {
+  /**
+   * Builds the page.
+   *
+   * @param emailWarning who is not emailed about this meeting; empty if everyone is
+   */
+  MeetingPage page(List<FieldError> wrong, Instant now, PackStatus pack, String emailWarning) {
     MeetingStatus standing = view.standing();
     String address = MeetingPage.address(caller, standing.body(), standing.meeting());
     List<MeetingPage.Person> others = people(false);
@@ -36,18 +43,23 @@ record MeetingPageFactory(MeetingView view, Caller caller, FormData said) {
         view.closed().orElse(""),
         standing.mode() == MeetingMode.REMOTE
             ? "Online only"
-            : "In a room, and online for those who join so",
+            : "In person, with the option to join online",
         address,
         calledOff(),
         view.mayChange(),
         !now.isBefore(standing.startsAt().start()),
         !now.isBefore(LondonTime.startOf(standing.startsAt().day())),
         !now.isBefore(LondonTime.endOf(standing.startsAt().day())),
+        view.keeps() && (caller.runs() || !caller.scrutinises()),
         view.files(),
         view.keeps() && !standing.calledOff() && !now.isBefore(standing.startsAt().start()),
         caller.runs(),
+        PapersPanel.of(view.keeps() || view.cases().values().stream().anyMatch(MeetingView.CaseLabel::opens) ? pack : PackStatus.NONE, caller, address),
+        DeclarationLinks.forCases(caller, view.undeclaredCases(caller.who().person()), address),
+        undeclared(address),
+        emailWarning,
         RsvpPanel.of(view, said, wrong, now),
-        standing.items().stream().map(i -> AgendaItemPanel.of(i, view, caller, address)).toList(),
+        standing.items().stream().map(i -> AgendaItemPanel.of(i, view, caller, address, now)).toList(),
         BodyPage.items(view.agenda()),
         BodyPage.url(caller, standing.body()),
         people(true),
@@ -57,6 +69,21 @@ record MeetingPageFactory(MeetingView view, Caller caller, FormData said) {
         new MeetingArrivals(view, address).list(),
         ChairPanel.of(view, said, wrong),
         ErrorSummary.of(wrong));
+  }
+
+  private List<MeetingPage.Undeclared> undeclared(String address) {
+    return view.cases().values().stream()
+        .flatMap(
+            label ->
+                label.undeclared().stream()
+                    .filter(person -> !person.equals(caller.who().person()))
+                    .map(
+                        person ->
+                            new MeetingPage.Undeclared(
+                                name(person),
+                                label.reference(),
+                                caller.runs() && !caller.closed() ? DeclarationLinks.onBehalfOf(caller, person, label.reference(), address) : "")))
+        .toList();
   }
 
   /** Returns the reason why the meeting was cancelled, or empty if it was not. */

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.candour.application.command.MeetingCommand;
 import org.candour.application.command.ScheduleCommand;
 import org.candour.application.meetings.MeetingView;
-import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.Invitees.Invitee;
@@ -20,9 +19,9 @@ import org.candour.web.form.Question.Pick;
  * Shows the replies to a meeting's invitations and the link for joining online.
  *
  * @param link the joining URL; empty if there is none
- * @param keeps whether the user may set the link
+ * @param canSetLink whether the user may set the link
  * @param rows the expected attendees, shown to those who manage the body's meetings
- * @param silent the names of those who have not replied; empty if all have
+ * @param summary the number of replies of each kind; empty if the user sees only their own
  * @param people those for whom the user may reply; empty if the meeting is over or the user is not
  *     expected
  * @param deputies those who may attend as a deputy
@@ -30,9 +29,9 @@ import org.candour.web.form.Question.Pick;
 public record RsvpPanel(
     String link,
     String linkError,
-    boolean keeps,
+    boolean canSetLink,
     List<Row> rows,
-    String silent,
+    String summary,
     List<Pick> people,
     String comes,
     String comesError,
@@ -52,11 +51,6 @@ public record RsvpPanel(
         view.caller().closed() || (over && !unit)
             ? List.of()
             : unit ? view.expected() : view.ownResponse().stream().toList();
-    List<String> silent =
-        view.expected().stream()
-            .filter(invitee -> invitee.said().isEmpty())
-            .map(invitee -> name(view, invitee.person()))
-            .toList();
     return new RsvpPanel(
         formData.text(LINK).isEmpty() ? view.link() : formData.text(LINK),
         FieldError.messageFor(LINK, wrong),
@@ -64,7 +58,7 @@ public record RsvpPanel(
         view.keeps()
             ? view.expected().stream().map(invitee -> row(view, invitee)).toList()
             : List.of(),
-        silent.isEmpty() || over ? "" : Sentence.and(silent),
+        view.keeps() && !over ? summary(view.expected()) : "",
         invitees.stream()
             .map(
                 invitee ->
@@ -89,19 +83,25 @@ public record RsvpPanel(
             .toList());
   }
 
+  private static String summary(List<Invitee> invitees) {
+    long noReply = invitees.stream().filter(invitee -> invitee.said().isEmpty()).count();
+    long apologies = invitees.stream().filter(Invitee::apologises).count();
+    return (invitees.size() - noReply - apologies) + " attending, " + apologies + " sent apologies, " + noReply + " yet to reply.";
+  }
+
   private static Row row(MeetingView view, Invitee invitee) {
     Optional<Boolean> comes = invitee.said().map(answer -> answer.comes());
     String deputy =
         invitee
             .said()
             .flatMap(answer -> answer.deputy())
-            .map(who -> ". Sends " + name(view, who))
+            .map(who -> ". Deputy: " + name(view, who))
             .orElse("");
     return new Row(
         name(view, invitee.person()),
         invitee.seats().isEmpty() ? "Invited to an item" : String.join("; ", invitee.seats()),
-        comes.map(yes -> yes ? "Comes" : "Apologies" + deputy).orElse("No answer yet"),
-        comes.map(yes -> yes ? "green" : "grey").orElse("yellow"));
+        comes.map(yes -> yes ? "Attending" : "Apologies" + deputy).orElse("No reply yet"),
+        comes.map(yes -> yes ? "green" : "grey").orElse("blue"));
   }
 
   private static String name(MeetingView view, PersonId person) {
@@ -113,10 +113,10 @@ public record RsvpPanel(
     return Stream.of(
             formData.person(PERSON).isPresent()
                 ? Optional.<FieldError>empty()
-                : Optional.of(FieldError.input(PERSON, "Choose who it is about")),
+                : Optional.of(FieldError.input(PERSON, "Select the person who has replied")),
             Set.of("yes", "no").contains(formData.text(COMES))
                 ? Optional.<FieldError>empty()
-                : Optional.of(FieldError.input(COMES, "Say whether they come")))
+                : Optional.of(FieldError.input(COMES, "Select yes if attending, or no to send apologies")))
         .flatMap(Optional::stream)
         .toList();
   }

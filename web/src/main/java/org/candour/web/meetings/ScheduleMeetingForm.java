@@ -40,10 +40,10 @@ record ScheduleMeetingForm(FormData said, Caller caller) {
         when.map(w -> casework.meetings().dateWarnings(caller.who(), w.day())).orElse(List.of()));
   }
 
-  ScheduleMeetingPage page(List<FieldError> wrong, MeetingDateWarnings proposed) {
+  ScheduleMeetingPage page(List<FieldError> wrong, MeetingDateWarnings proposed, Set<String> bookable) {
     return new ScheduleMeetingPage(
         caller.framework().bodies().values().stream()
-            .map(c -> c.body())
+            .map(c -> c.body()).filter(b -> bookable.contains(b.id()))
             .map(b -> new Pick(b.id(), b.name(), said.is("body", b.id())))
             .toList(),
         FieldError.messageFor("body", wrong),
@@ -60,7 +60,7 @@ record ScheduleMeetingForm(FormData said, Caller caller) {
   List<FieldError> errors() {
     List<FieldError> wrong = new ArrayList<>();
     if (caller.framework().body(body()).isEmpty()) {
-      wrong.add(FieldError.input("body", "Choose who meets"));
+      wrong.add(FieldError.input("body", "Select the group that is meeting"));
     }
     wrong.addAll(validateStart(said));
     wrong.addAll(validateMode(said));
@@ -84,7 +84,7 @@ record ScheduleMeetingForm(FormData said, Caller caller) {
         .orElseGet(
             () ->
                 starts.when().isEmpty()
-                    ? List.of(FieldError.input(STARTS, "Enter when the meeting starts"))
+                    ? List.of(FieldError.input(STARTS, "Enter the date and time of the meeting"))
                     : List.of());
   }
 
@@ -92,7 +92,7 @@ record ScheduleMeetingForm(FormData said, Caller caller) {
   static List<FieldError> validateMode(FormData formData) {
     return Set.of("", "room", "remote").contains(formData.text("mode"))
         ? List.of()
-        : List.of(FieldError.input("mode", "Choose whether it is in a room or remote"));
+        : List.of(FieldError.input("mode", "Select whether the meeting is in person or online"));
   }
 
   static FieldError errors(Reason reason) {

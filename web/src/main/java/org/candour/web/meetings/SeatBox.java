@@ -30,13 +30,13 @@ public record SeatBox(String name, String look, String words) {
   private static SeatBox need(QuorumRequirement need) {
     String words =
         need.needed() == 1
-            ? need.met() ? "Here" : "Missing"
-            : need.here() + " of " + need.needed() + " here";
+            ? need.met() ? "Present" : "Not present"
+            : need.here() + " of " + need.needed() + " present";
     return new SeatBox(need.label(), need.met() ? "here" : "gone", words);
   }
 
   private static String empty(Seat seat) {
-    return seat.onlyWhen().isPresent() ? "Empty, and only in some cases" : "Empty";
+    return seat.onlyWhen().isPresent() ? "Not present (some cases only)" : "Not present";
   }
 
   private static SeatBox seat(Seat seat, ItemStanding item) {
@@ -45,7 +45,7 @@ public record SeatBox(String name, String look, String words) {
             .filter(a -> a.seat().filter(seat.id()::equals).isPresent())
             .toList();
     String online =
-        sits.stream().allMatch(a -> a.mode() == MeetingMode.REMOTE) ? "Here, online" : "Here";
+        sits.stream().allMatch(a -> a.mode() == MeetingMode.REMOTE) ? "Present online" : "Present";
     return new SeatBox(
         seat.name(), sits.isEmpty() ? "free" : "taken", sits.isEmpty() ? empty(seat) : online);
   }

@@ -10,6 +10,7 @@ import org.candour.application.minutes.MinutesView;
 import org.candour.application.minutes.MinutesView.State;
 import org.candour.application.request.Caller;
 import org.candour.document.pdf.Passage;
+import org.candour.web.access.DeclarationLinks;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
@@ -29,9 +30,11 @@ import org.candour.web.packs.PackPage.Block;
  * @param version the URL of this version; empty if there is none
  * @param status text saying whether they can be relied on
  * @param look the style: draft, sent or confirmed
- * @param back why they were returned; empty if they were not
+ * @param returnReason why they were returned; empty if they were not
  * @param writes whether the user may edit and send them
  * @param confirms whether they await the user's confirmation
+ * @param declarations links to the declarations without which some items are not shown
+ * @param readEnough whether the user is shown enough to confirm them
  * @param place the sequence number of the entry that sent them
  * @param correct the URL that starts the next version; empty if the user may not
  * @param erase the URL for erasing notes; empty if the user may not
@@ -45,11 +48,13 @@ public record MinutesPage(
     String version,
     String status,
     String look,
-    String back,
+    String returnReason,
     String leftOut,
+    List<Link> declarations,
     List<Part> parts,
     boolean writes,
     boolean confirms,
+    boolean readEnough,
     long place,
     List<Pick> chairs,
     String correct,
@@ -84,9 +89,11 @@ public record MinutesPage(
         view.state().name().toLowerCase(Locale.ROOT),
         view.back(),
         view.leftOut() == 0 ? "" : MinutesPaper.leftOut(view),
+DeclarationLinks.forCases(view.caller(), view.undeclared(), address),
         view.parts().stream().map(part -> part(part, view, address)).toList(),
         view.writes(),
         view.confirms(),
+        view.readEnough(),
         view.sent().map(MinutesView.Sending::place).orElse(0L),
         view.chairs().stream().map(person -> new Pick(person.id(), person.name(), false)).toList(),
         mayCorrect(view) ? version(address, view.confirmed() + 1) : "",
@@ -133,7 +140,7 @@ public record MinutesPage(
   /** Renames a table of current values, so that no two tables on the page share a name. */
   private static Passage labelAsCurrent(Passage passage) {
     return passage instanceof Passage.Table table
-        ? new Passage.Table(table.name() + ", as it is now", table.heads(), table.rows())
+        ? new Passage.Table(table.name() + ", as corrected", table.heads(), table.rows())
         : passage;
   }
 

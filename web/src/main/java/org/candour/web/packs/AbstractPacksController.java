@@ -22,6 +22,7 @@ import org.candour.application.packs.PackView;
 import org.candour.domain.rule.Reason;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
+import org.candour.web.access.DeclarationLinks;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
@@ -74,12 +75,18 @@ public abstract class AbstractPacksController {
     PackView view =
         packs.view(user(security), target(), number).orElseThrow(NotFoundException::new);
     PackPageLayout layout = layout(view);
-    return layout.declare().isEmpty()
+    return layout.declareFirst().isEmpty()
         ? pages.show(
             "packs/pack.vm",
             layout.page().withBanner(FlashMessage.textFor(done)),
-            PackPage.of(view, layout, progress))
-        : PageResponses.redirectTo(layout.declare());
+            PackPage.of(view, layout, progress, isUnsent(view, layout)))
+ : PageResponses.redirectTo(DeclarationLinks.url(view.caller(), layout.declareFirst(), layout.address() + "/" + number));
+  }
+
+  private boolean isUnsent(PackView view, PackPageLayout layout) {
+    return layout.canSend()
+        && target() instanceof PackTarget.OfMeeting meeting
+        && packs.status(view.caller().who(), meeting).sent().isEmpty();
   }
 
   /** Saves a private note or requests the PDF, according to the {@code do} field. */
@@ -112,9 +119,9 @@ public abstract class AbstractPacksController {
     PackListView view = packs.list(user, target()).orElseThrow(NotFoundException::new);
     PackPageLayout layout =
         PackPageLayout.of(view.caller(), view.of(), view.inCase(), view.atMeeting(), "Packs");
-    return layout.declare().isEmpty()
+    return layout.declareFirst().isEmpty()
         ? pages.show(status, "packs/packs.vm", layout.page(), PacksPage.of(view, layout, refusals))
-        : PageResponses.redirectTo(layout.declare());
+        : PageResponses.redirectTo(DeclarationLinks.url(view.caller(), layout.declareFirst(), layout.address()));
   }
 
   private static PackPageLayout layout(PackView view) {

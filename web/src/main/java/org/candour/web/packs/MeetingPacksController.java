@@ -1,12 +1,37 @@
 package org.candour.web.packs;
 
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.PackCommand;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.packs.PackDispatch;
 import org.candour.application.packs.PackTarget;
+import org.candour.domain.rule.Reason;
+import org.candour.http.Heavy;
+import org.candour.http.MaxBodySize;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormAnswers;
+import org.candour.web.form.FormData;
+import org.candour.web.form.OutcomePage;
+import org.candour.web.mail.EmailAvailability;
+import org.candour.web.meetings.MeetingPage;
 
-/** Lists, creates and shows the packs of a meeting. */
+/** Lists, creates, shows and sends the packs of a meeting. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/packs")
 @Controller
 @RequestScoped
@@ -17,8 +42,62 @@ public class MeetingPacksController extends AbstractPacksController {
   @PathParam("meeting")
   String meeting = "";
 
+  @Inject EmailAvailability email;
+
   @Override
-  PackTarget target() {
+  PackTarget.OfMeeting target() {
     return new PackTarget.OfMeeting(body, meeting);
+  }
+
+  /** Shows who the pack goes to, or leads to creating it if there is none. */
+  @GET
+  @Path("send")
+  @Heavy
+  public Response sendForm(@Context SecurityContext security) {
+    return showSendForm(200, dispatch(security), FormData.empty(), List.of());
+  }
+
+  @POST
+  @Path("send")
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  @Heavy
+  public Response send(MultivaluedMap<String, String> form, @Context SecurityContext security) {
+    PackDispatch dispatch = dispatch(security);
+    FormData formData = new FormData(form);
+    FormAnswers answers = FormAnswers.of(dispatch.questions(), formData);
+    if (!answers.wrong().isEmpty()) {
+      return showSendForm(422, dispatch, formData, answers.wrong());
+    }
+    // Sending is idempotent, so a double submission needs no key.
+    return OutcomePage.of(
+        packs.send(dispatch.meeting().caller().who(), target(), new PackCommand.SendPack(answers.values()), CommandOptions.now()),
+        sent -> {
+          SendPackPage page = sendPage(sent, formData, List.of());
+          return PageResponses.redirectTo(page.meetingUrl(), page.confirmation());
+        },
+        (status, reasons) -> showSendForm(status, dispatch, formData, reasons.stream().map(reason -> fieldError(reason, dispatch)).toList()));
+  }
+
+  private static FieldError fieldError(Reason reason, PackDispatch dispatch) {
+    return FieldError.of(
+        reason,
+        reason.field()
+            .filter(field -> dispatch.questions().stream().anyMatch(ask -> ask.field().id().equals(field)))
+            .map(field -> FormAnswers.ANSWER + field)
+            .orElse(""));
+  }
+
+  private Response showSendForm(int status, PackDispatch dispatch, FormData formData, List<FieldError> wrong) {
+    MeetingView view = dispatch.meeting();
+    return pages.show(
+        status, "packs/send.vm", MeetingPage.subpage(view.caller(), view, "Send the pack").failing(!wrong.isEmpty()), sendPage(dispatch, formData, wrong));
+  }
+
+  private SendPackPage sendPage(PackDispatch dispatch, FormData formData, List<FieldError> wrong) {
+    return SendPackPage.of(dispatch, email.isEnabled(dispatch.meeting().caller()), formData, wrong);
+  }
+
+  private PackDispatch dispatch(SecurityContext security) {
+    return packs.dispatch(PageCallerResolver.tenantUser(partnership, security), target()).orElseThrow(NotFoundException::new);
   }
 }

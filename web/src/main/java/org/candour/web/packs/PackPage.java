@@ -13,6 +13,8 @@ import org.candour.application.packs.PackView.Progress;
 import org.candour.document.pdf.Booklet.Place;
 import org.candour.document.pdf.Booklet.UnprintableReason;
 import org.candour.document.pdf.Passage;
+import org.candour.web.access.DeclarationLinks;
+import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 
 /**
@@ -26,6 +28,8 @@ import org.candour.web.common.Urls;
  * @param percent how much of the file is ready; 0 while it is queued
  * @param failure why the file could not be created; empty if it did not fail
  * @param progressOnly whether this is the progress page, which leaves out the parts
+ * @param unsent whether the user has yet to send it to the members
+ * @param declarations links to the declarations without which some papers are not shown
  */
 public record PackPage(
     String title,
@@ -39,6 +43,8 @@ public record PackPage(
     int percent,
     String failure,
     boolean progressOnly,
+    boolean unsent,
+    List<Link> declarations,
     List<Block> cover,
     List<Section> sections) {
 
@@ -79,7 +85,7 @@ public record PackPage(
       List<Block> blocks) {}
 
   /** The progress page, if it is asked for and the PDF is still being built; otherwise the pack. */
-  static PackPage of(PackView view, PackPageLayout frame, boolean progress) {
+  static PackPage of(PackView view, PackPageLayout frame, boolean progress, boolean unsent) {
     boolean waits = view.file().filter(file -> file.state() == State.WAITS).isPresent();
     boolean progressOnly = !view.readable() || (progress && waits);
     String number = view.cover().number();
@@ -104,6 +110,8 @@ public record PackPage(
         view.file().map(Progress::percent).orElse(0),
         view.file().flatMap(Progress::failure).map(PackFailure::message).orElse(""),
         progressOnly,
+        unsent,
+        DeclarationLinks.forCases(view.caller(), frame.undeclared(), frame.address() + "/" + view.number()),
         blocks(view.cover().says(), List.of(), 0, number),
         sections);
   }
@@ -122,7 +130,7 @@ public record PackPage(
         at,
         part.key(),
         group,
-        part.shown() ? part.title() : "Not shown to you",
+        part.shown() ? part.title() : "Paper not available",
         part.from(),
         pages(part.place(), number),
         part.shown(),

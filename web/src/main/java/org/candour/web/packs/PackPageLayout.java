@@ -1,5 +1,6 @@
 package org.candour.web.packs;
 
+import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.meetings.MeetingView;
@@ -15,9 +16,12 @@ import org.candour.web.meetings.MeetingPage;
  *
  * @param address the URL of the pack list
  * @param above the URL of the meeting or case
- * @param declare the URL of the declarations that the user must make first; empty if there are none
+ * @param declareFirst the reference of the case for which the user must declare before there is
+ *     anything to read; empty if there is none
+ * @param undeclared the references of the cases whose papers wait for the user's declarations
+ * @param canSend whether the user may send the pack to the members of a meeting
  */
-record PackPageLayout(Page page, String address, String above, String declare) {
+record PackPageLayout(Page page, String address, String above, String declareFirst, List<String> undeclared, boolean canSend) {
   static PackPageLayout of(
       Caller caller,
       PackTarget of,
@@ -26,8 +30,18 @@ record PackPageLayout(Page page, String address, String above, String declare) {
       String title) {
     if (of instanceof PackTarget.OfMeeting ofMeeting) {
       String above = MeetingPage.address(caller, ofMeeting.body(), ofMeeting.meeting());
+      MeetingView meeting = atMeeting.orElseThrow();
+      List<String> undeclared = meeting.undeclaredCases(caller.who().person());
+      // With other cases to read, the page opens and links to the declarations instead.
+      boolean nothingToRead =
+          !undeclared.isEmpty() && undeclared.size() == meeting.cases().values().stream().filter(MeetingView.CaseLabel::opens).count();
       return new PackPageLayout(
-          MeetingPage.subpage(caller, atMeeting.orElseThrow(), title), above + "/packs", above, "");
+          MeetingPage.subpage(caller, meeting, title),
+          above + "/packs",
+          above,
+          nothingToRead ? undeclared.get(0) : "",
+          undeclared,
+          caller.runs() && !caller.closed() && !meeting.standing().calledOff());
     }
     CaseView view = inCase.orElseThrow();
     String above = CaseHeader.url(caller, view.reference());
@@ -35,6 +49,6 @@ record PackPageLayout(Page page, String address, String above, String declare) {
         CaseHeader.subpage(view, title),
         above + Urls.of("reviews", ((PackTarget.OfReview) of).review(), "packs"),
         above,
-        view.toDeclare().isEmpty() ? "" : above + "/declare");
+        view.toDeclare().isEmpty() ? "" : view.reference(), List.of(), false);
   }
 }

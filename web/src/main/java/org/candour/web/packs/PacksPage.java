@@ -1,6 +1,7 @@
 package org.candour.web.packs;
 
 import java.util.List;
+import org.candour.application.packs.PackCover;
 import org.candour.application.packs.PackListView;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
@@ -9,19 +10,21 @@ import org.candour.web.common.ReasonView;
 /**
  * View model of the packs of a meeting or a review, with the button to create one.
  *
- * @param fresh the number of papers added since the last pack
- * @param makes whether the user may create one
- * @param making whether one is being built
- * @param against the reasons why creating one was just refused
+ * @param newPapers the number of papers added since the last pack
+ * @param canCreate whether the user may create one
+ * @param creating whether one is being built
+ * @param unsent whether the user has yet to send the latest pack to the members
+ * @param refusals the reasons why creating one was just refused
  */
 public record PacksPage(
     String of,
     String address,
     List<Line> packs,
-    int fresh,
-    boolean makes,
-    boolean making,
-    List<ReasonView> against) {
+    int newPapers,
+    boolean canCreate,
+    boolean creating,
+    boolean unsent,
+    List<ReasonView> refusals) {
 
   public record Line(String name, String href, String says) {}
 
@@ -33,6 +36,7 @@ public record PacksPage(
         view.fresh(),
         view.makes(),
         view.packs().stream().anyMatch(pack -> pack.pages() == 0),
+        frame.canSend() && view.packs().stream().anyMatch(pack -> pack.pages() > 0 && pack.sent().isEmpty()),
         ReasonView.of(against));
   }
 
@@ -40,16 +44,15 @@ public record PacksPage(
     return new Line(
         name(pack.number()),
         frame.address() + "/" + pack.number(),
-        (pack.pages() == 0 ? "Being made. " : pages(pack.pages()) + ". ")
-            + "Put together "
+        (pack.pages() == 0 ? "Being created. " : pages(pack.pages()) + ". ")
+            + "Created "
             + LondonTime.format(pack.made())
             + ", by "
-            + pack.by()
-            + ".");
+            + pack.by() + "." + pack.sent().map(at -> " Sent " + LondonTime.format(at) + ".").orElse(""));
   }
 
   static String name(int number) {
-    return number == 1 ? "The pack" : "Supplement " + (number - 1);
+    return PackCover.name(number);
   }
 
   static String pages(int pages) {

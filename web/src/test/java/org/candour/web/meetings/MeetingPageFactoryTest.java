@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.meetings.Challenge;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.packs.PackStatus;
 import org.candour.application.request.ListRows;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.AtInstant;
@@ -33,7 +35,7 @@ class MeetingPageFactoryTest {
       MeetingView view = scenes.meeting(step);
       MeetingPage page =
           new MeetingPageFactory(view, scenes.caller(), FormData.empty())
-              .page(List.of(), CasePageFixture.NOW);
+              .page(List.of(), CasePageFixture.NOW, PackStatus.NONE, "");
       String html =
           TestPageRenderer.page(
               "meetings/meeting.vm", MeetingPage.layout(scenes.caller(), view), page);
@@ -49,7 +51,7 @@ class MeetingPageFactoryTest {
       MeetingView view = scenes.meeting(step);
       MeetingPage page =
           new MeetingPageFactory(view, scenes.caller(), FormData.empty())
-              .page(List.of(), CasePageFixture.NOW);
+              .page(List.of(), CasePageFixture.NOW, PackStatus.NONE, "");
       String html =
           TestPageRenderer.page(
               "meetings/meeting.vm", MeetingPage.layout(scenes.caller(), view), page);
@@ -71,7 +73,7 @@ class MeetingPageFactoryTest {
               "meetings/meeting.vm",
               MeetingPage.layout(scenes.caller(), view),
               new MeetingPageFactory(view, scenes.caller(), FormData.empty())
-                  .page(List.of(), CasePageFixture.NOW));
+                  .page(List.of(), CasePageFixture.NOW, PackStatus.NONE, ""));
       assertTrue(html.contains("Why was &lt;housing&gt; not asked?"), html);
       assertTrue(html.contains("T-2026-0001/scrutiny\">Answer the challenge"), html);
       assertTrue(html.contains("Somebody &lt;says&gt; otherwise."), html);
@@ -97,7 +99,7 @@ class MeetingPageFactoryTest {
                 label.options(),
                 label.stepName(),
                 true,
-                List.of(challenge))),
+                List.of(challenge), List.of())),
         meetingView.names(),
         meetingView.history(),
         meetingView.tag(),
@@ -136,8 +138,7 @@ class MeetingPageFactoryTest {
             List.of(
                 new ListRows.MeetingRow("b", "Body", "m1", soon, 1, Optional.of("Christmas Day")),
                 new ListRows.MeetingRow("b", "Body", "m2", gone, 0, Optional.empty())),
-            scenes.caller(),
-            CasePageFixture.NOW);
+            scenes.caller(), CasePageFixture.NOW, true);
     assertEquals(1, list.ahead().size());
     String shown = TestPageRenderer.page("meetings/meetings.vm", frame, list);
     assertTrue(shown.contains("In the last month"));
@@ -149,7 +150,7 @@ class MeetingPageFactoryTest {
         TestPageRenderer.page(
             "meetings/call.vm",
             frame.failing(true),
-            form.page(wrong, MeetingDateWarnings.of(Optional.empty(), List.of())));
+            form.page(wrong, MeetingDateWarnings.of(Optional.empty(), List.of()), Set.of()));
     assertTrue(html.contains("Choose who meets"), html);
   }
 

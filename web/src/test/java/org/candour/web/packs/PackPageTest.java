@@ -49,7 +49,7 @@ class PackPageTest {
             file);
     PackPageLayout frame =
         PackPageLayout.of(view.caller(), OF, view.inCase(), view.atMeeting(), "The pack");
-    return TestPageRenderer.page("packs/pack.vm", frame.page(), PackPage.of(view, frame, true));
+    return TestPageRenderer.page("packs/pack.vm", frame.page(), PackPage.of(view, frame, true, false));
   }
 
   private static Part part(Place place, boolean shown, Passage... passages) {
@@ -118,7 +118,7 @@ class PackPageTest {
             Optional.of(CASE),
             Optional.empty(),
             "Rapid review",
-            List.of(new PackListView.Line(1, MADE, "Ann <b>", 12, 3)),
+            List.of(new PackListView.Line(1, MADE, "Ann <b>", 12, 3, Optional.empty())),
             2,
             true);
     PackPageLayout frame =

@@ -35,6 +35,7 @@ import org.candour.web.form.ConcurrentEditNotice;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
+import org.candour.web.meetings.MeetingTaskLinks;
 import org.eclipse.microprofile.config.Config;
 
 /** Serves the form for each action on a step of a review. */
@@ -76,16 +77,20 @@ public class StepController {
   public Response form(
       @QueryParam("option") @DefaultValue("") String option,
       @QueryParam("asked") @DefaultValue("") String asked,
+      @QueryParam("manual") boolean manual,
       @Context SecurityContext security) {
+    CaseView view = open(security);
+    Optional<String> elsewhere = act.equals(DO) && !manual ? MeetingTaskLinks.url(view, review, step) : Optional.empty();
+    if (elsewhere.isPresent()) {
+      return PageResponses.redirectTo(elsewhere.get());
+    }
     MultivaluedMap<String, String> chosen = new MultivaluedHashMap<>();
     chosen.putSingle("option", option);
     return option.isEmpty() && !asked.isEmpty()
         ? show(
-            422,
-            open(security),
-            new FormData(chosen),
+            422, view, new FormData(chosen),
             List.of(FieldError.input("option", "Choose one of the answers")))
-        : show(200, open(security), new FormData(chosen), List.of());
+        : show(200, view, new FormData(chosen), List.of());
   }
 
   @POST

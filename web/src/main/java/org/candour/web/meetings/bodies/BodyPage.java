@@ -21,7 +21,7 @@ import org.candour.web.common.Urls;
  * View model of a body: its meeting programme, duties and standing agenda items.
  *
  * @param day the date for which it is shown
- * @param call the URL for scheduling a meeting
+ * @param call the URL for booking a meeting; empty if the user may not
  * @param attended its members' attendance in the last twelve months, for users who may see it
  */
 public record BodyPage(
@@ -53,9 +53,9 @@ public record BodyPage(
         List.of());
   }
 
-  /** Returns a copy with the members' attendance. */
-  BodyPage attended(List<MemberAttendanceRow> rows) {
-    return new BodyPage(name, day, call, programme, missed, duties, agenda, rows);
+  /** Returns a copy with the members' attendance, and without the booking link unless allowed. */
+  BodyPage forUser(List<MemberAttendanceRow> rows, boolean canBook) {
+    return new BodyPage(name, day, canBook ? call : "", programme, missed, duties, agenda, rows);
   }
 
   /** Maps standing agenda items to view models. */

@@ -23,7 +23,7 @@ public record DutiesPage(String partnership, List<Group> groups) {
     boolean none = view.body().isEmpty();
     return new Group(
         none ? "partnership" : view.body(),
-        none ? "Of the partnership" : BodyPage.name(view),
+        none ? "Partnership" : BodyPage.name(view),
         none ? "" : BodyPage.url(caller, view.body()),
         view.duties().stream().map(d -> DutyPanel.of(d, view, caller, now)).toList());
   }

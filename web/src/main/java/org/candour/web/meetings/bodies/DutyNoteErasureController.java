@@ -83,9 +83,9 @@ public class DutyNoteErasureController extends AbstractErasureController<Caller>
         BodyPage.name(view),
         entry.place(),
         duty.name(),
-        "Done on " + entry.stamp().happened().words(),
-        "That it was done, when and by whom stays.",
-        "If it is only wrong, take the entry back and record it anew.",
+        "Completed on " + entry.stamp().happened().words(),
+        "The date and the name of the person who completed the task are kept.",
+        "To fix a mistake, withdraw the entry and record it again instead.",
         DutyPanel.url(caller, duty.id()) + Urls.of(Long.toString(entry.place()), "erase"),
         StandingDutyController.returnUrl(caller, view),
         "");
@@ -99,7 +99,7 @@ public class DutyNoteErasureController extends AbstractErasureController<Caller>
                 new Answer(
                     entry.place(),
                     a.getKey(),
-                    a.getKey().equals(DutyDone.NOTE) ? "What came of it" : "Reason",
+                    a.getKey().equals(DutyDone.NOTE) ? "Outcome" : "Reason",
                     a.getValue().open().words()))
         .toList();
   }

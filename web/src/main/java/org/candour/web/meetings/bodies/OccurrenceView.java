@@ -19,11 +19,11 @@ public record OccurrenceView(Badge badge, String says, ReasonView rule) {
 
   private static Badge badge(ExpectedOccurrence expected, Instant now) {
     return switch (expected.state()) {
-      case KEPT -> new Badge(Badge.Look.DONE, "Done");
-      case SET -> new Badge(Badge.Look.TRACK, "Set for a day in time");
+      case KEPT -> new Badge(Badge.Look.DONE, "Completed");
+      case SET -> new Badge(Badge.Look.TRACK, "Booked in time");
       case OPEN, OVERDUE -> Badge.due(LondonTime.endOf(expected.by()), now);
       case MISSED -> new Badge(Badge.Look.RISK, "Missed");
-      case UNUSUAL -> new Badge(Badge.Look.REST, "Not when it usually is");
+      case UNUSUAL -> new Badge(Badge.Look.REST, "Outside the usual dates");
     };
   }
 

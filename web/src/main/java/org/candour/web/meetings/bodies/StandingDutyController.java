@@ -56,7 +56,7 @@ public class StandingDutyController {
     Caller caller = callers.requireCaller(partnership, security);
     return pages.show(
         "meetings/bodies/duties.vm",
-        BodyPage.layout(caller, "Standing duties").withBanner(FlashMessage.textFor(done)),
+        BodyPage.layout(caller, "Recurring tasks").withBanner(FlashMessage.textFor(done)),
         DutiesPage.of(casework.duties().all(caller.who()), caller, now.instant()));
   }
 
@@ -129,7 +129,7 @@ public class StandingDutyController {
     return pages.show(
         status,
         "meetings/bodies/done.vm",
-        subpage(caller, "Record that it was done").failing(!wrong.isEmpty()),
+        subpage(caller, "Complete a recurring task").failing(!wrong.isEmpty()),
         form.page(wrong));
   }
 
@@ -158,7 +158,7 @@ public class StandingDutyController {
     return pages.show(
         status,
         "meetings/bodies/back.vm",
-        subpage(caller, "Take an entry back").failing(!wrong.isEmpty()),
+        subpage(caller, "Withdraw an entry").failing(!wrong.isEmpty()),
         new DutyWithdrawalPage(
             BodyPage.name(view),
             panel.name(),
@@ -200,6 +200,6 @@ public class StandingDutyController {
     return BodyPage.layout(caller, title)
         .withBreadcrumbs(
             Link.to("Meetings", Urls.of("p", caller.who().partnership().value(), "meetings")),
-            Link.to("Standing duties", list(caller)));
+            Link.to("Recurring tasks", list(caller)));
   }
 }

@@ -109,7 +109,7 @@ record BallotFields(
                     a ->
                         new AnswerLine(
                             name(a),
-                            cast(a).map(BallotFields::label).findFirst().orElse("Not taken"))),
+                            cast(a).map(BallotFields::label).findFirst().orElse("Did not vote"))),
             castingVoter()
                 .flatMap(
                     a ->
@@ -124,7 +124,7 @@ record BallotFields(
   private static String label(Ballot ballot) {
     return switch (ballot) {
       case AYE -> "For";
-      case NO -> "Against: kept as dissent";
+      case NO -> "Against (recorded as dissent)";
       case ABSTAIN -> "Abstained";
     };
   }

@@ -169,9 +169,9 @@ record DecisionForm(
     return escalationLevel().isEmpty()
         ? ""
         : step.owner().name()
-            + " did not agree on this, and it came to "
+            + " did not agree, so this was escalated to "
             + meeting.standing().bodyName()
-            + ". What is decided here settles it.";
+            + ". This decision settles the disagreement.";
   }
 
   private BallotFields ballots() {
@@ -245,7 +245,7 @@ record DecisionForm(
     if (said.is("basis", "report")) {
       CommandOptionFields.options(said)
           .happened()
-          .ifPresent(w -> lines.add(new AnswerLine("It happened", w.words())));
+          .ifPresent(w -> lines.add(new AnswerLine("Date of the decision", w.words())));
     }
     return lines;
   }

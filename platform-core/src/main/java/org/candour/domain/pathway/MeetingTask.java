@@ -1,0 +1,16 @@
+package org.candour.domain.pathway;
+
+/**
+ * The preparation for a meeting that completes a duty, so that it need not be ticked off as well.
+ *
+ * @param decision the id of the decision that the meeting is to make
+ */
+public record MeetingTask(Kind kind, String decision) {
+  /** The kinds of preparation. */
+  public enum Kind {
+    /** Putting the decision on the agenda of a meeting. */
+    BOOKING,
+    /** Sending that meeting's pack to its members. */
+    PAPERS
+  }
+}

@@ -1,0 +1,57 @@
+package org.candour.web.meetings;
+
+import java.util.Comparator;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.pathway.MeetingTask;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Urls;
+
+/** Leads from a task that is completed by preparing a meeting to the page where that is done. */
+public final class MeetingTaskLinks {
+  private MeetingTaskLinks() {}
+
+  /** Returns the page for the task, or empty if it is an ordinary one or the user cannot do it there. */
+  public static Optional<String> url(CaseView view, String review, String step) {
+    return view.assessment()
+        .review(review)
+        .flatMap(
+            status ->
+                status
+                    .step(step)
+                    .filter(task -> !task.isDone())
+                    .flatMap(task -> task.step() instanceof Step.Obligation duty ? duty.meetingTask() : Optional.empty())
+                    .flatMap(task -> url(view, status, task)));
+  }
+
+  private static Optional<String> url(CaseView view, ReviewStatus review, MeetingTask task) {
+    if (task.kind() == MeetingTask.Kind.BOOKING) {
+      return bookingUrl(view, review, task.decision());
+    }
+    if (!view.caller().runs()) {
+      return Optional.empty();
+    }
+    return view.meetings().stream()
+        .filter(meeting -> meeting.review().equals(review.review()) && meeting.step().equals(task.decision()))
+        .max(Comparator.comparing(meeting -> meeting.startsAt().start()))
+        .map(meeting -> MeetingPage.address(view.caller(), meeting.body(), meeting.meeting()) + "/packs/send")
+        .or(() -> bookingUrl(view, review, task.decision()));
+  }
+
+  /** Returns the page for booking a decision's meeting, if the user may book it now. */
+  public static Optional<String> bookingUrl(CaseView view, ReviewStatus review, String decision) {
+    return review.offers().stream()
+        .filter(offer -> offer.act() == Offer.Act.PLAN_MEETING && offer.step().equals(decision))
+        .filter(offer -> offer.open() && view.isTheirs(review.review(), offer) && !view.caller().closed())
+        .findFirst()
+        .map(offer -> CaseHeader.stepsUrl(CaseHeader.url(view.caller(), view.reference()), review.review()) + Urls.of(decision, "plan-meeting"));
+  }
+
+  /** Returns the page for recording that such a task was done outside the service. */
+  public static String manualUrl(String caseUrl, String review, String step) {
+    return CaseHeader.stepsUrl(caseUrl, review) + Urls.of(step, "do") + "?manual=true";
+  }
+}
