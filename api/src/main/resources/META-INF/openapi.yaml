@@ -3162,6 +3162,26 @@ paths:
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/declaration:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getDeclaration
+      tags: [cases]
+      summary: Get the names against which to declare interests
+      description: |
+        Available before the caller has made their declarations. The list is empty for a caller who is not a full
+        reader of the case. Recorded in the access log.
+      responses:
+        "200":
+          description: The names of the subject and their family.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/DeclarationNames" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/cases/{reference}/notices:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -7597,6 +7617,12 @@ components:
         packs: { type: array, items: { $ref: "#/components/schemas/PackLine" } }
         fresh: { type: integer, description: "The number of parts added since the last pack. Counted only for users who may create a pack." }
         mayMake: { type: boolean }
+    DeclarationNames:
+      type: object
+      required: [names]
+      additionalProperties: false
+      properties:
+        names: { type: array, items: { type: string } }
     SendPack:
       type: object
       additionalProperties: false

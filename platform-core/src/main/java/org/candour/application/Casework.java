@@ -4,6 +4,7 @@ import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.InstantSource;
 import org.candour.application.access.AccessService;
+import org.candour.application.access.DeclarationService;
 import org.candour.application.actions.ActionService;
 import org.candour.application.audittrail.AuditTrailService;
 import org.candour.application.audittrail.ErasureCleanup;
@@ -80,6 +81,10 @@ public class Casework {
 
   public AccessService access() {
     return new AccessService(runner, queries);
+  }
+
+  public DeclarationService declarations() {
+    return new DeclarationService(queries);
   }
 
   public MeetingService meetings() {

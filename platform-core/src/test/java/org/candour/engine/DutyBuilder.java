@@ -70,7 +70,8 @@ public record DutyBuilder(Step.Obligation step) {
         step.byReferral(),
         step.involving(),
         true,
-        StepLabels.NONE, Optional.empty());
+        StepLabels.NONE,
+        Optional.empty());
   }
 
   DutyBuilder answering(String... answers) {

@@ -7,6 +7,7 @@ import static org.candour.engine.RuleFixtures.yes;
 import static org.candour.engine.TestDates.day;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.RecurringDuty;
@@ -36,6 +38,7 @@ import org.candour.domain.pathway.RetentionRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.StepLabels;
 import org.candour.domain.quorum.EachOf;
 import org.candour.domain.quorum.QuorumNotSet;
 import org.candour.domain.quorum.QuorumParty;
@@ -97,6 +100,33 @@ public final class Northshire {
         plain.steps().stream()
             .map(step -> step.id().equals("returns") ? DutyBuilder.withManagerApproval(step) : step)
             .toList();
+    return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.with(plain, steps));
+  }
+
+  /** The first version, with duties that booking the panel and sending its pack complete. */
+  public static Framework preparingMeetings() {
+    ReviewType plain = PathwayFixtures.rapidReview(10);
+    List<Step> steps = new ArrayList<>(plain.steps());
+    Step request = plain.step("request").orElseThrow();
+    for (MeetingTask.Kind kind : MeetingTask.Kind.values()) {
+      String id = kind == MeetingTask.Kind.BOOKING ? "date-set" : "papers-sent";
+      steps.add(
+          new Step.Obligation(
+              id,
+              id,
+              request.rule(),
+              new StepGuard(Optional.empty(), List.of(new StepGuard.After("request", Set.of()))),
+              List.of(),
+              request.owner(),
+              List.of(),
+              List.of(),
+              List.of(),
+              false,
+              Set.of(),
+              false,
+              StepLabels.NONE,
+              Optional.of(new MeetingTask(kind, "what-next"))));
+    }
     return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.with(plain, steps));
   }
 

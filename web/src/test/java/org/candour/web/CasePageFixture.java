@@ -329,7 +329,13 @@ public final class CasePageFixture {
         Map.of(
             "case",
             new MeetingView.CaseLabel(
-                "T-2026-0001", "Child <F>", step.options(), step.name(), true, List.of(), List.of())),
+                "T-2026-0001",
+                "Child <F>",
+                step.options(),
+                step.name(),
+                true,
+                List.of(),
+                List.of())),
         Map.of(),
         bodies.get(body),
         "tag",

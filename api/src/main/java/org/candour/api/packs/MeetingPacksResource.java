@@ -57,17 +57,25 @@ public class MeetingPacksResource extends AbstractPacksResource {
   @Heavy
   public Response send(JsonRequest form, @Context HttpHeaders headers) {
     PackCommand.SendPack command =
-        new PackCommand.SendPack(FrameworkAnswerParsers.asks(requireDispatch().meeting().framework()).parseAll(form, "answers"));
+        new PackCommand.SendPack(
+            FrameworkAnswerParsers.asks(requireDispatch().meeting().framework())
+                .parseAll(form, "answers"));
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
     form.validate();
-    return OutcomeResponses.withoutETag(packs.send(callers.tenantUser(partnership), target(), command, options), Response.Status.OK, this::response);
+    return OutcomeResponses.withoutETag(
+        packs.send(callers.tenantUser(partnership), target(), command, options),
+        Response.Status.OK,
+        this::response);
   }
 
   private PackDispatch requireDispatch() {
-    return packs.dispatch(callers.tenantUser(partnership), target()).orElseThrow(ProblemException::notFound);
+    return packs
+        .dispatch(callers.tenantUser(partnership), target())
+        .orElseThrow(ProblemException::notFound);
   }
 
   private PackDispatchResponse response(PackDispatch dispatch) {
-    return PackDispatchResponse.of(dispatch, config.getOptionalValue("candour.mail.host", String.class).isPresent());
+    return PackDispatchResponse.of(
+        dispatch, config.getOptionalValue("candour.mail.host", String.class).isPresent());
   }
 }

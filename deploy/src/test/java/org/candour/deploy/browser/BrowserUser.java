@@ -121,9 +121,9 @@ public record BrowserUser(Page page, String partnership) {
   /** Makes all the declarations required before the case is shown. */
   public void declares(String aCase) {
     page.navigate(aCase);
-    assertShows("Nothing more of it is shown to you until you have declared what follows");
+    assertShows("You must make this declaration");
     page.locator("input[name='declarations']").all().forEach(box -> box.check(FORCED));
-    press("Declare it and go on");
+    press("Confirm and continue");
     assertShows("Your declaration has been recorded");
   }
 
@@ -150,6 +150,38 @@ public record BrowserUser(Page page, String partnership) {
     happened(when);
     press("Record");
     assertShows("Your changes have been recorded");
+  }
+
+  /**
+   * Opens the form for a task that is normally completed by booking a meeting or sending its pack.
+   */
+  public void opensManualForm(String aCase, String step) {
+    page.navigate(aCase + "/reviews/review-1/steps/" + step + "/do?manual=true");
+  }
+
+  /** Records that such a task was done outside the service. */
+  public void doesManually(String aCase, String step, LocalDate when) {
+    opensManualForm(aCase, step);
+    answersTheRest();
+    happened(when);
+    press("Record");
+    assertShows("Your changes have been recorded");
+  }
+
+  /**
+   * Records, from the meeting page, the declarations of every attendee who has yet to make theirs.
+   */
+  public void recordsDeclarations(String meeting) {
+    page.navigate(meeting);
+    Locator links = page.locator("main a[href*='/declare?']");
+    while (links.count() > 0) {
+      page.locator("summary:has-text('Declarations of interest outstanding')").click();
+      links.first().click();
+      assertShows("Record a declaration by");
+      page.locator("input[name='declarations']").all().forEach(box -> box.check(FORCED));
+      press("Confirm and continue");
+      assertShows("Meeting details");
+    }
   }
 
   /** Starts a policy draft, setting aside any that is already open. */
@@ -201,10 +233,10 @@ public record BrowserUser(Page page, String partnership) {
     }
     date("starts", day);
     page.locator("[name='starts-time']").fill(time);
-    press("Put it on the agenda");
+    press("Book the meeting");
     if (page.locator("#proposed").count()
         > 0) { // a warning about a Saturday or about the case's time limits
-      press("Put it on the agenda");
+      press("Book the meeting");
     }
     assertShows("The case is on the agenda");
     return page.url().replaceAll("\\?.*", "");
@@ -224,10 +256,10 @@ public record BrowserUser(Page page, String partnership) {
    */
   public void assignsChair(String meeting) {
     page.navigate(meeting);
-    page.locator(".govuk-radios__item:has-text('May chair every item') input[name='chair']")
+    page.locator(".govuk-radios__item:has-text('Can chair every item') input[name='chair']")
         .first()
         .check(FORCED);
-    press("Save who is in the chair");
+    press("Save the chair");
     assertShows("is recorded as chairing");
   }
 
@@ -247,7 +279,7 @@ public record BrowserUser(Page page, String partnership) {
     page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Record the decision"))
         .last()
         .click();
-    page.getByText("Record that there is no agreement").click();
+    page.getByText("Record a disagreement").click();
     answer("reason", "One of us sees it differently.");
     press("Record the disagreement");
     assertShows("The disagreement has been recorded");

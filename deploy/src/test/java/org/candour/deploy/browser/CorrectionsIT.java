@@ -128,7 +128,7 @@ class CorrectionsIT extends BrowserTest {
         v.refers("child-rapid-review", "dudley-council", BrowserUser.weekdaysAgo(10), facts);
     v.does(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
     v.arrive(v.schedulesMeeting(aCase, "rapid-review"), "marie-lennox");
-    page.locator("summary:has-text('Somebody was recorded by mistake')").click();
+    page.locator("summary:has-text('Remove a person recorded by mistake')").click();
     page.locator("a:has-text('Withdraw the arrival of Marie Lennox')").first().click();
     v.assertShows("Withdraw this arrival?");
     assertAccessible(page);

@@ -72,12 +72,12 @@ class FilesIT extends BrowserTest {
   private void assertPacked(Page page, BrowserUser v, String aCase) throws IOException {
     page.navigate(aCase + "/papers");
     page.getByText("Pack for reading").first().click();
-    v.press("Make the pack");
-    page.getByText("Download as a PDF").waitFor();
+    v.press("Create the pack");
+    page.getByText("Download the PDF").waitFor();
     v.assertShows("It is damaged");
     assertAccessible(page);
     screenshot(page, "pack");
-    Download pack = page.waitForDownload(() -> page.getByText("Download as a PDF").click());
+    Download pack = page.waitForDownload(() -> page.getByText("Download the PDF").click());
     assertEquals(
         "%PDF", new String(Files.readAllBytes(pack.path()), 0, 4, StandardCharsets.ISO_8859_1));
   }

@@ -54,7 +54,7 @@ class GoingBackIT extends BrowserTest {
     v.signInAs("Fiona Grant");
     v.open("/meetings/call");
     page.locator("[name='starts-day']").fill("14");
-    v.press("Set the meeting");
+    v.press("Book the meeting");
     v.assertShows("There is a problem");
     page.locator("nav[aria-label='Breadcrumb'] a:has-text('Meetings')").click();
     page.goBack();

@@ -1,7 +1,6 @@
 package org.candour.deploy.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.icegreen.greenmail.util.GreenMail;
@@ -64,9 +63,9 @@ class InvitationIT extends BrowserTest {
   }
 
   private static String link(MimeMessage mail) throws Exception {
-    assertEquals("You are invited to MK Together", mail.getSubject());
+    assertEquals("Set up your account with MK Together", mail.getSubject());
     String text = ((MimeMultipart) mail.getContent()).getBodyPart(0).getContent().toString();
-    assertFalse(text.contains("Jo") || text.contains("Grace"), text);
+    assertTrue(text.startsWith("Dear Jo") && text.contains("Grace"), text);
     Matcher link = Pattern.compile("http://\\S+/join/\\S+").matcher(text);
     assertTrue(link.find(), text);
     return link.group();

@@ -52,15 +52,15 @@ class MeetingChangesIT extends BrowserTest {
       v.answer("meeting", "new");
     }
     v.date("starts", today.with(TemporalAdjusters.next(DayOfWeek.SATURDAY)));
-    v.press("Put it on the agenda");
+    v.press("Book the meeting");
     v.assertShows("is not a working day: Saturday");
     assertAccessible(page);
     screenshot(page, "meeting-on-a-saturday");
 
-    starts(v, today.plusDays(1), "10:00", "Put it on the agenda");
+    starts(v, today.plusDays(1), "10:00", "Book the meeting");
     v.assertShows("The case is on the agenda");
-    v.assertShows("A decision can be recorded once the meeting has begun");
-    v.assertShows("Who is there can be recorded on the day of the meeting");
+    v.assertShows("The decision can be recorded once the meeting has started");
+    v.assertShows("Attendance is recorded on the day of the meeting");
     assertAccessible(page);
     screenshot(page, "meeting-ahead");
     String meeting = page.url().replaceAll("\\?.*", "");
@@ -68,21 +68,21 @@ class MeetingChangesIT extends BrowserTest {
     page.navigate(meeting + "/move");
     assertAccessible(page);
     screenshot(page, "meeting-move");
-    starts(v, today, "0:01", "Move the meeting");
-    v.assertShows("Your changes have been recorded");
+    starts(v, today, "0:01", "Reschedule the meeting");
+    v.assertShows("The meeting has been rescheduled");
     page.getByText("report what happened").first().click();
     v.press("Continue");
     v.assertShows("Choose what is decided");
     screenshot(page, "decision-without-an-option");
 
     page.navigate(meeting + "/call-off");
-    v.press("Call the meeting off");
+    v.press("Cancel the meeting");
     v.assertShows("Enter a reason for cancelling the meeting");
     assertAccessible(page);
     v.answer("reason", "Nobody can come.");
     screenshot(page, "meeting-call-off");
-    v.press("Call the meeting off");
-    v.assertShows("This meeting was called off");
+    v.press("Cancel the meeting");
+    v.assertShows("This meeting was cancelled");
     v.assertShows("Nobody can come.");
     assertAccessible(page);
     screenshot(page, "meeting-called-off");

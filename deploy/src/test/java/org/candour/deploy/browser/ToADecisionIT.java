@@ -96,8 +96,9 @@ class ToADecisionIT extends BrowserTest {
     v.answersForAgency(aCase, "agency-summaries", "summary");
     v.signInAs("Diane Whitlock");
     v.does(aCase, "collated", BrowserUser.weekdaysAgo(0));
-    v.does(aCase, "papers-sent", BrowserUser.weekdaysAgo(0));
+    v.doesManually(aCase, "papers-sent", BrowserUser.weekdaysAgo(0));
     String meeting = v.schedulesMeeting(aCase, "decision");
+    v.recordsDeclarations(meeting);
     v.arrive(meeting, "amara-cole", "gareth-pugh", "rachel-tan");
     v.assertShows("Quorum is not set in the policy");
     v.assertShows("No chair is recorded for this meeting");
@@ -134,7 +135,7 @@ class ToADecisionIT extends BrowserTest {
     String aCase =
         v.refers("case-referral", "education-service", BrowserUser.weekdaysAgo(10), facts);
     v.signInAs("Fiona Grant");
-    v.does(aCase, "circulated", BrowserUser.weekdaysAgo(6));
+    v.doesManually(aCase, "circulated", BrowserUser.weekdaysAgo(6));
     v.signInAs("Ben Yardley");
     String meeting = v.schedulesMeeting(aCase, "panel-decision");
     v.arrive(meeting, "fiona-grant", "alan-dixon", "sadia-rahman");

@@ -36,7 +36,7 @@ class TransactionCountIT extends BrowserTest {
             BrowserUser.weekdaysAgo(10),
             Map.of("born", "2014-03-02", "scr-likely", "no", "case-kind", "near-miss"));
     v.signInAs("Fiona Grant");
-    v.choose(aCase, "circulated", "do");
+    v.opensManualForm(aCase, "circulated");
     v.answersTheRest();
     v.happened(BrowserUser.weekdaysAgo(6));
     return new TransactionCounter(new DatabaseClient(BrowserExtension.service().home()))

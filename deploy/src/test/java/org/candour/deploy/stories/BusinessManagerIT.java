@@ -128,9 +128,9 @@ class BusinessManagerIT extends AbstractUserStory {
     }
     grace.day("starts", TODAY);
     grace.answers("starts-time", "0:01");
-    grace.presses("Put it on the agenda");
+    grace.presses("Book the meeting");
     if (grace.page().locator("#proposed").count() > 0) { // today may not be a working day
-      grace.presses("Put it on the agenda");
+      grace.presses("Book the meeting");
     }
     grace.reads("The case is on the agenda");
     grace.expands("Add a joining link");
@@ -142,10 +142,10 @@ class BusinessManagerIT extends AbstractUserStory {
 
   private void makesThePack(StoryUser grace) throws IOException {
     grace.follows("Pack for this meeting");
-    grace.presses("Make the pack");
-    grace.waitsFor("Download as a PDF");
+    grace.presses("Create the pack");
+    grace.waitsFor("Download the PDF");
     job("");
-    String pack = read(grace.downloads("Download as a PDF"));
+    String pack = read(grace.downloads("Download the PDF"));
     assertTrue(pack.contains("OFFICIAL-SENSITIVE"), pack);
     assertTrue(pack.contains("An infant has injuries that nobody can explain."), pack);
     assertTrue(pack.contains("What information does your agency hold?"), pack);
@@ -188,8 +188,8 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.answers("text", "The ward is thanked.");
     grace.presses("Save");
     grace.reads("Your notes have been saved", "The ward is thanked.");
-    grace.presses("Send them to be confirmed");
-    grace.reads("The minutes have been sent to be confirmed");
+    grace.presses("Send for confirmation");
+    grace.reads("The minutes have been sent for confirmation");
     job("");
   }
 

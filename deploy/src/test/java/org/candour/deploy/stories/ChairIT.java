@@ -71,7 +71,7 @@ class ChairIT extends AbstractUserStory {
   private static void seesWhoIsMissing(StoryUser karen, String meeting) {
     karen.goesTo("Meetings");
     karen.followsTo(path(meeting));
-    karen.reads("You cannot record a decision until");
+    karen.reads("before the decision");
     for (String person :
         new String[] {"david-oyelaran", "susan-bright", "karen-shaw", "priya-nair"}) {
       karen.answers("where-" + person, "room");
@@ -81,9 +81,9 @@ class ChairIT extends AbstractUserStory {
   }
 
   private static void takesTheChair(StoryUser karen) {
-    karen.reads("May chair every item on this agenda", "May not chair any item on this agenda");
+    karen.reads("Can chair every item on this agenda", "Cannot chair any item on this agenda");
     karen.answers("chair", "karen-shaw");
-    karen.presses("Save who is in the chair");
+    karen.presses("Save the chair");
     karen.reads("Karen Shaw is recorded as chairing");
   }
 
@@ -94,7 +94,7 @@ class ChairIT extends AbstractUserStory {
     karen.presses("Record the decision");
     karen.answers("option", "nfa");
     karen.presses("Continue");
-    karen.reads("What is decided here settles it");
+    karen.reads("This decision settles the disagreement");
     karen.untracked().answersTheRest();
     karen.presses("Continue");
     karen.presses("Record the decision");
@@ -103,8 +103,8 @@ class ChairIT extends AbstractUserStory {
 
   private static void writesTheMinutes(BrowserUser grace, String meeting) {
     grace.page().navigate(meeting + "/minutes");
-    grace.press("Send them to be confirmed");
-    grace.assertShows("The minutes have been sent to be confirmed");
+    grace.press("Send for confirmation");
+    grace.assertShows("The minutes have been sent for confirmation");
   }
 
   private void confirmsTheMinutes(StoryUser karen, BrowserUser grace, String meeting)
@@ -113,7 +113,7 @@ class ChairIT extends AbstractUserStory {
     karen.opens(waits.link("/minutes"));
     karen.reads("Disagreement settled", "Karen Shaw");
     karen.answers("reason", "Say that Colin West joined late.");
-    karen.presses("Send them back");
+    karen.presses("Return for changes");
     karen.reads("You have returned the minutes");
     grace.page().navigate(meeting + "/minutes");
     grace.assertShows("Say that Colin West joined late.");
@@ -127,8 +127,8 @@ class ChairIT extends AbstractUserStory {
     karen.reads("Colin West joined late.");
     karen.presses("Confirm the minutes");
     karen.reads("You have confirmed the minutes");
-    assertTrue(read(karen.downloads("As a PDF")).contains("Colin West joined late."));
-    assertTrue(readWord(karen.downloads("As a Word document")).contains("Colin West joined late."));
+    assertTrue(read(karen.downloads("Minutes (PDF)")).contains("Colin West joined late."));
+    assertTrue(readWord(karen.downloads("Minutes (Word)")).contains("Colin West joined late."));
   }
 
   /** Returns the raw text of a Word document. */
@@ -148,7 +148,7 @@ class ChairIT extends AbstractUserStory {
     grace.assertShows("Disagreement settled: No further action");
     grace.assertShows("MK Together Safeguarding Partnership, with");
     grace.page().navigate(meeting);
-    grace.page().locator("summary:has-text('Somebody was recorded by mistake')").click();
+    grace.page().locator("summary:has-text('Remove a person recorded by mistake')").click();
     grace.page().locator("a:has-text('Withdraw the arrival of Colin West')").first().click();
     grace.press("Withdraw the arrival");
     grace.page().navigate(aCase + "/steps");

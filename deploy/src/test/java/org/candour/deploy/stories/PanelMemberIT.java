@@ -57,13 +57,13 @@ class PanelMemberIT extends AbstractUserStory {
 
   private static void sendsApologies(StoryUser susan) {
     susan.answers("comes", "no");
-    susan.presses("Save the answer");
+    susan.presses("Save reply");
     susan.reads("Your reply has been recorded");
   }
 
   private static void packed(BrowserUser grace, String meeting) {
     grace.page().navigate(meeting + "/packs");
-    grace.press("Make the pack");
+    grace.press("Create the pack");
     grace.assertShows("pack");
   }
 
@@ -74,16 +74,16 @@ class PanelMemberIT extends AbstractUserStory {
     susan.waitsFor("Contents");
     susan.reads("What information does your agency hold?", "Invented words.");
     job("");
-    susan.expands("Your own note");
+    susan.expands("Your private note");
     susan.page().locator("textarea[name='note']:visible").first().fill("Ask who was on call.");
-    susan.presses("Keep the note");
+    susan.presses("Save note");
     susan.reads("Your note has been saved");
-    if (susan.page().locator("button:has-text('Make the PDF')").count() > 0) {
-      susan.presses("Make the PDF");
+    if (susan.page().locator("button:has-text('Create the PDF')").count() > 0) {
+      susan.presses("Create the PDF");
     }
-    susan.waitsFor("Download as a PDF");
-    String pages = susan.page().locator("a:has-text('Download as a PDF')").innerText();
-    try (PDDocument pack = Loader.loadPDF(susan.downloads("Download as a PDF"))) {
+    susan.waitsFor("Download the PDF");
+    String pages = susan.page().locator("a:has-text('Download the PDF')").innerText();
+    try (PDDocument pack = Loader.loadPDF(susan.downloads("Download the PDF"))) {
       assertTrue(pages.contains(", " + pack.getNumberOfPages() + " page"), pages);
     }
   }
@@ -92,11 +92,11 @@ class PanelMemberIT extends AbstractUserStory {
     grace.page().navigate(meeting + "/move");
     grace.date("starts", TODAY);
     grace.answer("starts-time", "0:01");
-    grace.press("Move the meeting");
+    grace.press("Reschedule the meeting");
     if (grace.page().locator("#proposed").count() > 0) { // today may not be a working day
-      grace.press("Move the meeting");
+      grace.press("Reschedule the meeting");
     }
-    grace.assertShows("Your changes have been recorded");
+    grace.assertShows("The meeting has been rescheduled");
   }
 
   private void comesAfterAll(StoryUser susan, String meeting, VEvent invited) throws Exception {
@@ -105,8 +105,9 @@ class PanelMemberIT extends AbstractUserStory {
     assertEquals(invited.getUid().getValue(), event.getUid().getValue());
     assertTrue(event.getSequence().getValue() > invited.getSequence().getValue());
     susan.opens(changed.link("/meetings/"));
+    susan.expands("Replies and apologies");
     susan.answers("comes", "yes");
-    susan.presses("Save the answer");
+    susan.presses("Save reply");
     susan.reads("Your reply has been recorded");
   }
 

@@ -68,8 +68,8 @@ public record MailEnqueuer(PartnershipId p, Store.Tx tx, PartnershipData data, I
   }
 
   /**
-   * Gives meetings, papers and notices their own email. A notice is sent immediately, even to digest users,
-   * because it counts from the time it was sent.
+   * Gives meetings, papers and notices their own email. A notice is sent immediately, even to
+   * digest users, because it counts from the time it was sent.
    */
   private OutboxRow standaloneIfRequired(MailKind kind, OutboxRow row) {
     return switch (kind) {

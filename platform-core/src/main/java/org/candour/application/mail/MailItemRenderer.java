@@ -128,7 +128,8 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
         asksForInformation(step, review.type())
             ? text.request(
                 review.type().name(), task.owner().name(), meetingThatNeeds(review), path)
-            : text.task(step.taskName(), new MailItem.Link("Reply for " + task.owner().name(), path)));
+            : text.task(
+                step.taskName(), new MailItem.Link("Reply for " + task.owner().name(), path)));
   }
 
   /**

@@ -48,10 +48,22 @@ final class MeetingMailText {
   static MailItem papers(MeetingStatus meeting, boolean late, int pages, List<String> path) {
     return MailItem.of(
         MailKind.PAPERS,
-        (late ? "Late papers: " : "Papers ready: ") + meeting.bodyName() + ", " + MailDates.brief(meeting.startsAt()),
-        (late ? "There are late papers for " : "The papers are ready for ") + MailDates.full(meeting.startsAt()) + ", " + place(meeting.mode()) + ".",
+        (late ? "Late papers: " : "Papers ready: ")
+            + meeting.bodyName()
+            + ", "
+            + MailDates.brief(meeting.startsAt()),
+        (late ? "There are late papers for " : "The papers are ready for ")
+            + MailDates.full(meeting.startsAt())
+            + ", "
+            + place(meeting.mode())
+            + ".",
         new MailItem.Link(
-            "Please declare any interests, then read " + (late ? "them" : "the pack") + " (" + pages + (pages == 1 ? " page)" : " pages)"), path),
+            "Please declare any interests, then read "
+                + (late ? "them" : "the pack")
+                + " ("
+                + pages
+                + (pages == 1 ? " page)" : " pages)"),
+            path),
         APOLOGIES);
   }
 

@@ -47,7 +47,8 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
    * notice carries no pack, so it never says that papers were sent.
    */
   static String topic(ReviewStatus review, Step step) {
-    if (step instanceof Step.Obligation duty && duty.completedBy(MeetingTask.Kind.PAPERS).isPresent()) {
+    if (step instanceof Step.Obligation duty
+        && duty.completedBy(MeetingTask.Kind.PAPERS).isPresent()) {
       return "A case is coming to a meeting.";
     }
     return review.type().mails(step.id()).notice().orElse(step.doneName());

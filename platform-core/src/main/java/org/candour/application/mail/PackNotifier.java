@@ -25,7 +25,12 @@ public record PackNotifier(MailEnqueuer context) {
    * @param number the number of the latest pack that is sent
    */
   public void enqueue(Collection<PersonId> people, PackTarget.OfMeeting meeting, int number) {
-    context.enqueue(people, MailKind.PAPERS, Ids.ofBody(meeting.body()), meeting.about(), Integer.toString(number));
+    context.enqueue(
+        people,
+        MailKind.PAPERS,
+        Ids.ofBody(meeting.body()),
+        meeting.about(),
+        Integer.toString(number));
   }
 
   /** Words the email. Empty if the meeting is cancelled or the recipient is no longer expected. */
@@ -33,10 +38,15 @@ public record PackNotifier(MailEnqueuer context) {
     int slash = row.about().lastIndexOf('/');
     String body = row.about().substring(0, slash);
     String meeting = row.about().substring(slash + 1);
-    PartnershipData.Journal journal = context.data().journal(JournalSubject.ofBody(body), row.subject());
+    PartnershipData.Journal journal =
+        context.data().journal(JournalSubject.ofBody(body), row.subject());
     BodyFile bodyFile = context.data().bodyFile(body, journal, Optional.of(meeting), context.now());
     List<PackRow> packs =
-        context.tx().repository(PackRepository.class).of(context.p(), row.subject(), row.about()).stream()
+        context
+            .tx()
+            .repository(PackRepository.class)
+            .of(context.p(), row.subject(), row.about())
+            .stream()
             .limit(Integer.parseInt(row.occurrence()))
             .toList();
     return Engine.assess(bodyFile, meeting, context.now())
@@ -48,11 +58,15 @@ public record PackNotifier(MailEnqueuer context) {
   private static MailItem papers(MeetingStatus meeting, List<PackRow> packs) {
     Optional<Instant> sent = packs.get(packs.size() - 1).sent();
     List<PackRow> together = packs.stream().filter(pack -> pack.sent().equals(sent)).toList();
-    List<String> path = new ArrayList<>(List.of("meetings", meeting.body(), meeting.meeting(), "packs"));
+    List<String> path =
+        new ArrayList<>(List.of("meetings", meeting.body(), meeting.meeting(), "packs"));
     if (together.size() == 1) {
       path.add(Integer.toString(together.get(0).number()));
     }
     return MeetingMailText.papers(
-        meeting, together.size() < packs.size(), together.stream().mapToInt(PackRow::pages).sum(), path);
+        meeting,
+        together.size() < packs.size(),
+        together.stream().mapToInt(PackRow::pages).sum(),
+        path);
   }
 }

@@ -279,7 +279,8 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
     return new RollbackException(
         new Outcome.Refused<>(
             List.of(
-                Reason.integrity("item", "That item is not on the agenda, or you do not have access to it.")
+                Reason.integrity(
+                        "item", "That item is not on the agenda, or you do not have access to it.")
                     .withRemedy("Select an item from the agenda."))));
   }
 

@@ -138,9 +138,14 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
         .read(
             who,
             request -> {
-              Authority now = Authority.at(request.now(), request.data().history(), request.data().appointments());
+              Authority now =
+                  Authority.at(
+                      request.now(), request.data().history(), request.data().appointments());
               return request.caller().framework().bodies().keySet().stream()
-                  .filter(body -> !request.caller().closed() && MeetingRecorders.includes(request.person(), body, now))
+                  .filter(
+                      body ->
+                          !request.caller().closed()
+                              && MeetingRecorders.includes(request.person(), body, now))
                   .collect(Collectors.toSet());
             })
         .orElse(Set.of());

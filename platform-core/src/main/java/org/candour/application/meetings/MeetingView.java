@@ -81,7 +81,10 @@ public record MeetingView(
 
   /** Returns the references of the cases on the agenda for which a person has yet to declare. */
   public List<String> undeclaredCases(PersonId person) {
-    return cases.values().stream().filter(label -> label.undeclared().contains(person)).map(CaseLabel::reference).toList();
+    return cases.values().stream()
+        .filter(label -> label.undeclared().contains(person))
+        .map(CaseLabel::reference)
+        .toList();
   }
 
   /** A person with an appointment, who may be marked present. */
@@ -103,5 +106,5 @@ public record MeetingView(
       String stepName,
       boolean opens,
       List<Challenge> challenges,
- List<PersonId> undeclared) {}
+      List<PersonId> undeclared) {}
 }

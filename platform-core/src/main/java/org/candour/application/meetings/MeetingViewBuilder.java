@@ -214,12 +214,15 @@ record MeetingViewBuilder(RequestContext request) {
         .orElse(true);
   }
 
-  private Map<String, MeetingView.CaseLabel> labels(MeetingStatus standing, BodyFile bodyFile, List<Invitee> expected) {
+  private Map<String, MeetingView.CaseLabel> labels(
+      MeetingStatus standing, BodyFile bodyFile, List<Invitee> expected) {
     List<PersonId> attendees =
         Stream.of(
                 Stream.of(request.person()),
                 expected.stream().map(Invitee::person),
-                standing.present().stream().map(Attendee::person).filter(person -> administers(standing)))
+                standing.present().stream()
+                    .map(Attendee::person)
+                    .filter(person -> administers(standing)))
             .flatMap(people -> people)
             .distinct()
             .toList();
@@ -235,13 +238,22 @@ record MeetingViewBuilder(RequestContext request) {
               .getOrDefault(item.caseId(), new BodyFile.CaseSummary(Facts.none(), Map.of()));
       labels.put(
           item.caseId(),
-          label(reference, CaseViewBuilder.title(summary.facts(), reference), item, summary, attendees));
+          label(
+              reference,
+              CaseViewBuilder.title(summary.facts(), reference),
+              item,
+              summary,
+              attendees));
     }
     return labels;
   }
 
   private MeetingView.CaseLabel label(
-      String reference, String title, ItemStanding item, BodyFile.CaseSummary summary, List<PersonId> attendees) {
+      String reference,
+      String title,
+      ItemStanding item,
+      BodyFile.CaseSummary summary,
+      List<PersonId> attendees) {
     Optional<Step> step = type(summary, item.review()).flatMap(type -> type.step(item.step()));
     boolean opens = request.reads(item.caseId(), item.review());
     String initials = opens && declared(item) ? CaseSubject.of(summary.facts()).initials() : "";
@@ -259,7 +271,10 @@ record MeetingViewBuilder(RequestContext request) {
   private List<PersonId> undeclared(ItemStanding item, List<PersonId> attendees) {
     PartnershipData.Loaded file = request.data().caseFile(item.caseId(), request.now());
     return attendees.stream()
-        .filter(person -> !Engine.outstandingDeclarations(file.caseFile(), file.assessment(), person).isEmpty())
+        .filter(
+            person ->
+                !Engine.outstandingDeclarations(file.caseFile(), file.assessment(), person)
+                    .isEmpty())
         .filter(person -> Engine.checkAccess(file.caseFile(), file.assessment(), person).open())
         .toList();
   }

@@ -132,7 +132,8 @@ record MinutesCommandHandler(CommandContext change, String body, String meeting)
             .orElseThrow(
                 () ->
                     refused(
-                        Reason.integrity("chair", "There is no chair or member to confirm these minutes.")
+                        Reason.integrity(
+                                "chair", "There is no chair or member to confirm these minutes.")
                             .withRemedy("Record the attendance and the chair first.")));
     Map<String, MinutesTextRow> rows = views().texts();
     Map<String, String> texts = new HashMap<>(MinutesViewBuilder.lastSentTexts(views().status()));
@@ -157,7 +158,8 @@ record MinutesCommandHandler(CommandContext change, String body, String meeting)
   }
 
   private void requireReadable() {
-    Optional<MinutesView> unread = views().of(Optional.empty()).filter(view -> view.confirms() && !view.readEnough());
+    Optional<MinutesView> unread =
+        views().of(Optional.empty()).filter(view -> view.confirms() && !view.readEnough());
     if (unread.isPresent()) {
       List<String> undeclared = unread.get().undeclared();
       throw refused(

@@ -104,12 +104,8 @@ record MinutesGenerator(
     List<PersonId> chaired = new MinutesConfirmers(bodyFile, meeting).chaired();
     return List.of(
         new Passage.Answer("Date and time", meeting.startsAt().words()),
-        new Passage.Answer(
-            "Format",
-            meeting.mode() == MeetingMode.REMOTE ? "Online" : "In person"),
-        new Passage.Answer(
-            "Chair",
-            chaired.isEmpty() ? "Not recorded" : names(chaired.stream())));
+        new Passage.Answer("Format", meeting.mode() == MeetingMode.REMOTE ? "Online" : "In person"),
+        new Passage.Answer("Chair", chaired.isEmpty() ? "Not recorded" : names(chaired.stream())));
   }
 
   private List<Passage> attendance() {
@@ -122,7 +118,8 @@ record MinutesGenerator(
     says.add(
         rows.isEmpty()
             ? new Passage.Words("No attendance was recorded.")
-            : new Passage.Table("Attendance", List.of("Name", "Representing", "Attended as"), rows));
+            : new Passage.Table(
+                "Attendance", List.of("Name", "Representing", "Attended as"), rows));
     List<String> apologies =
         new Invitees(bodyFile, meeting)
             .all().stream()

@@ -135,7 +135,9 @@ record MinutesItemGenerator(MinutesGenerator of) {
         new Passage.Answer(
             words.title(),
             String.join("\n", words.says())
-                + (known.hasEffect() ? "" : "\nThis was reported afterwards and has not taken effect.")));
+                + (known.hasEffect()
+                    ? ""
+                    : "\nThis was reported afterwards and has not taken effect.")));
     for (FormattedAnswer answer : words.answers()) {
       says.add(new Passage.Answer(answer.label(), answer.answer()));
     }

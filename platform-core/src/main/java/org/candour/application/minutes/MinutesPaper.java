@@ -16,10 +16,15 @@ public final class MinutesPaper {
   public static GeneratedPaper of(MinutesView view) {
     List<Passage> passages = new ArrayList<>();
     passages.add(new Passage.Answer("Partnership", view.caller().framework().name()));
-    passages.add(new Passage.Words((view.state() == State.CONFIRMED ? "" : "Draft. ") + status(view)));
+    passages.add(
+        new Passage.Words((view.state() == State.CONFIRMED ? "" : "Draft. ") + status(view)));
     view.sent()
         .filter(sent -> sent.confirmed().isPresent())
-        .ifPresent(sent -> passages.add(new Passage.Answer("Audit trail reference", "Entry " + sent.place() + ", " + sent.hash())));
+        .ifPresent(
+            sent ->
+                passages.add(
+                    new Passage.Answer(
+                        "Audit trail reference", "Entry " + sent.place() + ", " + sent.hash())));
     if (view.leftOut() > 0) {
       passages.add(new Passage.Words(leftOut(view)));
     }
@@ -52,7 +57,13 @@ public final class MinutesPaper {
             .map(
                 sent ->
                     sent.confirmed()
-                        .map(at -> "Confirmed by " + sent.chair() + " on " + LondonTime.format(at) + ".")
+                        .map(
+                            at ->
+                                "Confirmed by "
+                                    + sent.chair()
+                                    + " on "
+                                    + LondonTime.format(at)
+                                    + ".")
                         .orElse("Waiting for " + sent.chair() + " to confirm."))
             .orElse("Not yet sent for confirmation.");
   }
@@ -61,6 +72,8 @@ public final class MinutesPaper {
   public static String leftOut(MinutesView view) {
     return (view.leftOut() == 1 ? "1 item is" : view.leftOut() + " items are")
         + " not shown because you "
-        + (view.undeclared().isEmpty() ? "do not have access." : "have not declared your interests.");
+        + (view.undeclared().isEmpty()
+            ? "do not have access."
+            : "have not declared your interests.");
   }
 }

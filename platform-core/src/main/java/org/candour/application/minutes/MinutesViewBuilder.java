@@ -198,22 +198,29 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
         awaitsCaller(sent, state),
         writes ? chairs(today) : List.of(),
         undeclared,
-        leftOut == 0 || (undeclared.isEmpty() && leftOut < today.meeting().items().size() && everyMemberHasAConflict(today)));
+        leftOut == 0
+            || (undeclared.isEmpty()
+                && leftOut < today.meeting().items().size()
+                && everyMemberHasAConflict(today)));
   }
 
   private List<String> undeclared(MinutesGenerator today) {
     return today.meeting().items().stream()
         .filter(item -> request.reads(item.caseId(), item.review()))
         .flatMap(item -> request.tx().cases().byId(request.partnership(), item.caseId()).stream())
-        .filter(row -> request.open(row).filter(opened -> !opened.undeclared().isEmpty()).isPresent())
+        .filter(
+            row -> request.open(row).filter(opened -> !opened.undeclared().isEmpty()).isPresent())
         .map(CaseRow::reference)
         .distinct()
         .toList();
   }
 
-  /** The minutes could then never be confirmed, so the chair confirms the items that they can read. */
+  /**
+   * The minutes could then never be confirmed, so the chair confirms the items that they can read.
+   */
   private boolean everyMemberHasAConflict(MinutesGenerator today) {
-    return !new MinutesConfirmers(today.bodyFile(), today.meeting()).anyWithoutConflict(request.now());
+    return !new MinutesConfirmers(today.bodyFile(), today.meeting())
+        .anyWithoutConflict(request.now());
   }
 
   /** A comment can be about any case on the agenda, so reading it needs access to all of them. */

@@ -28,12 +28,20 @@ public record PackCover(String title, String marking, String number, List<Passag
     List<Passage> says = new ArrayList<>();
     says.add(new Passage.Answer("Partnership", about.caller().framework().name()));
     if (!first) {
-      says.add(new Passage.Words("These papers were added or corrected after the last pack was created. They have their own page numbers."));
+      says.add(
+          new Passage.Words(
+              "These papers were added or corrected after the last pack was created. They have their own page numbers."));
     }
     says.addAll(about.about());
     says.add(new Passage.Answer("Created", LondonTime.format(pack.made()) + ", by " + by));
-    says.add(new Passage.Answer("Handling", "Do not forward this pack. Papers that you do not have access to are left blank in your copy."));
-    says.add(new Passage.Answer("If you use a screen reader", "Read the pack online, where you can open the attachments. In the PDF they are images without text."));
+    says.add(
+        new Passage.Answer(
+            "Handling",
+            "Do not forward this pack. Papers that you do not have access to are left blank in your copy."));
+    says.add(
+        new Passage.Answer(
+            "If you use a screen reader",
+            "Read the pack online, where you can open the attachments. In the PDF they are images without text."));
     return new PackCover(
         (first ? "Pack" : name(pack.number())) + " for " + about.title(),
         MARKING,

@@ -35,5 +35,6 @@ public record PackDispatch(
    *
    * @param obstacle why sending the pack will not complete it; empty if it will
    */
-  public record Task(String reference, String review, String step, String name, Optional<String> obstacle) {}
+  public record Task(
+      String reference, String review, String step, String name, Optional<String> obstacle) {}
 }

@@ -33,5 +33,6 @@ public record PackListView(
    *
    * @param pages the page count; 0 while the pack is being generated
    */
-  public record Line(int number, Instant made, String by, int pages, int parts, Optional<Instant> sent) {}
+  public record Line(
+      int number, Instant made, String by, int pages, int parts, Optional<Instant> sent) {}
 }

@@ -21,9 +21,17 @@ public record PackRow(
     int number,
     PersonId person,
     Instant made,
-    Optional<ByteString> laid, Optional<Instant> sent) {
+    Optional<ByteString> laid,
+    Optional<Instant> sent) {
   /** Creates a pack that has not been sent. */
-  public PackRow(String id, String subject, String about, int number, PersonId person, Instant made, Optional<ByteString> laid) {
+  public PackRow(
+      String id,
+      String subject,
+      String about,
+      int number,
+      PersonId person,
+      Instant made,
+      Optional<ByteString> laid) {
     this(id, subject, about, number, person, made, laid, Optional.empty());
   }
 

@@ -38,7 +38,8 @@ import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.validation.Authority;
 
 /** Sends a meeting's packs to its members, and completes the tasks that the policy ties to that. */
-record PackSender(RequestContext request, PackTarget.OfMeeting target, PackContent content, List<PackRow> packs) {
+record PackSender(
+    RequestContext request, PackTarget.OfMeeting target, PackContent content, List<PackRow> packs) {
   private MeetingView meeting() {
     return content.atMeeting().orElseThrow();
   }
@@ -65,10 +66,22 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackConte
         meeting(),
         PackStatus.of(packs),
         recipients().stream()
-            .map(person -> new PackDispatch.Recipient(person, meeting().names().getOrDefault(person.value(), person.value()), reachable.contains(person)))
+            .map(
+                person ->
+                    new PackDispatch.Recipient(
+                        person,
+                        meeting().names().getOrDefault(person.value(), person.value()),
+                        reachable.contains(person)))
             .toList(),
         tasks.stream()
-            .map(task -> new PackDispatch.Task(task.row().reference(), task.review(), task.status().step().id(), task.status().step().taskName(), task.obstacle()))
+            .map(
+                task ->
+                    new PackDispatch.Task(
+                        task.row().reference(),
+                        task.review(),
+                        task.status().step().id(),
+                        task.status().step().taskName(),
+                        task.obstacle()))
             .toList(),
         List.copyOf(questions.values()),
         PackService.newParts(content, packs).size());
@@ -83,43 +96,70 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackConte
     if (status.packs() == 0) {
       throw refused("There is no pack to send.", "Create the pack and wait until it is ready.");
     }
-    Set<String> asked = preview().questions().stream().map(question -> question.field().id()).collect(Collectors.toSet());
+    Set<String> asked =
+        preview().questions().stream()
+            .map(question -> question.field().id())
+            .collect(Collectors.toSet());
     if (status.sent().isEmpty() && !asked.containsAll(answers.keySet())) {
       throw new RollbackException(
-          new Outcome.Refused<>(List.of(Reason.input("answers", "Answer only the questions that sending this pack asks."))));
+          new Outcome.Refused<>(
+              List.of(
+                  Reason.input(
+                      "answers", "Answer only the questions that sending this pack asks."))));
     }
-    tasks().stream().filter(task -> task.obstacle().isEmpty()).forEach(task -> complete(change, task, answers));
+    tasks().stream()
+        .filter(task -> task.obstacle().isEmpty())
+        .forEach(task -> complete(change, task, answers));
     for (PackRow pack : packs.subList(0, status.packs())) {
-      request.tx().repository(PackRepository.class).markSent(request.partnership(), pack.id(), request.now());
+      request
+          .tx()
+          .repository(PackRepository.class)
+          .markSent(request.partnership(), pack.id(), request.now());
     }
     new PackNotifier(MailEnqueuer.of(request)).enqueue(recipients(), target, status.packs());
   }
 
   private static RollbackException refused(String message, String remedy) {
-    return new RollbackException(new Outcome.Refused<>(List.of(Reason.integrity("pack", message).withRemedy(remedy))));
+    return new RollbackException(
+        new Outcome.Refused<>(List.of(Reason.integrity("pack", message).withRemedy(remedy))));
   }
 
   /** A sender who does not own the task reports it on the owner's behalf. */
   private void complete(CommandContext change, PapersTask task, Map<String, Value> answers) {
     Map<String, Value> own = new HashMap<>(answers);
-    own.keySet().retainAll(questions(task).stream().map(question -> question.field().id()).toList());
+    own.keySet()
+        .retainAll(questions(task).stream().map(question -> question.field().id()).toList());
     Step step = task.status().step();
     PartnershipData.Loaded loaded = request.data().caseFile(task.row().id(), request.now());
-    Authority authority = Authority.at(request.now(), request.data().history(), request.data().appointments());
+    Authority authority =
+        Authority.at(request.now(), request.data().history(), request.data().appointments());
     boolean owns =
-        step.owner().isHeldBy(request.person(), authority.day(), authority.seats(request.caller().framework(), loaded.assessment().facts()));
+        step.owner()
+            .isHeldBy(
+                request.person(),
+                authority.day(),
+                authority.seats(request.caller().framework(), loaded.assessment().facts()));
     CommandOptions options =
-        new CommandOptions(owns ? EntryBasis.ACT : EntryBasis.REPORT, Optional.empty(), change.terms().why(), Optional.empty(), Optional.empty());
+        new CommandOptions(
+            owns ? EntryBasis.ACT : EntryBasis.REPORT,
+            Optional.empty(),
+            change.terms().why(),
+            Optional.empty(),
+            Optional.empty());
     new CaseCommandHandler(new CommandContext(request, options))
         .append(
             task.row(),
             loaded.journal(),
-            List.of(new ProgressEvent.StepDone(task.review(), step.id(), Optional.empty(), Optional.empty(), own)));
+            List.of(
+                new ProgressEvent.StepDone(
+                    task.review(), step.id(), Optional.empty(), Optional.empty(), own)));
   }
 
   private List<PathwayQuestion> questions(PapersTask task) {
     Facts facts = request.data().caseFile(task.row().id(), request.now()).assessment().facts();
-    return task.status().step().asks().stream().filter(question -> question.applies("", facts)).toList();
+    return task.status().step().asks().stream()
+        .filter(question -> question.applies("", facts))
+        .toList();
   }
 
   /** Returns the tasks in case id order, which keeps the lock order consistent. */
@@ -135,7 +175,12 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackConte
   private Stream<PapersTask> tasks(MeetingStatus.ItemStanding item) {
     CaseRow row = request.tx().cases().byId(request.partnership(), item.caseId()).orElseThrow();
     boolean inPack = isInPack(item);
-    return request.data().caseFile(row.id(), request.now()).assessment().review(item.review()).stream()
+    return request
+        .data()
+        .caseFile(row.id(), request.now())
+        .assessment()
+        .review(item.review())
+        .stream()
         .flatMap(review -> review.steps().stream())
         .filter(
             status ->
@@ -154,14 +199,17 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackConte
 
   private List<PersonId> recipients() {
     PartnershipData data = request.data();
-    PartnershipData.Journal journal = data.journal(JournalSubject.ofBody(target.body()), content.subject());
-    BodyFile bodyFile = data.bodyFile(target.body(), journal, Optional.of(target.meeting()), request.now());
+    PartnershipData.Journal journal =
+        data.journal(JournalSubject.ofBody(target.body()), content.subject());
+    BodyFile bodyFile =
+        data.bodyFile(target.body(), journal, Optional.of(target.meeting()), request.now());
     MeetingStatus whole = Engine.assess(bodyFile, target.meeting(), request.now()).orElseThrow();
     List<MeetingStatus.ItemStanding> items = whole.items().stream().filter(this::isInPack).toList();
     return new Invitees(bodyFile, whole)
         .people().stream()
             .filter(person -> !person.equals(request.person()))
-            .filter(person -> items.isEmpty() || items.stream().anyMatch(item -> reads(person, item)))
+            .filter(
+                person -> items.isEmpty() || items.stream().anyMatch(item -> reads(person, item)))
             .toList();
   }
 

@@ -86,7 +86,8 @@ public class PackService {
         row.made(),
         PackViewBuilder.creatorName(request, row),
         laid.map(PackLayout::pages).orElse(0),
-        laid.map(packLayout -> packLayout.slots().size()).orElse(0), row.sent());
+        laid.map(packLayout -> packLayout.slots().size()).orElse(0),
+        row.sent());
   }
 
   private static boolean mayCreate(RequestContext request) {
@@ -125,7 +126,8 @@ public class PackService {
     List<PackRow> before = rows(request, of, all);
     if (!mayCreate(request)) {
       return refused(
-          "Only the business unit can create a pack.", "Ask them to create it or to add late papers.");
+          "Only the business unit can create a pack.",
+          "Ask them to create it or to add late papers.");
     }
     Optional<PackRow> unfinished = before.stream().filter(row -> row.laid().isEmpty()).findFirst();
     Optional<String> excess = PackLimits.excess(newParts(all, before));
@@ -140,7 +142,8 @@ public class PackService {
       requestPdf(request, unfinished.get(), "");
     } else if (newParts(all, before).isEmpty()) {
       return refused(
-          "There are no new papers since the last pack was created.", "Try again when a return or file has been added.");
+          "There are no new papers since the last pack was created.",
+          "Try again when a return or file has been added.");
     } else {
       PackRow row =
           new PackRow(
@@ -174,7 +177,14 @@ public class PackService {
   /** Returns how far a meeting's papers have got. The caller has already opened the meeting. */
   public PackStatus status(TenantUser who, PackTarget.OfMeeting of) {
     return queries
-        .read(who, request -> PackStatus.of(request.tx().repository(PackRepository.class).of(request.partnership(), Ids.ofBody(of.body()), of.about())))
+        .read(
+            who,
+            request ->
+                PackStatus.of(
+                    request
+                        .tx()
+                        .repository(PackRepository.class)
+                        .of(request.partnership(), Ids.ofBody(of.body()), of.about())))
         .orElse(PackStatus.NONE);
   }
 
@@ -184,7 +194,11 @@ public class PackService {
   }
 
   /** Sends a meeting's finished packs to its members, and returns the state afterwards. */
-  public Outcome<PackDispatch> send(TenantUser who, PackTarget.OfMeeting of, PackCommand.SendPack command, CommandOptions options) {
+  public Outcome<PackDispatch> send(
+      TenantUser who,
+      PackTarget.OfMeeting of,
+      PackCommand.SendPack command,
+      CommandOptions options) {
     return runner.write(
         who,
         command,
@@ -194,14 +208,19 @@ public class PackService {
           sender(change.request(), of)
               .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("pack")))
               .send(change, command.answers());
-          return new CommandRunner.Written<>(sender(change.request(), of).orElseThrow().preview(), of.meeting());
+          return new CommandRunner.Written<>(
+              sender(change.request(), of).orElseThrow().preview(), of.meeting());
         },
-        meeting -> dispatch(who, of).<Outcome<PackDispatch>>map(Outcome.Done::new).orElseGet(() -> new Outcome.NotFound<>("pack")));
+        meeting ->
+            dispatch(who, of)
+                .<Outcome<PackDispatch>>map(Outcome.Done::new)
+                .orElseGet(() -> new Outcome.NotFound<>("pack")));
   }
 
   private static Optional<PackSender> sender(RequestContext request, PackTarget.OfMeeting of) {
     return request.caller().runs()
-        ? PackContent.of(request, of, request.now()).map(content -> new PackSender(request, of, content, rows(request, of, content)))
+        ? PackContent.of(request, of, request.now())
+            .map(content -> new PackSender(request, of, content, rows(request, of, content)))
         : Optional.empty();
   }
 

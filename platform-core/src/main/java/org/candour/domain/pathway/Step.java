@@ -189,7 +189,9 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
           tells,
           byReferral,
           involving,
-          false, StepLabels.NONE, Optional.empty());
+          false,
+          StepLabels.NONE,
+          Optional.empty());
     }
 
     /** Creates a duty that the referral does not complete and that involves no further agencies. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.journal.ActionEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.JournalEntry;
@@ -118,6 +119,22 @@ public record CaseVisibilityFilter(CaseFile caseFile, Assessment now, PersonId p
     Set<Long> all = new HashSet<>(some);
     all.addAll(others);
     return all;
+  }
+
+  /**
+   * The names of the subject and their family, without which a full reader cannot tell whether they
+   * have a conflict of interest. They are the only personal data shown before the declarations.
+   */
+  public List<String> namesForDeclaration() {
+    if (!reads(ReviewType.OF_CASE)) {
+      return List.of();
+    }
+    return Stream.concat(
+            CaseSubject.of(now.facts()).names().stream(),
+            Family.of(caseFile.journal(), now.knownAt()).relatives().stream()
+                .flatMap(relative -> relative.name().stream()))
+        .distinct()
+        .toList();
   }
 
   /** Whether the person is a full reader of a review. They may still have to make declarations. */

@@ -30,7 +30,7 @@ record DutyStatusReader(ReviewJournalIndex review, Register register) {
               return StepStatus.met(step, done, answer.orElse("done"), label(step, answer));
             })
         .or(() -> byReferral(step))
-.or(() -> byBooking(step));
+        .or(() -> byBooking(step));
   }
 
   /** Returns the agencies that owe an individual answer. */

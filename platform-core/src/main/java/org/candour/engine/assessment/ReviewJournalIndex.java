@@ -291,7 +291,9 @@ public final class ReviewJournalIndex {
 
   /** Returns the entry that first put a step on the agenda of a meeting that is not cancelled. */
   Optional<KnownEntry> firstBooking(String step) {
-    return of(step).stream().filter(k -> k.what() instanceof SittingPlanned && !isCalledOff(k)).findFirst();
+    return of(step).stream()
+        .filter(k -> k.what() instanceof SittingPlanned && !isCalledOff(k))
+        .findFirst();
   }
 
   /** Returns whether the entry schedules a meeting that was later cancelled. */

@@ -107,8 +107,8 @@ final class ObligationValidator {
   }
 
   /**
-   * Refuses a duplicate. A duty fulfilled by the referral or a booking may still be recorded separately, with
-   * the date on which it was done.
+   * Refuses a duplicate. A duty fulfilled by the referral or a booking may still be recorded
+   * separately, with the date on which it was done.
    */
   private static void requireNotYetRecorded(
       StepDone stepDone, StepStatus standing, CaseFile caseFile, ValidationResult judgement) {
@@ -125,8 +125,11 @@ final class ObligationValidator {
 
   private static boolean isImplied(StepStatus standing, CaseFile caseFile) {
     return caseFile.journal().stream()
-            .filter(e -> standing.place().filter(place -> place == e.place()).isPresent())
-            .anyMatch(e -> e.what() instanceof ReviewOpened || e.what() instanceof ProgressEvent.SittingPlanned);
+        .filter(e -> standing.place().filter(place -> place == e.place()).isPresent())
+        .anyMatch(
+            e ->
+                e.what() instanceof ReviewOpened
+                    || e.what() instanceof ProgressEvent.SittingPlanned);
   }
 
   private static void validateAnswer(

@@ -206,7 +206,8 @@ record OfferBuilder(
         && steps.stream()
             .filter(other -> !other.isDone())
             .map(StepStatus::step)
-            .filter(other -> other instanceof Step.Endorsement || other.owner() instanceof Owner.OfBody)
+            .filter(
+                other -> other instanceof Step.Endorsement || other.owner() instanceof Owner.OfBody)
             .noneMatch(other -> type.precedes(other.id(), step.id()));
   }
 

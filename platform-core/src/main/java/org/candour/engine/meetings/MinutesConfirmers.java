@@ -28,13 +28,17 @@ public record MinutesConfirmers(BodyFile bodyFile, MeetingStatus meeting) {
 
   /**
    * Returns the last chair. If no chair is recorded, or they no longer have a role, returns the
-   * members who attended. Anyone with a conflict of interest in a case on the agenda cannot read all
-   * the minutes, and is returned only if every other member has one too.
+   * members who attended. Anyone with a conflict of interest in a case on the agenda cannot read
+   * all the minutes, and is returned only if every other member has one too.
    */
   public List<PersonId> at(Instant moment) {
     Appointments held = bodyFile.appointments().at(moment);
     List<PersonId> chair =
-        chaired().stream().reduce((earlier, later) -> later).filter(person -> hasRole(held, person, moment)).stream().toList();
+        chaired().stream()
+            .reduce((earlier, later) -> later)
+            .filter(person -> hasRole(held, person, moment))
+            .stream()
+            .toList();
     List<PersonId> members =
         Stream.concat(meeting.present().stream(), meeting.left().stream())
             .filter(attendee -> attendee.as().seated())
@@ -55,7 +59,10 @@ public record MinutesConfirmers(BodyFile bodyFile, MeetingStatus meeting) {
 
   private List<PersonId> withoutConflict(List<PersonId> people) {
     return people.stream()
-        .filter(person -> bodyFile.cases().values().stream().noneMatch(summary -> summary.excluded().contains(person)))
+        .filter(
+            person ->
+                bodyFile.cases().values().stream()
+                    .noneMatch(summary -> summary.excluded().contains(person)))
         .toList();
   }
 

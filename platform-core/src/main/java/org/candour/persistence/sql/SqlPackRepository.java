@@ -56,7 +56,9 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
   public boolean markSent(PartnershipId partnership, String pack, Instant at) {
     return sql.update(
             "update pack set sent_at = ? where partnership = ? and id = ? and sent_at is null",
-            SqlTimestamps.forStorage(at), partnership.value(), pack)
+            SqlTimestamps.forStorage(at),
+            partnership.value(),
+            pack)
         > 0;
   }
 
@@ -150,7 +152,7 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
         new PersonId(row.getString("person")),
         row.getTimestamp("made_at").toInstant(),
         Optional.ofNullable(row.getBytes("laid")).map(ByteString::of),
-Optional.ofNullable(row.getTimestamp("sent_at")).map(Timestamp::toInstant));
+        Optional.ofNullable(row.getTimestamp("sent_at")).map(Timestamp::toInstant));
   }
 
   private static PackCopyRow copy(ResultSet row) throws SQLException {

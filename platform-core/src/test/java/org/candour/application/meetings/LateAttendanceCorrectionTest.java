@@ -72,8 +72,7 @@ class LateAttendanceCorrectionTest {
     Outcome<MeetingView> refused = decided.by("inspector", decided.report(10));
     assertEquals(
         List.of(
-            "This meeting has decided something that rests on who was there. What changes that"
-                + " afterwards is recorded by the business unit."),
+            "Only the business unit can change the attendance once a decision has been recorded."),
         ((Outcome.Refused<MeetingView>) refused).reasons().stream().map(r -> r.says()).toList());
     assertEquals(List.of(), decided.corrections());
     assertEquals(List.of(), decided.attentionItems());

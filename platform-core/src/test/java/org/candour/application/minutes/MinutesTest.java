@@ -1,5 +1,6 @@
 package org.candour.application.minutes;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -100,10 +101,10 @@ class MinutesTest {
         List.of(
             "director",
             "Case " + held.decided().reference(),
-            "Decided: ",
+            "Decision recorded: ",
             "3 for, 0 against",
             "It was serious.",
-            "None has been set.")) {
+            "To be confirmed")) {
       assertTrue(says.contains(expectedText), () -> expectedText + " in " + says);
     }
     assertEquals(State.NONE, held.seenBy("nurse").state());
@@ -197,6 +198,30 @@ class MinutesTest {
   }
 
   @Test
+  void go_to_another_member_if_the_chair_has_a_conflict_of_interest(TestStore db) {
+    Fixture held = Fixture.on(db);
+    held.sends();
+    done(
+        held.at()
+            .casework()
+            .access()
+            .execute(
+                held.at().who("director"),
+                held.decided().reference(),
+                new AccessCommand.DeclareConflict(new PersonId("director"), "A friend."),
+                CommandOptions.now()));
+    assertThat(held.seenBy("director").readEnough()).isFalse();
+    assertThat(held.answers("director", true, "")).isInstanceOf(Outcome.Refused.class);
+
+    done(held.answers("director", false, "I withdrew from the case."));
+    assertThat(held.seenBy("manager").chairs())
+        .extracting(MinutesView.Person::id)
+        .containsExactly("inspector", "nurse");
+    held.sends();
+    assertThat(done(held.answers("inspector", true, "")).state()).isEqualTo(State.CONFIRMED);
+  }
+
+  @Test
   void omit_what_the_reader_cannot_access(TestStore db) {
     Fixture held = Fixture.on(db);
     held.sends();
@@ -214,7 +239,7 @@ class MinutesTest {
     assertEquals(1, read.leftOut());
     assertFalse(text(read).contains(held.decided().reference()));
     assertFalse(text(read).contains("serious"));
-    assertTrue(text(read).contains("1 item is left out"));
+    assertTrue(text(read).contains("1 item is not shown"));
   }
 
   @Test

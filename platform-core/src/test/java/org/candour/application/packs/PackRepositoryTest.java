@@ -281,7 +281,7 @@ class PackRepositoryTest {
     assertEquals(before.parts(), later.seenBy("manager", 1).parts());
     PackView supplement = later.seenBy("manager", 2);
     assertEquals(List.of("Late.pdf"), supplement.parts().stream().map(Part::title).toList());
-    assertTrue(later.text("manager", 2, 1, 1).contains("Supplement 1, page 1 of"));
+    assertTrue(later.text("manager", 2, 1, 1).contains("Late papers 1, page 1 of"));
   }
 
   @Test
@@ -316,7 +316,7 @@ class PackRepositoryTest {
             .returns()
             .execute(later.who("officer"), ground.reference(), back, CommandOptions.now()));
     assertEquals(
-        List.of(new Passage.Words("This was taken back after the pack was made.")),
+        List.of(new Passage.Words("This was withdrawn after the pack was created.")),
         ground.later(3).part("nurse", "Return what you hold").passages());
   }
 

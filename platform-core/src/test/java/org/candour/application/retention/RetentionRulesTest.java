@@ -530,7 +530,7 @@ class RetentionRulesTest {
             .access()
             .execute(other, otherCase.reference(), conflict, CommandOptions.now()));
     assertEquals(
-        List.of("This meeting shows you no such item on its agenda."),
+        List.of("That item is not on the agenda, or you do not have access to it."),
         refused(
             then.casework()
                 .meetings()

@@ -101,7 +101,9 @@ final class StepParser {
         section.texts("tells").stream().map(new OwnerParser(known)::recipient).toList(),
         byReferral,
         involving(section, answers.stream().map(Option::id).collect(Collectors.toSet())),
-        needsManagerApproval(section, common.owner()), labels.labels(section), inReview ? meetingTask(section, common.owner()) : Optional.empty());
+        needsManagerApproval(section, common.owner()),
+        labels.labels(section),
+        inReview ? meetingTask(section, common.owner()) : Optional.empty());
   }
 
   /**
@@ -115,18 +117,24 @@ final class StepParser {
       return Optional.empty();
     }
     String key = booking.isPresent() ? BY_BOOKING : BY_PAPERS;
-    (booking.isPresent() ? List.of("answers", "asks", "must contain", BY_PAPERS) : List.of("answers"))
+    (booking.isPresent()
+            ? List.of("answers", "asks", "must contain", BY_PAPERS)
+            : List.of("answers"))
         .stream()
-        .filter(section::peek)
-        .forEach(other -> section.reportError(Kind.NOT_TOGETHER, key, other));
+            .filter(section::peek)
+            .forEach(other -> section.reportError(Kind.NOT_TOGETHER, key, other));
     if (owner instanceof Owner.ByAgency) {
       section.reportError(Kind.NOT_TOGETHER, key, "who: " + owner.name());
     }
     return booking.or(() -> papers);
   }
 
-  private Optional<MeetingTask> meetingTask(YamlSection section, String key, MeetingTask.Kind kind) {
-    return section.optionalText(key).map(steps::checkDecision).map(decision -> new MeetingTask(kind, decision));
+  private Optional<MeetingTask> meetingTask(
+      YamlSection section, String key, MeetingTask.Kind kind) {
+    return section
+        .optionalText(key)
+        .map(steps::checkDecision)
+        .map(decision -> new MeetingTask(kind, decision));
   }
 
   /** Parses the text of the notification email, which requires recipients under {@code tells}. */

@@ -186,9 +186,27 @@ final class StepChapterBuilder {
             .addStatement(rule, "When", "The referral is this. Nothing more has to be recorded.");
       }
       duty.completedBy(MeetingTask.Kind.BOOKING)
-          .ifPresent(decision -> clauses.forKey("done by booking").addStatement(rule, "When", "Booking the meeting for " + stepName(decision) + " completes this task."));
+          .ifPresent(
+              decision ->
+                  clauses
+                      .forKey("done by booking")
+                      .addStatement(
+                          rule,
+                          "When",
+                          "Booking the meeting for "
+                              + stepName(decision)
+                              + " completes this task."));
       duty.completedBy(MeetingTask.Kind.PAPERS)
-          .ifPresent(decision -> clauses.forKey("done by sending papers").addStatement(rule, "When", "Sending the pack of the meeting for " + stepName(decision) + " completes this task."));
+          .ifPresent(
+              decision ->
+                  clauses
+                      .forKey("done by sending papers")
+                      .addStatement(
+                          rule,
+                          "When",
+                          "Sending the pack of the meeting for "
+                              + stepName(decision)
+                              + " completes this task."));
       if (!duty.tells().isEmpty()) {
         clauses
             .forKey("tells")

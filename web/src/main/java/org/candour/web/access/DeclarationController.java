@@ -72,14 +72,32 @@ public class DeclarationController {
     FormData formData = new FormData(sent);
     Set<String> declared = Set.copyOf(formData.all(FIELD));
     Optional<PersonId> other = otherPerson(view);
-    if (declared.isEmpty() || !DeclarationPage.required(view, other).stream().allMatch(it -> declared.contains(it.id()))) {
-      return show(422, view, declared, List.of(FieldError.input(FIELD, "Confirm every statement, or declare a conflict of interest")), "");
+    if (declared.isEmpty()
+        || !DeclarationPage.required(view, other).stream()
+            .allMatch(it -> declared.contains(it.id()))) {
+      return show(
+          422,
+          view,
+          declared,
+          List.of(
+              FieldError.input(
+                  FIELD, "Confirm every statement, or declare a conflict of interest")),
+          "");
     }
-    AccessCommand command = new AccessCommand.Declare(other.orElse(caller.who().person()), declared);
+    AccessCommand command =
+        new AccessCommand.Declare(other.orElse(caller.who().person()), declared);
     return OutcomePage.of(
-        casework.access().execute(caller.who(), reference, command, CommandOptionFields.options(formData)),
+        casework
+            .access()
+            .execute(caller.who(), reference, command, CommandOptionFields.options(formData)),
         done -> PageResponses.redirectTo(returnUrl(view), FlashMessage.DECLARED),
-        (status, reasons) -> show(status, open(security), declared, reasons.stream().map(r -> FieldError.of(r, FIELD)).toList(), ""));
+        (status, reasons) ->
+            show(
+                status,
+                open(security),
+                declared,
+                reasons.stream().map(r -> FieldError.of(r, FIELD)).toList(),
+                ""));
   }
 
   private Optional<PersonId> otherPerson(CaseView view) {
@@ -93,10 +111,12 @@ public class DeclarationController {
   }
 
   private String returnUrl(CaseView view) {
-    return DeclarationLinks.returnPath(view.caller(), next).orElse(CaseHeader.url(view.caller(), view.reference()));
+    return DeclarationLinks.returnPath(view.caller(), next)
+        .orElse(CaseHeader.url(view.caller(), view.reference()));
   }
 
-  private Response show(int status, CaseView view, Set<String> ticked, List<FieldError> wrong, String banner) {
+  private Response show(
+      int status, CaseView view, Set<String> ticked, List<FieldError> wrong, String banner) {
     Optional<PersonId> other = otherPerson(view);
     if (DeclarationPage.required(view, other).isEmpty()) {
       return PageResponses.redirectTo(returnUrl(view));
@@ -104,8 +124,16 @@ public class DeclarationController {
     return pages.show(
         status,
         "access/declare.vm",
-        CaseHeader.subpage(view, "Declare any interests").withBanner(banner).failing(!wrong.isEmpty()),
-        DeclarationPage.of(view, other, returnUrl(view), ticked, wrong));
+        CaseHeader.subpage(view, "Declare any interests")
+            .withBanner(banner)
+            .failing(!wrong.isEmpty()),
+        DeclarationPage.of(
+            view,
+            casework.declarations().names(view.caller().who(), reference).orElse(List.of()),
+            other,
+            returnUrl(view),
+            ticked,
+            wrong));
   }
 
   private CaseView open(SecurityContext security) {

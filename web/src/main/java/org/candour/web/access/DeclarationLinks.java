@@ -14,7 +14,9 @@ public final class DeclarationLinks {
 
   /** Returns a link for each case that the caller has yet to declare for. */
   public static List<Link> forCases(Caller caller, List<String> references, String returnTo) {
-    return references.stream().map(reference -> Link.to(reference, url(caller, reference, returnTo))).toList();
+    return references.stream()
+        .map(reference -> Link.to(reference, url(caller, reference, returnTo)))
+        .toList();
   }
 
   /** Returns the URL of the caller's own declarations. */
@@ -23,7 +25,8 @@ public final class DeclarationLinks {
   }
 
   /** Returns the URL at which the business unit records another person's declarations. */
-  public static String onBehalfOf(Caller caller, PersonId person, String reference, String returnTo) {
+  public static String onBehalfOf(
+      Caller caller, PersonId person, String reference, String returnTo) {
     return url(caller, reference, returnTo) + "&person=" + Urls.encode(person.value());
   }
 
@@ -31,6 +34,10 @@ public final class DeclarationLinks {
   static Optional<String> returnPath(Caller caller, String next) {
     String partnership = Urls.of("p", caller.who().partnership().value());
     return Optional.of(next)
-        .filter(path -> path.length() < 500 && path.startsWith(partnership + "/") && path.matches("(/[A-Za-z0-9_-]+)+"));
+        .filter(
+            path ->
+                path.length() < 500
+                    && path.startsWith(partnership + "/")
+                    && path.matches("(/[A-Za-z0-9_-]+)+"));
   }
 }

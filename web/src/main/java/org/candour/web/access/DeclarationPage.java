@@ -19,12 +19,13 @@ import org.candour.web.form.FieldError;
  *
  * @param onBehalfOf the name of the person whose declarations the business unit records; empty for
  *     the user's own
- * @param reviews each review's type and referring agency, which is enough for the user to recognise
- *     a conflict of interest
+ * @param names the subject and their family; none for a user who is only asked for a return
+ * @param reviews the type and referring agency of each review
  */
 public record DeclarationPage(
     String caseTitle,
     String onBehalfOf,
+    List<String> names,
     List<String> reviews,
     String action,
     String conflict,
@@ -37,21 +38,35 @@ public record DeclarationPage(
 
   /** Returns the user's outstanding declarations, or all of them if they are another person's. */
   static List<CaseAccessRules.Declaration> required(CaseView view, Optional<PersonId> other) {
-    return other.isPresent() ? List.copyOf(view.caller().framework().access().declarations().values()) : view.toDeclare();
+    return other.isPresent()
+        ? List.copyOf(view.caller().framework().access().declarations().values())
+        : view.toDeclare();
   }
 
-  static DeclarationPage of(CaseView view, Optional<PersonId> other, String returnTo, Set<String> ticked, List<FieldError> wrong) {
+  static DeclarationPage of(
+      CaseView view,
+      List<String> names,
+      Optional<PersonId> other,
+      String returnTo,
+      Set<String> ticked,
+      List<FieldError> wrong) {
     Caller caller = view.caller();
     String address = CaseHeader.url(caller, view.reference());
     return new DeclarationPage(
         CaseHeader.name(view),
         other.map(person -> view.names().getOrDefault(person.value(), person.value())).orElse(""),
+        names,
         view.assessment().reviews().stream().map(r -> review(r, view)).toList(),
         other
             .map(person -> DeclarationLinks.onBehalfOf(caller, person, view.reference(), returnTo))
-            .orElse(returnTo.equals(address) ? address + "/declare" : DeclarationLinks.url(caller, view.reference(), returnTo)),
+            .orElse(
+                returnTo.equals(address)
+                    ? address + "/declare"
+                    : DeclarationLinks.url(caller, view.reference(), returnTo)),
         address + (other.isPresent() ? "/access" : "/conflict"),
-        required(view, other).stream().map(d -> new Item(d.id(), d.name(), ReasonView.of(d.rule()), ticked.contains(d.id()))).toList(),
+        required(view, other).stream()
+            .map(d -> new Item(d.id(), d.name(), ReasonView.of(d.rule()), ticked.contains(d.id())))
+            .toList(),
         FieldError.messageFor("declarations", wrong),
         UUID.randomUUID().toString(),
         ErrorSummary.of(wrong));

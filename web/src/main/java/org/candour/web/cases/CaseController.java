@@ -106,16 +106,6 @@ public class CaseController {
         partnership, reference, security, "known", "what is known", KnownFactsPage::of);
   }
 
-  /** Shows the meetings that have the case on their agenda. */
-  @GET
-  @Path("meetings")
-  public Response meetings(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @Context SecurityContext security) {
-    return showSubpage(partnership, reference, security, "meetings", "meetings", MeetingLine::of);
-  }
-
   /** Shows the administrative tasks of the case. */
   @GET
   @Path("manage")

@@ -33,10 +33,13 @@ public enum FlashMessage {
   AGREED("Your agreement has been recorded. It takes effect when enough members have agreed."),
   CALLED("The meeting has been booked."),
   PACK_SENT("The pack has been sent. Members will get an email with a link to it."),
-  PACK_SENT_TO_SOME("The pack has been sent, but members without an email address were not emailed. Tell them that it is ready."),
-  PACK_NOT_EMAILED("The pack is marked as sent, but no emails went out. Tell the members that it is ready."),
+  PACK_SENT_TO_SOME(
+      "The pack has been sent, but members without an email address were not emailed. Tell them that it is ready."),
+  PACK_NOT_EMAILED(
+      "The pack is marked as sent, but no emails went out. Tell the members that it is ready."),
   RESCHEDULED("The meeting has been rescheduled."),
   CANCELLED("The meeting has been cancelled."),
+  BOOKED("The meeting has been booked. The case is on the agenda."),
   LISTED("The case is on the agenda."),
   FACTS("The case details have been saved."),
   AGENCIES("The agencies have been asked."),

@@ -66,7 +66,9 @@ public class MailController {
             PageResponses.redirectTo(
                 MailPage.address(caller),
                 command.get() instanceof MailCommand.SendAgain
-                    ? email.isEnabled(caller) ? FlashMessage.SENT_AGAIN : FlashMessage.NOT_SENT_AGAIN
+                    ? email.isEnabled(caller)
+                        ? FlashMessage.SENT_AGAIN
+                        : FlashMessage.NOT_SENT_AGAIN
                     : FlashMessage.RECORDED),
         (status, reasons) ->
             show(

@@ -77,7 +77,7 @@ public class AgendaController {
         now ->
             PageResponses.redirectTo(
                 MeetingPage.address(now.caller(), filled.body(), now.standing().meeting()),
-                filled.isNewMeeting() ? FlashMessage.CALLED : FlashMessage.LISTED),
+                filled.isNewMeeting() ? FlashMessage.BOOKED : FlashMessage.LISTED),
         (status, reasons) -> showRefusal(status, security, formData, reasons));
   }
 

@@ -67,7 +67,8 @@ public record AgendaItemPanel(
     List<Pick> mayBeInvited,
     List<ChallengeView> challenges) {
 
-  static AgendaItemPanel of(ItemStanding item, MeetingView view, Caller caller, String address, Instant now) {
+  static AgendaItemPanel of(
+      ItemStanding item, MeetingView view, Caller caller, String address, Instant now) {
     QuorumVerdict quorum = item.quorum();
     Optional<MeetingView.CaseLabel> label = Optional.ofNullable(view.cases().get(item.caseId()));
     String reference = label.map(MeetingView.CaseLabel::reference).orElse("");
@@ -116,7 +117,10 @@ public record AgendaItemPanel(
   /** Until then the quorum cannot be judged, so it is not shown as a failure. */
   private static boolean isUnderWay(MeetingView view, ItemStanding item, Instant now) {
     MeetingStatus meeting = view.standing();
-    return !meeting.calledOff() && meeting.attended() && !now.isBefore(meeting.startsAt().start()) && item.concluded().isEmpty();
+    return !meeting.calledOff()
+        && meeting.attended()
+        && !now.isBefore(meeting.startsAt().start())
+        && item.concluded().isEmpty();
   }
 
   private static List<Pick> invited(ItemStanding item, MeetingView view, boolean are) {
@@ -148,7 +152,7 @@ public record AgendaItemPanel(
 
   /** Returns the outcome as display text, never as a framework id. */
   private static String outcome(String option, Optional<MeetingView.CaseLabel> label) {
-    
+
     return label.stream()
         .flatMap(l -> l.options().stream())
         .filter(o -> o.id().equals(option))

@@ -105,7 +105,7 @@ record MeetingChangeForm(Kind kind, MeetingView view, FormData said) {
     if (kind == Kind.CALL_OFF) {
       wrong.addAll(CommandOptionFields.checkLength(REASON, said));
       if (said.text(REASON).isEmpty()) {
-        wrong.add(FieldError.input(REASON, "Enter the reason for cancelling the meeting"));
+        wrong.add(FieldError.input(REASON, "Enter a reason for cancelling the meeting"));
       }
       return wrong;
     }

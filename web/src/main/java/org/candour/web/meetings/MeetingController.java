@@ -127,18 +127,23 @@ public class MeetingController {
     Optional<PersonId> person = formData.person(ChairPanel.FIELD);
     if (person.isEmpty()) {
       return showErrors(
-          422,
-          security,
-          formData,
-          List.of(FieldError.input(ChairPanel.FIELD, "Select the chair")));
+          422, security, formData, List.of(FieldError.input(ChairPanel.FIELD, "Select the chair")));
     }
     MeetingView view = open(security);
     List<String> undeclared = view.undeclaredCases(person.get());
     if (!undeclared.isEmpty()) {
       String name = view.names().getOrDefault(person.get().value(), "The chair");
       return showErrors(
-          422, security, formData,
-          List.of(FieldError.input(ChairPanel.FIELD, name + " must declare any interests in " + Sentence.and(undeclared) + " before taking the chair")));
+          422,
+          security,
+          formData,
+          List.of(
+              FieldError.input(
+                  ChairPanel.FIELD,
+                  name
+                      + " must declare any interests in "
+                      + Sentence.and(undeclared)
+                      + " before taking the chair")));
     }
     MeetingCommand command = new AttendanceCommand.TakeChair(person.get());
     CommandOptions terms = new AttendanceForm(view, formData).terms();
@@ -288,7 +293,12 @@ public class MeetingController {
                 meeting,
                 filled.command(),
                 CommandOptionFields.options(formData)),
-        after -> PageResponses.redirectTo(url(after.caller()), kind == MeetingChangeForm.Kind.MOVE ? FlashMessage.RESCHEDULED : FlashMessage.CANCELLED),
+        after ->
+            PageResponses.redirectTo(
+                url(after.caller()),
+                kind == MeetingChangeForm.Kind.MOVE
+                    ? FlashMessage.RESCHEDULED
+                    : FlashMessage.CANCELLED),
         (status, reasons) ->
             showChangeForm(
                 status,
@@ -325,7 +335,8 @@ public class MeetingController {
 
   private MeetingPage page(MeetingView view, FormData formData, List<FieldError> wrong) {
     PackStatus pack = packs.status(view.caller().who(), new PackTarget.OfMeeting(body, meeting));
-    return new MeetingPageFactory(view, view.caller(), formData).page(wrong, now.instant(), pack, emailWarning(view));
+    return new MeetingPageFactory(view, view.caller(), formData)
+        .page(wrong, now.instant(), pack, emailWarning(view));
   }
 
   private String emailWarning(MeetingView view) {
@@ -338,10 +349,17 @@ public class MeetingController {
     List<String> names =
         casework.mail().view(view.caller().who()).stream()
             .flatMap(mail -> mail.unreached().stream())
-            .filter(person -> view.expected().stream().anyMatch(invitee -> invitee.person().equals(person.person())))
+            .filter(
+                person ->
+                    view.expected().stream()
+                        .anyMatch(invitee -> invitee.person().equals(person.person())))
             .map(MailView.Unreached::name)
             .toList();
-    return names.isEmpty() ? "" : "We have no email address for " + Sentence.or(names) + ". Tell them yourself about this meeting and any changes.";
+    return names.isEmpty()
+        ? ""
+        : "We have no email address for "
+            + Sentence.or(names)
+            + ". Tell them yourself about this meeting and any changes.";
   }
 
   private String url(Caller caller) {

@@ -48,7 +48,11 @@ public class MeetingListController {
     return pages.show(
         "meetings/meetings.vm",
         Page.of(caller, MenuSection.MEETINGS, "Meetings"),
-        MeetingListPage.of(casework.lists().meetings(caller.who()), caller, now.instant(), !casework.meetings().bookableBodies(caller.who()).isEmpty()));
+        MeetingListPage.of(
+            casework.lists().meetings(caller.who()),
+            caller,
+            now.instant(),
+            !casework.meetings().bookableBodies(caller.who()).isEmpty()));
   }
 
   @GET
@@ -108,6 +112,7 @@ public class MeetingListController {
         Page.of(caller, MenuSection.MEETINGS, "Book a meeting")
             .withBreadcrumbs(Link.to("Meetings", list))
             .failing(!wrong.isEmpty()),
-        filled.page(wrong, filled.proposed(casework), casework.meetings().bookableBodies(caller.who())));
+        filled.page(
+            wrong, filled.proposed(casework), casework.meetings().bookableBodies(caller.who())));
   }
 }

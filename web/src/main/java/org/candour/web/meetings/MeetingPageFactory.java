@@ -54,12 +54,19 @@ record MeetingPageFactory(MeetingView view, Caller caller, FormData said) {
         view.files(),
         view.keeps() && !standing.calledOff() && !now.isBefore(standing.startsAt().start()),
         caller.runs(),
-        PapersPanel.of(view.keeps() || view.cases().values().stream().anyMatch(MeetingView.CaseLabel::opens) ? pack : PackStatus.NONE, caller, address),
+        PapersPanel.of(
+            view.keeps() || view.cases().values().stream().anyMatch(MeetingView.CaseLabel::opens)
+                ? pack
+                : PackStatus.NONE,
+            caller,
+            address),
         DeclarationLinks.forCases(caller, view.undeclaredCases(caller.who().person()), address),
         undeclared(address),
         emailWarning,
         RsvpPanel.of(view, said, wrong, now),
-        standing.items().stream().map(i -> AgendaItemPanel.of(i, view, caller, address, now)).toList(),
+        standing.items().stream()
+            .map(i -> AgendaItemPanel.of(i, view, caller, address, now))
+            .toList(),
         BodyPage.items(view.agenda()),
         BodyPage.url(caller, standing.body()),
         people(true),
@@ -82,7 +89,10 @@ record MeetingPageFactory(MeetingView view, Caller caller, FormData said) {
                             new MeetingPage.Undeclared(
                                 name(person),
                                 label.reference(),
-                                caller.runs() && !caller.closed() ? DeclarationLinks.onBehalfOf(caller, person, label.reference(), address) : "")))
+                                caller.runs() && !caller.closed()
+                                    ? DeclarationLinks.onBehalfOf(
+                                        caller, person, label.reference(), address)
+                                    : "")))
         .toList();
   }
 

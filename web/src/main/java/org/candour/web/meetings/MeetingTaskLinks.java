@@ -14,7 +14,10 @@ import org.candour.web.common.Urls;
 public final class MeetingTaskLinks {
   private MeetingTaskLinks() {}
 
-  /** Returns the page for the task, or empty if it is an ordinary one or the user cannot do it there. */
+  /**
+   * Returns the page for the task, or empty if it is an ordinary one or the user cannot do it
+   * there.
+   */
   public static Optional<String> url(CaseView view, String review, String step) {
     return view.assessment()
         .review(review)
@@ -23,7 +26,11 @@ public final class MeetingTaskLinks {
                 status
                     .step(step)
                     .filter(task -> !task.isDone())
-                    .flatMap(task -> task.step() instanceof Step.Obligation duty ? duty.meetingTask() : Optional.empty())
+                    .flatMap(
+                        task ->
+                            task.step() instanceof Step.Obligation duty
+                                ? duty.meetingTask()
+                                : Optional.empty())
                     .flatMap(task -> url(view, status, task)));
   }
 
@@ -35,9 +42,14 @@ public final class MeetingTaskLinks {
       return Optional.empty();
     }
     return view.meetings().stream()
-        .filter(meeting -> meeting.review().equals(review.review()) && meeting.step().equals(task.decision()))
+        .filter(
+            meeting ->
+                meeting.review().equals(review.review()) && meeting.step().equals(task.decision()))
         .max(Comparator.comparing(meeting -> meeting.startsAt().start()))
-        .map(meeting -> MeetingPage.address(view.caller(), meeting.body(), meeting.meeting()) + "/packs/send")
+        .map(
+            meeting ->
+                MeetingPage.address(view.caller(), meeting.body(), meeting.meeting())
+                    + "/packs/send")
         .or(() -> bookingUrl(view, review, task.decision()));
   }
 
@@ -45,9 +57,15 @@ public final class MeetingTaskLinks {
   public static Optional<String> bookingUrl(CaseView view, ReviewStatus review, String decision) {
     return review.offers().stream()
         .filter(offer -> offer.act() == Offer.Act.PLAN_MEETING && offer.step().equals(decision))
-        .filter(offer -> offer.open() && view.isTheirs(review.review(), offer) && !view.caller().closed())
+        .filter(
+            offer ->
+                offer.open() && view.isTheirs(review.review(), offer) && !view.caller().closed())
         .findFirst()
-        .map(offer -> CaseHeader.stepsUrl(CaseHeader.url(view.caller(), view.reference()), review.review()) + Urls.of(decision, "plan-meeting"));
+        .map(
+            offer ->
+                CaseHeader.stepsUrl(
+                        CaseHeader.url(view.caller(), view.reference()), review.review())
+                    + Urls.of(decision, "plan-meeting"));
   }
 
   /** Returns the page for recording that such a task was done outside the service. */

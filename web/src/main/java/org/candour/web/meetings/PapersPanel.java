@@ -15,15 +15,21 @@ public record PapersPanel(String status, Link next) {
     String packs = meetingUrl + "/packs";
     boolean prepares = caller.runs() && !caller.closed();
     if (pack.packs() == 0) {
-      return new PapersPanel("The pack has not been created yet.", prepares ? Link.to("Create the pack", packs) : Link.to("", ""));
+      return new PapersPanel(
+          "The pack has not been created yet.",
+          prepares ? Link.to("Create the pack", packs) : Link.to("", ""));
     }
     if (prepares && pack.sent().isEmpty()) {
       return new PapersPanel(
-          pack.packs() == 1 ? "The pack has not been sent to members yet." : "The latest papers have not been sent to members yet.",
+          pack.packs() == 1
+              ? "The pack has not been sent to members yet."
+              : "The latest papers have not been sent to members yet.",
           Link.to("Send the pack", packs + "/send"));
     }
     return new PapersPanel(
-        prepares ? "The pack was marked as sent on " + LondonTime.format(pack.sent().orElseThrow()) + "." : "The pack is ready.",
+        prepares
+            ? "The pack was marked as sent on " + LondonTime.format(pack.sent().orElseThrow()) + "."
+            : "The pack is ready.",
         Link.to("Read the pack", pack.packs() == 1 ? packs + "/1" : packs));
   }
 }

@@ -86,7 +86,12 @@ public record RsvpPanel(
   private static String summary(List<Invitee> invitees) {
     long noReply = invitees.stream().filter(invitee -> invitee.said().isEmpty()).count();
     long apologies = invitees.stream().filter(Invitee::apologises).count();
-    return (invitees.size() - noReply - apologies) + " attending, " + apologies + " sent apologies, " + noReply + " yet to reply.";
+    return (invitees.size() - noReply - apologies)
+        + " attending, "
+        + apologies
+        + " sent apologies, "
+        + noReply
+        + " yet to reply.";
   }
 
   private static Row row(MeetingView view, Invitee invitee) {
@@ -116,7 +121,8 @@ public record RsvpPanel(
                 : Optional.of(FieldError.input(PERSON, "Select the person who has replied")),
             Set.of("yes", "no").contains(formData.text(COMES))
                 ? Optional.<FieldError>empty()
-                : Optional.of(FieldError.input(COMES, "Select yes if attending, or no to send apologies")))
+                : Optional.of(
+                    FieldError.input(COMES, "Select yes if attending, or no to send apologies")))
         .flatMap(Optional::stream)
         .toList();
   }

@@ -40,10 +40,12 @@ record ScheduleMeetingForm(FormData said, Caller caller) {
         when.map(w -> casework.meetings().dateWarnings(caller.who(), w.day())).orElse(List.of()));
   }
 
-  ScheduleMeetingPage page(List<FieldError> wrong, MeetingDateWarnings proposed, Set<String> bookable) {
+  ScheduleMeetingPage page(
+      List<FieldError> wrong, MeetingDateWarnings proposed, Set<String> bookable) {
     return new ScheduleMeetingPage(
         caller.framework().bodies().values().stream()
-            .map(c -> c.body()).filter(b -> bookable.contains(b.id()))
+            .map(c -> c.body())
+            .filter(b -> bookable.contains(b.id()))
             .map(b -> new Pick(b.id(), b.name(), said.is("body", b.id())))
             .toList(),
         FieldError.messageFor("body", wrong),

@@ -89,7 +89,7 @@ public record MinutesPage(
         view.state().name().toLowerCase(Locale.ROOT),
         view.back(),
         view.leftOut() == 0 ? "" : MinutesPaper.leftOut(view),
-DeclarationLinks.forCases(view.caller(), view.undeclared(), address),
+        DeclarationLinks.forCases(view.caller(), view.undeclared(), address),
         view.parts().stream().map(part -> part(part, view, address)).toList(),
         view.writes(),
         view.confirms(),

@@ -80,7 +80,9 @@ public abstract class AbstractPacksController {
             "packs/pack.vm",
             layout.page().withBanner(FlashMessage.textFor(done)),
             PackPage.of(view, layout, progress, isUnsent(view, layout)))
- : PageResponses.redirectTo(DeclarationLinks.url(view.caller(), layout.declareFirst(), layout.address() + "/" + number));
+        : PageResponses.redirectTo(
+            DeclarationLinks.url(
+                view.caller(), layout.declareFirst(), layout.address() + "/" + number));
   }
 
   private boolean isUnsent(PackView view, PackPageLayout layout) {
@@ -121,7 +123,8 @@ public abstract class AbstractPacksController {
         PackPageLayout.of(view.caller(), view.of(), view.inCase(), view.atMeeting(), "Packs");
     return layout.declareFirst().isEmpty()
         ? pages.show(status, "packs/packs.vm", layout.page(), PacksPage.of(view, layout, refusals))
-        : PageResponses.redirectTo(DeclarationLinks.url(view.caller(), layout.declareFirst(), layout.address()));
+        : PageResponses.redirectTo(
+            DeclarationLinks.url(view.caller(), layout.declareFirst(), layout.address()));
   }
 
   private static PackPageLayout layout(PackView view) {

@@ -70,27 +70,43 @@ public class MeetingPacksController extends AbstractPacksController {
     }
     // Sending is idempotent, so a double submission needs no key.
     return OutcomePage.of(
-        packs.send(dispatch.meeting().caller().who(), target(), new PackCommand.SendPack(answers.values()), CommandOptions.now()),
+        packs.send(
+            dispatch.meeting().caller().who(),
+            target(),
+            new PackCommand.SendPack(answers.values()),
+            CommandOptions.now()),
         sent -> {
           SendPackPage page = sendPage(sent, formData, List.of());
           return PageResponses.redirectTo(page.meetingUrl(), page.confirmation());
         },
-        (status, reasons) -> showSendForm(status, dispatch, formData, reasons.stream().map(reason -> fieldError(reason, dispatch)).toList()));
+        (status, reasons) ->
+            showSendForm(
+                status,
+                dispatch,
+                formData,
+                reasons.stream().map(reason -> fieldError(reason, dispatch)).toList()));
   }
 
   private static FieldError fieldError(Reason reason, PackDispatch dispatch) {
     return FieldError.of(
         reason,
-        reason.field()
-            .filter(field -> dispatch.questions().stream().anyMatch(ask -> ask.field().id().equals(field)))
+        reason
+            .field()
+            .filter(
+                field ->
+                    dispatch.questions().stream().anyMatch(ask -> ask.field().id().equals(field)))
             .map(field -> FormAnswers.ANSWER + field)
             .orElse(""));
   }
 
-  private Response showSendForm(int status, PackDispatch dispatch, FormData formData, List<FieldError> wrong) {
+  private Response showSendForm(
+      int status, PackDispatch dispatch, FormData formData, List<FieldError> wrong) {
     MeetingView view = dispatch.meeting();
     return pages.show(
-        status, "packs/send.vm", MeetingPage.subpage(view.caller(), view, "Send the pack").failing(!wrong.isEmpty()), sendPage(dispatch, formData, wrong));
+        status,
+        "packs/send.vm",
+        MeetingPage.subpage(view.caller(), view, "Send the pack").failing(!wrong.isEmpty()),
+        sendPage(dispatch, formData, wrong));
   }
 
   private SendPackPage sendPage(PackDispatch dispatch, FormData formData, List<FieldError> wrong) {
@@ -98,6 +114,8 @@ public class MeetingPacksController extends AbstractPacksController {
   }
 
   private PackDispatch dispatch(SecurityContext security) {
-    return packs.dispatch(PageCallerResolver.tenantUser(partnership, security), target()).orElseThrow(NotFoundException::new);
+    return packs
+        .dispatch(PageCallerResolver.tenantUser(partnership, security), target())
+        .orElseThrow(NotFoundException::new);
   }
 }

@@ -111,7 +111,8 @@ public record PackPage(
         view.file().flatMap(Progress::failure).map(PackFailure::message).orElse(""),
         progressOnly,
         unsent,
-        DeclarationLinks.forCases(view.caller(), frame.undeclared(), frame.address() + "/" + view.number()),
+        DeclarationLinks.forCases(
+            view.caller(), frame.undeclared(), frame.address() + "/" + view.number()),
         blocks(view.cover().says(), List.of(), 0, number),
         sections);
   }

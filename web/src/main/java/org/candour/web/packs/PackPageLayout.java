@@ -21,7 +21,13 @@ import org.candour.web.meetings.MeetingPage;
  * @param undeclared the references of the cases whose papers wait for the user's declarations
  * @param canSend whether the user may send the pack to the members of a meeting
  */
-record PackPageLayout(Page page, String address, String above, String declareFirst, List<String> undeclared, boolean canSend) {
+record PackPageLayout(
+    Page page,
+    String address,
+    String above,
+    String declareFirst,
+    List<String> undeclared,
+    boolean canSend) {
   static PackPageLayout of(
       Caller caller,
       PackTarget of,
@@ -34,7 +40,9 @@ record PackPageLayout(Page page, String address, String above, String declareFir
       List<String> undeclared = meeting.undeclaredCases(caller.who().person());
       // With other cases to read, the page opens and links to the declarations instead.
       boolean nothingToRead =
-          !undeclared.isEmpty() && undeclared.size() == meeting.cases().values().stream().filter(MeetingView.CaseLabel::opens).count();
+          !undeclared.isEmpty()
+              && undeclared.size()
+                  == meeting.cases().values().stream().filter(MeetingView.CaseLabel::opens).count();
       return new PackPageLayout(
           MeetingPage.subpage(caller, meeting, title),
           above + "/packs",
@@ -49,6 +57,8 @@ record PackPageLayout(Page page, String address, String above, String declareFir
         CaseHeader.subpage(view, title),
         above + Urls.of("reviews", ((PackTarget.OfReview) of).review(), "packs"),
         above,
-        view.toDeclare().isEmpty() ? "" : view.reference(), List.of(), false);
+        view.toDeclare().isEmpty() ? "" : view.reference(),
+        List.of(),
+        false);
   }
 }

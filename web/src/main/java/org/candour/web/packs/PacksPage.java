@@ -36,7 +36,8 @@ public record PacksPage(
         view.fresh(),
         view.makes(),
         view.packs().stream().anyMatch(pack -> pack.pages() == 0),
-        frame.canSend() && view.packs().stream().anyMatch(pack -> pack.pages() > 0 && pack.sent().isEmpty()),
+        frame.canSend()
+            && view.packs().stream().anyMatch(pack -> pack.pages() > 0 && pack.sent().isEmpty()),
         ReasonView.of(against));
   }
 
@@ -48,7 +49,9 @@ public record PacksPage(
             + "Created "
             + LondonTime.format(pack.made())
             + ", by "
-            + pack.by() + "." + pack.sent().map(at -> " Sent " + LondonTime.format(at) + ".").orElse(""));
+            + pack.by()
+            + "."
+            + pack.sent().map(at -> " Sent " + LondonTime.format(at) + ".").orElse(""));
   }
 
   static String name(int number) {

@@ -49,13 +49,17 @@ public record SendPackPage(
    */
   public record Task(String name, Link inCase, String obstacle, String manualUrl) {}
 
-  static SendPackPage of(PackDispatch dispatch, boolean emailEnabled, FormData formData, List<FieldError> wrong) {
+  static SendPackPage of(
+      PackDispatch dispatch, boolean emailEnabled, FormData formData, List<FieldError> wrong) {
     Caller caller = dispatch.meeting().caller();
     MeetingStatus meeting = dispatch.meeting().standing();
     String meetingUrl = MeetingPage.address(caller, meeting.body(), meeting.meeting());
     Map<Boolean, List<String>> byEmail =
         dispatch.recipients().stream()
-            .collect(Collectors.partitioningBy(to -> emailEnabled && to.hasEmail(), Collectors.mapping(PackDispatch.Recipient::name, Collectors.toList())));
+            .collect(
+                Collectors.partitioningBy(
+                    to -> emailEnabled && to.hasEmail(),
+                    Collectors.mapping(PackDispatch.Recipient::name, Collectors.toList())));
     return new SendPackPage(
         meeting.bodyName() + ", " + meeting.startsAt().words(),
         meetingUrl,
@@ -69,7 +73,15 @@ public record SendPackPage(
         byEmail.getOrDefault(false, List.of()),
         dispatch.tasks().stream().map(task -> task(task, caller)).toList(),
         dispatch.questions().stream()
-            .map(ask -> Question.of(FormAnswers.ANSWER + ask.field().id(), ask.field(), ask.rule(), false, formData, wrong))
+            .map(
+                ask ->
+                    Question.of(
+                        FormAnswers.ANSWER + ask.field().id(),
+                        ask.field(),
+                        ask.rule(),
+                        false,
+                        formData,
+                        wrong))
             .toList(),
         ErrorSummary.of(wrong));
   }

@@ -70,10 +70,6 @@ class CasePageFactoryTest {
     String page = TestPageRenderer.page("cases/known.vm", CaseHeader.subpage(view, "Known"), known);
     assertTrue(known.facts().size() > 3, page);
     assertEquals(!known.reviews().isEmpty(), page.contains("How the tests stand"), page);
-    String meetings =
-        TestPageRenderer.page(
-            "cases/meetings.vm", CaseHeader.subpage(view, "Meetings"), MeetingLine.of(view));
-    assertEquals(view.meetings().isEmpty(), meetings.contains("on no agenda yet"), meetings);
   }
 
   @ParameterizedTest

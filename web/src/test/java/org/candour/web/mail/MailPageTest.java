@@ -59,20 +59,20 @@ class MailPageTest {
                 List.of(new Unreached(ANN, "Ann"))),
             true);
     assertTrue(html.contains("Ann &lt;b&gt; Carter"), html);
-    assertTrue(html.contains("the address may be wrong"), html);
+    assertTrue(html.contains("The address may be wrong"), html);
     assertEquals(2, html.split("Send again", -1).length, "what is tried by itself has no button");
-    assertTrue(html.contains("Next try: 16 March 2026 at 10:01am"), html);
+    assertTrue(html.contains("Next attempt: 16 March 2026 at 10:01am"), html);
     assertTrue(html.contains("/cases/NS-2026-0001"), html);
-    assertFalse(html.contains("This service sends no mail"), html);
-    assertTrue(html.contains("It goes to candour@example.org"), "what comes back later");
+    assertFalse(html.contains("Email is not set up here"), html);
+    assertTrue(html.contains("go back to candour@example.org"), "what comes back later");
   }
 
   @Test
   void shows_when_mail_is_off_or_no_recipient_has_an_address() {
     String html = html(new MailView(Optional.empty(), false, false, List.of(), List.of()), false);
-    assertTrue(html.contains("This service sends no mail"), html);
-    assertTrue(html.contains("No work email address of yours is known"), html);
-    assertFalse(html.contains("What did not go out"), html);
+    assertTrue(html.contains("Email is not set up here"), html);
+    assertTrue(html.contains("We do not have your work email address"), html);
+    assertFalse(html.contains("Undelivered emails"), html);
   }
 
   private static Optional<MailCommand> sent(String name, String value) {

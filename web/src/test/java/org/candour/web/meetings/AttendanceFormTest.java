@@ -53,10 +53,11 @@ class AttendanceFormTest {
     Candidate who = view.maySit().get(0);
     AttendanceForm nowhere = submitted(view, who, "moon", "");
     assertEquals(
-        List.of("Choose whether " + who.name() + " is there, and where"), messages(nowhere));
+        List.of("Select whether " + who.name() + " is in the room, online or absent"),
+        messages(nowhere));
     assertEquals(List.of(), nowhere.changes());
     assertEquals(
-        List.of("Choose what " + who.name() + " is there as"),
+        List.of("Select how " + who.name() + " is attending"),
         messages(submitted(view, who, "room", "KING")));
     assertEquals(List.of(), messages(submitted(view, who, "room", "")));
   }

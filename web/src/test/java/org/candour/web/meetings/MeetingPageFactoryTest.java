@@ -1,5 +1,6 @@
 package org.candour.web.meetings;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -56,7 +57,7 @@ class MeetingPageFactoryTest {
           TestPageRenderer.page(
               "meetings/meeting.vm", MeetingPage.layout(scenes.caller(), view), page);
       assertTrue(html.contains("Who is in the chair?"), html);
-      assertTrue(html.contains("Nobody is recorded as chairing."), html);
+      assertTrue(html.contains("No chair has been recorded."), html);
       assertTrue(html.contains(page.items().get(0).chair().replace("'", "&#39;")), html);
       boolean asked = view.standing().items().get(0).underChair().isPresent();
       assertEquals(asked, page.items().get(0).underChair().size() == 1);
@@ -81,6 +82,39 @@ class MeetingPageFactoryTest {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void are_not_red_before_the_meeting_starts(CasePageFixture scenes) {
+    for (Step.Decision step : scenes.advance().decidedByBodies()) {
+      MeetingView view = scenes.meeting(step);
+      MeetingPage page =
+          new MeetingPageFactory(view, scenes.caller(), FormData.empty())
+              .page(
+                  List.of(),
+                  view.standing().startsAt().start().minusSeconds(60),
+                  PackStatus.NONE,
+                  "");
+      assertThat(
+              TestPageRenderer.page(
+                  "meetings/meeting.vm", MeetingPage.layout(scenes.caller(), view), page))
+          .contains("app-quorum--silent")
+          .doesNotContain("app-quorum--short", "app-blocked");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void offer_to_book_a_rapid_review_meeting_on_day_1(CasePageFixture scenes) {
+    CaseView view = scenes.view();
+    CaseMeetingsPage page = CaseMeetingsPage.of(view, link -> PackStatus.NONE);
+    String html =
+        TestPageRenderer.page("meetings/case.vm", CaseHeader.subpage(view, "Meetings"), page);
+    assertThat(page.bookings()).allSatisfy(booking -> assertThat(html).contains(booking.href()));
+    if (view.assessment().reviews().get(0).type().concept().toString().contains("rapid review")) {
+      assertThat(page.bookings()).hasSize(1);
+    }
+  }
+
   private static MeetingView challenged(MeetingView meetingView) {
     MeetingView.CaseLabel label = meetingView.cases().get("case");
     Challenge challenge =
@@ -99,7 +133,8 @@ class MeetingPageFactoryTest {
                 label.options(),
                 label.stepName(),
                 true,
-                List.of(challenge), List.of())),
+                List.of(challenge),
+                List.of())),
         meetingView.names(),
         meetingView.history(),
         meetingView.tag(),
@@ -121,9 +156,9 @@ class MeetingPageFactoryTest {
       String html =
           TestPageRenderer.page(
               "meetings/agenda.vm",
-              CaseHeader.subpage(view, "Set the meeting"),
+              CaseHeader.subpage(view, "Book the meeting"),
               form.page(form.errors()));
-      assertTrue(html.contains("Enter when the meeting starts"), html);
+      assertTrue(html.contains("Enter the date and time of the meeting"), html);
     }
   }
 
@@ -138,7 +173,9 @@ class MeetingPageFactoryTest {
             List.of(
                 new ListRows.MeetingRow("b", "Body", "m1", soon, 1, Optional.of("Christmas Day")),
                 new ListRows.MeetingRow("b", "Body", "m2", gone, 0, Optional.empty())),
-            scenes.caller(), CasePageFixture.NOW, true);
+            scenes.caller(),
+            CasePageFixture.NOW,
+            true);
     assertEquals(1, list.ahead().size());
     String shown = TestPageRenderer.page("meetings/meetings.vm", frame, list);
     assertTrue(shown.contains("In the last month"));
@@ -151,7 +188,7 @@ class MeetingPageFactoryTest {
             "meetings/call.vm",
             frame.failing(true),
             form.page(wrong, MeetingDateWarnings.of(Optional.empty(), List.of()), Set.of()));
-    assertTrue(html.contains("Choose who meets"), html);
+    assertTrue(html.contains("Select the group that is meeting"), html);
   }
 
   @Test

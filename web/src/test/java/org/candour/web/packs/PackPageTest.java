@@ -49,7 +49,8 @@ class PackPageTest {
             file);
     PackPageLayout frame =
         PackPageLayout.of(view.caller(), OF, view.inCase(), view.atMeeting(), "The pack");
-    return TestPageRenderer.page("packs/pack.vm", frame.page(), PackPage.of(view, frame, true, false));
+    return TestPageRenderer.page(
+        "packs/pack.vm", frame.page(), PackPage.of(view, frame, true, false));
   }
 
   private static Part part(Place place, boolean shown, Passage... passages) {
@@ -87,9 +88,9 @@ class PackPageTest {
     assertTrue(page.contains("\">Page 4</p>"), page);
     assertTrue(page.contains("<span class=\"app-sub\">Page 5</span>2"), page);
     assertFalse(page.contains(">Page 3<"), "the part says it");
-    assertTrue(page.contains("Not shown to you"), page);
-    assertTrue(page.contains("Download as a PDF, 7 pages"), page);
-    assertTrue(page.contains("Supplement 1 is new"), page);
+    assertTrue(page.contains("Paper not available"), page);
+    assertTrue(page.contains("Download the PDF, 7 pages"), page);
+    assertTrue(page.contains("See Late papers 1"), page);
     assertTrue(page.contains("Ask &lt;i&gt; why."), page);
     assertFalse(page.contains("<b>"), page);
   }
@@ -102,11 +103,11 @@ class PackPageTest {
         .contains("/packs/1?progress=true\">Check progress");
     Progress failed = new Progress(State.FAILED, 0, 0, 0, Optional.of(PackFailure.STORAGE));
     assertThat(page(0, Optional.of(failed)))
-        .contains(PackFailure.STORAGE.message(), "Begin again")
+        .contains(PackFailure.STORAGE.message(), "Try again")
         .doesNotContain("<progress");
     assertThat(page(3, Optional.of(failed)))
-        .contains(PackFailure.STORAGE.message(), "Make the PDF");
-    assertTrue(page(3, Optional.empty()).contains("Make the PDF, 3 pages"));
+        .contains(PackFailure.STORAGE.message(), "Create the PDF");
+    assertTrue(page(3, Optional.empty()).contains("Create the PDF, 3 pages"));
   }
 
   @Test
@@ -127,8 +128,8 @@ class PackPageTest {
     String page =
         TestPageRenderer.page(
             "packs/packs.vm", frame.page(), PacksPage.of(view, frame, List.of(why)));
-    assertTrue(page.contains("12 pages. Put together 14 January 2026"), page);
-    assertTrue(page.contains("Make a supplement"), page);
+    assertTrue(page.contains("12 pages. Created 14 January 2026"), page);
+    assertTrue(page.contains("Add late papers"), page);
     assertTrue(page.contains("Nothing has come."), page);
     assertFalse(page.contains("<b>"), page);
   }

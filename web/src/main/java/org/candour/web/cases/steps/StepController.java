@@ -80,7 +80,8 @@ public class StepController {
       @QueryParam("manual") boolean manual,
       @Context SecurityContext security) {
     CaseView view = open(security);
-    Optional<String> elsewhere = act.equals(DO) && !manual ? MeetingTaskLinks.url(view, review, step) : Optional.empty();
+    Optional<String> elsewhere =
+        act.equals(DO) && !manual ? MeetingTaskLinks.url(view, review, step) : Optional.empty();
     if (elsewhere.isPresent()) {
       return PageResponses.redirectTo(elsewhere.get());
     }
@@ -88,7 +89,9 @@ public class StepController {
     chosen.putSingle("option", option);
     return option.isEmpty() && !asked.isEmpty()
         ? show(
-            422, view, new FormData(chosen),
+            422,
+            view,
+            new FormData(chosen),
             List.of(FieldError.input("option", "Choose one of the answers")))
         : show(200, view, new FormData(chosen), List.of());
   }

@@ -47,6 +47,8 @@ public class BodyController {
         "meetings/bodies/body.vm",
         BodyPage.layout(caller, BodyPage.name(view)).withBanner(FlashMessage.textFor(done)),
         BodyPage.of(view, caller, now.instant())
-            .forUser(casework.meetings().attendance(caller.who(), body), casework.meetings().bookableBodies(caller.who()).contains(body)));
+            .forUser(
+                casework.meetings().attendance(caller.who(), body),
+                casework.meetings().bookableBodies(caller.who()).contains(body)));
   }
 }

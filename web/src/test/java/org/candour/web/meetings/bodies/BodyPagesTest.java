@@ -181,7 +181,7 @@ class BodyPagesTest {
         new MeetingEvent.MeetingCalled(
             "m1", new AtInstant(NOW.plusSeconds(86_400)), MeetingMode.IN_ROOM));
 
-    assertTrue(page(MANAGER).contains("Set for a day in time"));
+    assertTrue(page(MANAGER).contains("Booked in time"));
   }
 
   @Test
@@ -266,7 +266,7 @@ class BodyPagesTest {
                 "key",
                 ErrorSummary.of(List.of())));
 
-    assertTrue(html.contains("Take this entry back?"), html);
+    assertTrue(html.contains("Withdraw this entry?"), html);
     assertTrue(html.contains("14 April 2026 at 11am"), html);
   }
 }

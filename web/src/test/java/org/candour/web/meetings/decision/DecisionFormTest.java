@@ -24,7 +24,8 @@ class DecisionFormTest {
   void go_from_the_options_to_the_questions_to_the_check(CasePageFixture scenes) {
     for (Step.Decision step : scenes.advance().decidedByBodies()) {
       MeetingView meeting = scenes.meeting(step);
-      assertTrue(render("choose.vm", scenes, meeting, "", List.of()).contains("What is decided?"));
+      assertTrue(
+          render("choose.vm", scenes, meeting, "", List.of()).contains("What is the decision?"));
       for (var option : step.options()) {
         DecisionForm form = form(scenes, meeting, option.id());
         String asked = render("answer.vm", scenes, meeting, option.id(), form.errors());
@@ -34,7 +35,8 @@ class DecisionFormTest {
         assertFalse(check.contains("name=\"stage\" value=\"check\""), check);
       }
       assertTrue(
-          render("disagree.vm", scenes, meeting, "", List.of()).contains("What is not agreed"));
+          render("disagree.vm", scenes, meeting, "", List.of())
+              .contains("What do members disagree about"));
     }
   }
 

@@ -1,0 +1,50 @@
+package org.candour.web.meetings;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import org.candour.application.cases.CaseView;
+import org.candour.application.packs.PackService;
+import org.candour.application.packs.PackTarget;
+import org.candour.application.request.Caller;
+import org.candour.web.access.DeclarationLinks;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+
+/** The Meetings tab of a case. */
+@Path("p/{partnership}/cases/{reference}/meetings")
+@Controller
+@RequestScoped
+public class CaseMeetingsController {
+  @Inject PackService packs;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @GET
+  public Response show(
+      @PathParam("partnership") String partnership,
+      @PathParam("reference") String reference,
+      @Context SecurityContext security) {
+    CaseView view = callers.openCase(partnership, reference, security);
+    Caller caller = view.caller();
+    if (!view.toDeclare().isEmpty()) {
+      return PageResponses.redirectTo(
+          DeclarationLinks.url(
+              caller, view.reference(), CaseHeader.url(caller, view.reference()) + "/meetings"));
+    }
+    return pages.show(
+        "meetings/case.vm",
+        CaseHeader.subpage(view, view.title() + ": meetings"),
+        CaseMeetingsPage.of(
+            view,
+            link ->
+                packs.status(caller.who(), new PackTarget.OfMeeting(link.body(), link.meeting()))));
+  }
+}
