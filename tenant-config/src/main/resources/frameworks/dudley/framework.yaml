@@ -11,6 +11,7 @@ changes: >-
   Fourth version. Questions, guidance and rules are reworded in plain English. Each step has a name for the task and a name for its
   completion. An agency can again confirm that its attached individual management review is complete, instead of answering each section. A
   draft report without its overview or summary is recorded and flagged rather than refused.
+  Scoping returns can list key events, and chronologies say whether the person was seen.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020
@@ -389,6 +390,12 @@ reviews:
             cites: Framework, Securing of records
             level: warn
           records-keeper: { name: Who is your nominated representative for access to the records?, takes: short text, for: return, rule: DU-L-03 }
+          key-events:
+            name: Key events
+            hint: Add only the significant contacts. They are merged with those of the other agencies. A full chronology is not needed.
+            takes: chronology
+            for: return
+            columns: { day: Date, event: What happened, meaning: Response or outcome, comment: Your agency's comment, subject-seen: "Was the child seen?", key-event: "Is this a key event?" }
         limits:
           - rule: DU-H-03
             says: Agencies return the template within 5 working days.
@@ -1047,7 +1054,7 @@ reviews:
             cites: Framework, Process
             level: refuse
             assumed: Each section can be entered on the form or included in an attached review.
-          imr-chronology: { name: Chronology of your agency's involvement, takes: chronology, or none: Covered in the attached review, unless answered: format-kept, rule: DU-L-08 }
+          imr-chronology: { name: Chronology of your agency's involvement, takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the adult seen?", key-event: "Is this a key event?" }, or none: Covered in the attached review, unless answered: format-kept, rule: DU-L-08 }
           records-reviewed: { name: What do your records show?, takes: text, or none: Covered in the attached review, unless answered: format-kept, rule: DU-L-08 }
           people-interviewed: { name: "Who was interviewed, and what did they say?", takes: text, or none: Covered in the attached review, unless answered: format-kept, rule: DU-L-08 }
           format-kept:

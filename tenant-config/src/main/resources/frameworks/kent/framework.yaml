@@ -7,6 +7,7 @@ in force from: 2020-03-09
 changes: >-
   Fourth version. Questions, guidance and rules are reworded in plain English, and each step has a name for the task and a name for its
   completion.
+  Agency summaries can list key events, which are merged into one chronology.
 
 documents:
   Framework: KSCMP Practice Improvement Framework, 2020
@@ -307,6 +308,12 @@ reviews:
           summary-learning: { name: "What learning have you identified, either new or repeated from previous reviews?", takes: text, for: summary, rule: KE-L-02 }
           summary-action: { name: What action has your agency already taken?, takes: text, for: summary, rule: KE-L-02 }
           summary-recommendations: { name: What further action do you recommend?, takes: text, for: summary, rule: KE-L-02 }
+          key-events:
+            name: Key events
+            hint: Add only the significant contacts. They are merged with those of the other agencies. A full chronology is not needed.
+            takes: chronology
+            for: summary
+            columns: { day: Date, event: What happened, meaning: Response or outcome, comment: Your agency's comment, subject-seen: "Was the child seen?", key-event: "Is this a key event?" }
           died:
             for: death-forms
             must be: yes

@@ -8,6 +8,7 @@ in force from: 2024-10-01
 changes: >-
   Fourth version. Questions, guidance and rules are reworded in plain English, and each step has a name for the task and a name for its
   completion.
+  Chronologies say whether the person was seen and mark key events.
 
 documents:
   Handbook: MK Together Partnership Handbook, October 2024
@@ -829,7 +830,7 @@ reviews:
         also carries: [MK-L-05]
         asks:
           what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files such as an individual management review, or do both.", takes: text, for: return }
-          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, for: return }
+          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the child seen?", key-event: "Is this a key event?" }, for: return }
         limits:
           - rule: MK-H-05
             says: Agency information is collated within 10 working days of the referral.
@@ -1332,7 +1333,7 @@ reviews:
         reminders: { rule: MK-L-02, rungs: [{ working days before: 2 }, { working days after: 1, tells: review-group, of the agency that owes it: yes }] }
         asks:
           what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files such as an individual management review, or do both.", takes: text, for: return }
-          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, for: return }
+          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the adult seen?", key-event: "Is this a key event?" }, for: return }
         set by case: The policy does not set a deadline.
         day set by: mk-together-team
       facilitate: { duty: Rapid review facilitated with the panel, task: Facilitate the rapid review with the panel, done: Rapid review facilitated, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }] }
@@ -1619,7 +1620,7 @@ reviews:
         reminders: { rule: MK-L-02, rungs: [{ working days before: 2 }, { working days after: 1, tells: review-group, of the agency that owes it: yes }] }
         asks:
           what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files such as an individual management review, or do both.", takes: text, for: return }
-          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, for: return }
+          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the person seen?", key-event: "Is this a key event?" }, for: return }
         set by case: The policy does not set a deadline.
         day set by: mk-together-team
       facilitate: { duty: Rapid review facilitated with the panel, task: Facilitate the rapid review with the panel, done: Rapid review facilitated, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }] }
@@ -1943,7 +1944,7 @@ reviews:
         reminders: { rule: MK-L-02, rungs: [{ working days before: 2 }, { working days after: 1, tells: review-group, of the agency that owes it: yes }] }
         asks:
           what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files such as an individual management review, or do both.", takes: text, for: return }
-          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, for: return }
+          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the person seen?", key-event: "Is this a key event?" }, for: return }
         set by case: The policy does not set a deadline.
         day set by: mk-together-team
       desktop-exercise: { duty: Desktop exercise held, task: Hold the desktop exercise, done: Desktop exercise held, event: the desktop exercise was held, who: review-group, after: [referral-to-members], rule: MK-G-12 }

@@ -8,6 +8,7 @@ in force from: 2014-04-15
 changes: >-
   Fourth version. Questions, guidance and rules are reworded in plain English, and each step has a name for the task and a name for its
   completion.
+  Chronologies say whether the child was seen and mark key events.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
@@ -639,7 +640,7 @@ reviews:
             for: chronology
             rule: ST-L-02
             takes: chronology
-            columns: { day: Date, event: What happened, source: Where it is recorded }
+            columns: { day: Date, event: What happened, source: Where it is recorded, meaning: Response or outcome, subject-seen: "Was the child seen?", key-event: "Is this a key event?" }
         limits:
           - rule: ST-H-03
             says: The deadline for chronologies is set when the review dates are circulated.

@@ -498,6 +498,33 @@ class ApiIT {
   }
 
   @Test
+  void the_family_is_given_at_referral_and_changed_by_the_business_unit() {
+    String referral =
+        "{'type': 'child-rapid-review', 'agency': 'mkcc', 'facts': {'subject': 'child', 'subject-name': 'Isla Thornbury', 'abuse': 'known', 'died': true},"
+            + " 'answers': {'reason': 'A fall.'}, 'subject': {'sex': 'female'},"
+            + " 'relatives': [{'details': {'name': 'Gemma Thornbury', 'relationship': 'mother'}}]}";
+    String url =
+        MK
+            + "/cases/"
+            + team.post(MK + "/cases", referral)
+                .expectStatus(201)
+                .body()
+                .path("reference")
+                .asText();
+    String partner =
+        "{'do': 'add-relative', 'details': {'relationship': 'partner', 'related-to': 'relative-1', 'born': '1997'}}";
+
+    scrutineer.post(url + "/entries", partner).expectStatus(403);
+    team.post(url + "/entries", partner).expectStatus(200);
+    team.post(url + "/entries", partner.replace("relative-1", "relative-9")).expectStatus(422);
+    team.post(url + "/entries", partner.replace("'partner'", "'pal'")).expectStatus(400);
+
+    JsonNode family = team.get(url + "/family", "Family").body();
+    assertEquals("Mother’s partner", family.at("/relatives/1/relationship").asText());
+    assertTrue(team.get(url + "/chronology", "MergedChronology").body().path("events").isEmpty());
+  }
+
+  @Test
   void a_scrutineer_writes_nothing_in_a_case_but_notes_and_the_business_unit_answers_a_challenge() {
     String of = MK + "/cases/MK-2026-0002/entries";
     String challenge =

@@ -81,6 +81,7 @@ public record BrowserUser(Page page, String partnership) {
   public void answersTheRest() {
     page.locator("input[type=radio][name^='answer-'][id]").all().stream()
         .filter(r -> r.getAttribute("id").equals(r.getAttribute("name")))
+        .filter(r -> r.locator("xpath=ancestor::details[not(@open)]").count() == 0)
         .filter(r -> page.locator("[name='" + r.getAttribute("name") + "']:checked").count() == 0)
         .forEach(r -> r.check(FORCED));
     page.locator("textarea[name^='answer-'], input[type=text][name^='answer-']").all().stream()

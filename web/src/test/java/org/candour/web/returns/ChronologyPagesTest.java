@@ -158,4 +158,22 @@ class ChronologyPagesTest {
     return TestPageRenderer.page(
         "returns/sheet.vm", CaseHeader.subpage(page.view().inCase(), "Chronology"), page);
   }
+
+  @Test
+  void carry_yes_and_no_columns_through_an_import() {
+    Field asked =
+        Chronology.field(
+            "chronology",
+            "What?",
+            Optional.empty(),
+            Optional.empty(),
+            Map.of(Chronology.SEEN, "Seen?"));
+    List<Map<String, Value>> entries =
+        List.of(
+            Map.of(Chronology.SEEN, new Value.YesNo(true)),
+            Map.of(Chronology.SEEN, new Value.YesNo(false)));
+
+    assertEquals(
+        entries, ChronologyImportCodec.decode(asked, ChronologyImportCodec.encode(asked, entries)));
+  }
 }

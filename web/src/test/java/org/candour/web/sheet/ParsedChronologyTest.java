@@ -147,6 +147,25 @@ class ParsedChronologyTest {
   }
 
   @Test
+  void reads_whether_the_child_was_seen_and_key_events() throws Exception {
+    Map<String, String> columns =
+        Map.of(
+            Chronology.SEEN, "Was the child seen?", Chronology.KEY_EVENT, "Is this a key event?");
+    Field asked =
+        Chronology.field("chronology", "What?", Optional.empty(), Optional.empty(), columns);
+    ByteString file =
+        ByteString.utf8(
+            "Date,Event,Child seen,Key event\n1/1/26,A visit,Y,no\n2/1/26,A call,,\n3/1/26,A letter,maybe,\n");
+
+    ParsedChronology read = ParsedChronology.of(SpreadsheetReader.read(file), asked, TODAY);
+
+    assertEquals(new Value.YesNo(true), read.entries().get(0).get(Chronology.SEEN));
+    assertEquals(new Value.YesNo(false), read.entries().get(0).get(Chronology.KEY_EVENT));
+    assertEquals(
+        List.of("C4"), read.wrong().stream().map(ParsedChronology.CellError::cell).toList());
+  }
+
+  @Test
   void says_what_is_wrong_cell_by_cell() throws UnreadableSpreadsheetException {
     ParsedChronology read =
         read(
