@@ -7227,6 +7227,75 @@ components:
           type: array
           description: "What is prohibited in this review for this case, and by which rule."
           items: { $ref: "#/components/schemas/Reason" }
+        progress:
+          allOf: [{ $ref: "#/components/schemas/Progress" }]
+          description: "Omitted unless the caller reads the review in full."
+    Progress:
+      type: object
+      description: A review's progress, as the case page shows it.
+      required: [stages]
+      additionalProperties: false
+      properties:
+        stages:
+          type: array
+          description: "The stages in order. Empty if the review has none."
+          items: { $ref: "#/components/schemas/ProgressStage" }
+        outcome: { $ref: "#/components/schemas/ProgressOutcome" }
+        clock: { $ref: "#/components/schemas/ProgressClock" }
+        nextTask: { $ref: "#/components/schemas/ProgressTask" }
+    ProgressStage:
+      type: object
+      required: [name, state, steps]
+      additionalProperties: false
+      properties:
+        name: { type: string }
+        state: { type: string, enum: [completed, current, in-progress, not-started, not-needed] }
+        steps: { type: array, items: { type: string } }
+    ProgressOutcome:
+      type: object
+      description: The decision on what follows the referral.
+      required: [step, option, label, decided, awaiting]
+      additionalProperties: false
+      properties:
+        step: { type: string }
+        option: { type: string }
+        label: { type: string }
+        decided: { $ref: "#/components/schemas/When" }
+        awaiting: { type: array, description: The endorsements that have yet to be given., items: { type: string } }
+    ProgressClock:
+      type: object
+      description: The statutory clock that is running.
+      required: [caption, headline, unit, length, position, start, due, passed, deadline, milestones]
+      additionalProperties: false
+      properties:
+        caption: { type: string }
+        headline: { type: string, description: "For example: Working day 9 of 15." }
+        unit: { type: string, enum: [working-day, day, month] }
+        length: { type: integer, description: The number of units from the start to the due date. }
+        position: { type: integer, description: The unit that today falls in. It exceeds `length` after the due date. }
+        start: { type: string, format: date }
+        due: { type: string, format: date }
+        passed: { type: boolean }
+        deadline: { $ref: "#/components/schemas/Due" }
+        milestones: { type: array, items: { $ref: "#/components/schemas/ProgressMilestone" } }
+    ProgressMilestone:
+      type: object
+      required: [step, label, day, done]
+      additionalProperties: false
+      properties:
+        step: { type: string }
+        label: { type: string }
+        day: { type: string, format: date, description: "The step's planned date, or else its due date." }
+        done: { type: boolean }
+    ProgressTask:
+      type: object
+      description: "The most urgent step that can be done now, whoever owes it."
+      required: [step, name]
+      additionalProperties: false
+      properties:
+        step: { type: string }
+        name: { type: string }
+        due: { type: string, format: date }
     Closed:
       type: object
       description: "The step that ended a review, and its outcome. It may be the last step; if a step is open again, the review continues."
@@ -7266,15 +7335,20 @@ components:
         parts: { type: array, items: { $ref: "#/components/schemas/Finding" } }
     Step:
       type: object
-      required: [step, name, kind, rule, owner, state, waitsFor, due, byAgency]
+      required: [step, name, taskName, doneName, kind, rule, owner, state, noLongerNeeded, waitsFor, due, byAgency]
       additionalProperties: false
       properties:
         step: { type: string }
         name: { type: string }
+        taskName: { type: string, description: The name to show while the step is to be done. }
+        doneName: { type: string, description: The name to show once it is completed. }
         kind: { type: string, enum: [obligation, decision, endorsement] }
         rule: { $ref: "#/components/schemas/Rule" }
         owner: { $ref: "#/components/schemas/Owes" }
         state: { type: string, enum: [waits, open, met, not-asked, returned, with-ladder] }
+        noLongerNeeded:
+          type: boolean
+          description: "Whether a decision overtook the step. Its state is then `not-asked`, but it can still be recorded."
         waitsFor: { type: array, items: { $ref: "#/components/schemas/Reason" } }
         due: { type: array, items: { $ref: "#/components/schemas/Due" } }
         outcome: { $ref: "#/components/schemas/StepOutcome" }

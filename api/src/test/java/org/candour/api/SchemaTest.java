@@ -1,5 +1,6 @@
 package org.candour.api;
 
+import org.candour.api.cases.ProgressResponse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -202,6 +203,12 @@ class SchemaTest {
           Map.entry("ReviewType", ReviewResponse.TypeResponse.class),
           Map.entry("Test", ReviewResponse.TestResponse.class),
           Map.entry("Finding", FindingResponse.class),
+          Map.entry("Progress", ProgressResponse.class),
+          Map.entry("ProgressStage", ProgressResponse.StageResponse.class),
+          Map.entry("ProgressOutcome", ProgressResponse.DecisionResponse.class),
+          Map.entry("ProgressClock", ProgressResponse.ClockResponse.class),
+          Map.entry("ProgressMilestone", ProgressResponse.MilestoneResponse.class),
+          Map.entry("ProgressTask", ProgressResponse.NextTaskResponse.class),
           Map.entry("Step", StepResponse.class),
           Map.entry("StepOutcome", StepResponse.OutcomeResponse.class),
           Map.entry("Owes", DueResponse.Owes.class),

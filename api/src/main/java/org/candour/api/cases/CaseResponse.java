@@ -140,7 +140,7 @@ public record CaseResponse(
         now.knownAt(),
         now.about(),
         FactResponse.all(view.framework(), now.facts()),
-        now.reviews().stream().map(ReviewResponse::of).toList(),
+        now.reviews().stream().map(review -> ReviewResponse.of(review, view)).toList(),
         now.itself().map(ItselfResponse::of),
         DueResponse.all(now.open()),
         now.findings().stream()

@@ -1,5 +1,7 @@
 package org.candour.api.cases;
 
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.application.cases.CaseView;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.problem.ReasonResponse;
@@ -19,6 +21,7 @@ import org.candour.engine.assessment.ReviewStatus;
  * @param agency the referring agency
  * @param closed what ended the review, which may simply be its last step
  * @param prohibits what is prohibited in this review for such a case
+ * @param progress its stage, outcome and clock; empty unless the caller reads it in full
  */
 public record ReviewResponse(
     String review,
@@ -30,7 +33,8 @@ public record ReviewResponse(
     List<StepResponse> steps,
     List<OfferResponse> next,
     Optional<ClosedResponse> closed,
-    List<ReasonResponse> prohibits) {
+    List<ReasonResponse> prohibits,
+    Optional<ProgressResponse> progress) {
 
   /** The step that ended a review, and its outcome. */
   public record ClosedResponse(String step, String outcome, EventTime when, RuleResponse rule) {
@@ -58,7 +62,7 @@ public record ReviewResponse(
     }
   }
 
-  public static ReviewResponse of(ReviewStatus review) {
+  public static ReviewResponse of(ReviewStatus review, CaseView view) {
     return new ReviewResponse(
         review.review(),
         new TypeResponse(
@@ -70,6 +74,9 @@ public record ReviewResponse(
         review.steps().stream().map(StepResponse::of).toList(),
         review.offers().stream().map(OfferResponse::of).toList(),
         review.ended().map(ClosedResponse::of),
-        ReasonResponse.all(review.prohibited()));
+        ReasonResponse.all(review.prohibited()),
+        view.reads(review.review()) && view.toDeclare().isEmpty()
+            ? Optional.of(ProgressResponse.of(ReviewProgress.of(review, view.assessment().about())))
+            : Optional.empty());
   }
 }

@@ -14,6 +14,7 @@ import org.candour.engine.assessment.StepStatus;
  * A review step and its status.
  *
  * @param kind {@code obligation}, {@code decision} or {@code endorsement}
+ * @param noLongerNeeded whether a decision overtook it; its state is then {@code not-asked}
  * @param waitsFor why it cannot start yet
  * @param outcome its outcome
  * @param place the sequence number of the entry that completed it
@@ -24,10 +25,13 @@ import org.candour.engine.assessment.StepStatus;
 public record StepResponse(
     String step,
     String name,
+    String taskName,
+    String doneName,
     Class<? extends Step> kind,
     RuleResponse rule,
     DueResponse.Owes owner,
     StepStatus.State state,
+    boolean noLongerNeeded,
     List<ReasonResponse> waitsFor,
     List<DueResponse> due,
     Optional<OutcomeResponse> outcome,
@@ -45,10 +49,13 @@ public record StepResponse(
     return new StepResponse(
         step.id(),
         step.name(),
+        step.taskName(),
+        step.doneName(),
         step.getClass(),
         RuleResponse.of(step.rule()),
         new DueResponse.Owes(step.owner().code(), step.owner().name()),
         standing.state(),
+        standing.overtaken(),
         ReasonResponse.all(standing.waitsFor()),
         DueResponse.all(standing.due()),
         standing.outcome().map(id -> new OutcomeResponse(id, standing.outcomeLabel().orElse(id))),

@@ -121,7 +121,7 @@ class AccessIT extends BrowserTest {
     assertTrue(isMentioned(v, aCase));
     v.signInAs("Tom Ferris");
     page.navigate(aCase + "/access");
-    v.press("Answers for it no longer");
+    v.press("Remove access");
     v.signInAs("Karen Shaw");
     v.assertNotFound(aCase);
   }
@@ -144,7 +144,7 @@ class AccessIT extends BrowserTest {
     assertAccessible(page);
     screenshot(page, "conflict");
     page.locator("#reason").fill("The man is my uncle.");
-    v.press("Declare it and close the case to me");
+    v.press("Declare the conflict and withdraw");
     v.assertShows("You can no longer see this case");
     assertFalse(isMentioned(v, aCase, meeting, "/p/mk-together/work?whose=all"));
     assertEquals(before - 1, openCases(v));
@@ -156,7 +156,7 @@ class AccessIT extends BrowserTest {
     page.navigate(aCase);
     page.locator("a:has-text('See who may open this case')").click();
     v.assertShows("Susan Bright");
-    v.assertShows("Closed to, because of a conflict of interest");
+    v.assertShows("People excluded by a conflict of interest");
     assertAccessible(page);
     screenshot(page, "who-may-open");
     v.arrive(meeting, "susan-bright", "david-oyelaran");
@@ -181,7 +181,7 @@ class AccessIT extends BrowserTest {
       v.open("/ask-access");
       page.locator("#reference").fill(asked);
       v.press("Ask the business unit");
-      v.assertShows("Enter why you need to open the case");
+      v.assertShows("Enter why you need access to the case");
       assertAccessible(page);
       page.locator("#reason").fill("We are looking into his neighbour.");
       v.press("Ask the business unit");
@@ -194,11 +194,11 @@ class AccessIT extends BrowserTest {
     v.open("/work");
     page.locator("a:has-text('asks to open case " + reference(aCase) + "')").click();
     v.assertShows("We are looking into his neighbour.");
-    v.press("Let them open it");
-    v.assertShows("Enter the last day on which they may open the case");
+    v.press("Give access");
+    v.assertShows("Enter the date on which their access should end");
     screenshot(page, "requests");
     v.date("until-karen-shaw", LocalDate.now(java.time.ZoneId.of("Europe/London")));
-    v.press("Let them open it");
+    v.press("Give access");
     v.assertShows("Access granted until");
     v.signInAs("Karen Shaw");
     assertEquals(200, page.navigate(aCase).status());

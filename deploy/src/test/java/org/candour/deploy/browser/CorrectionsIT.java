@@ -42,7 +42,7 @@ class CorrectionsIT extends BrowserTest {
     page.navigate(aCase + "/history");
     correct(page, "Referred").click();
     v.press("Continue");
-    v.assertShows("Choose one thing");
+    v.assertShows("Select what to correct");
     v.answer("field", "safeguarding-lead");
     assertAccessible(page);
     screenshot(page, "correct-choose");

@@ -135,7 +135,7 @@ class ScrutinyIT extends BrowserTest {
     String sample = page.url().replaceAll("\\?.*", "");
     List<String> drawn = page.locator(CASES).allInnerTexts();
     page.navigate(page.locator(CASES).first().getAttribute("href") + "/conflict");
-    v.press("Declare it and close the case to me");
+    v.press("Declare the conflict and withdraw");
     assertEquals(200, page.navigate(sample).status());
     v.assertShows("Not available to you");
     v.assertShows("they could reveal a case that you cannot see");

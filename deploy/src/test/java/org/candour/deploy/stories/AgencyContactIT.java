@@ -112,7 +112,7 @@ class AgencyContactIT extends AbstractUserStory {
   private static void letsAColleagueWrite(StoryUser tom) {
     tom.follows("let them open the case");
     tom.answers("person", "karen-shaw");
-    tom.presses("Let them open the case");
+    tom.presses("Add colleague");
     tom.reads("Access to this case has been updated");
   }
 

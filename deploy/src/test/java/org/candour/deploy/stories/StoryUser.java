@@ -134,7 +134,7 @@ final class StoryUser {
 
   /** Finds a step among all steps of the current case and starts this act on it. */
   void takesUp(String step, String act) {
-    follows("All steps");
+    follows("All tasks");
     String task = ".app-tasks a[href$='/steps/" + step + "/" + act + "']";
     navigates(() -> page.locator(task).first().click());
   }

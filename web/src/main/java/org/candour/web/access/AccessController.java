@@ -110,7 +110,7 @@ public class AccessController {
     return pages.show(
         status,
         "access/access.vm",
-        CaseHeader.subpage(caller, view.reference(), view.title(), "Who may open this case")
+        CaseHeader.subpage(caller, view.reference(), view.title(), "Who can see this case")
             .withBanner(banner)
             .failing(!errors.isEmpty()),
         AccessPage.of(view, CaseHeader.url(caller, view.reference()), formData, errors));

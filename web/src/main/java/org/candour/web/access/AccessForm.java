@@ -52,7 +52,7 @@ record AccessForm(String action, FormData said) {
       last.wrong().ifPresent(w -> wrong.add(FieldError.input(untilField(), "The last day " + w)));
       if (last.when().isEmpty() && last.wrong().isEmpty()) {
         wrong.add(
-            FieldError.input(untilField(), "Enter the last day on which they may open the case"));
+            FieldError.input(untilField(), "Enter the date on which their access should end"));
       }
     }
     return wrong;

@@ -57,11 +57,11 @@ public class AccessRequestController {
     List<FieldError> wrong =
         new ArrayList<>(CommandOptionFields.checkLength(AccessRequestPage.REASON, formData));
     if (formData.text(AccessRequestPage.REASON).isEmpty()) {
-      wrong.add(FieldError.input(AccessRequestPage.REASON, "Enter why you need to open the case"));
+      wrong.add(FieldError.input(AccessRequestPage.REASON, "Enter why you need access to the case"));
     }
     if (formData.text(AccessRequestPage.REFERENCE).isEmpty()) {
       wrong.add(
-          0, FieldError.input(AccessRequestPage.REFERENCE, "Enter the reference of the case"));
+          0, FieldError.input(AccessRequestPage.REFERENCE, "Enter the case reference"));
     }
     if (!wrong.isEmpty()) {
       return show(422, caller, formData, wrong);
@@ -91,7 +91,7 @@ public class AccessRequestController {
     return pages.show(
         status,
         "access/ask.vm",
-        Page.of(caller, MenuSection.CASES, "Ask to open a case")
+        Page.of(caller, MenuSection.CASES, "Request access to a case")
             .withBreadcrumbs(Link.to("Cases", caseListUrl(caller)))
             .failing(!wrong.isEmpty()),
         new AccessRequestPage(

@@ -87,15 +87,15 @@ public record AgencyCard(
 
   private static String standIns(AgencyRepresentatives agencyRepresentatives) {
     return agencyRepresentatives.standIns().isEmpty()
-        ? "No contact is set, so nobody answers for it here yet."
-        : "No contact is set. Until there is one, the case is open to "
+        ? "This agency has no contact for the case."
+        : "No contact has been chosen. Until one is, the case can be opened by "
             + Sentence.and(
                 agencyRepresentatives.standIns().stream().map(Representative::name).toList())
             + ".";
   }
 
   private static String contactLabel(AgencyRepresentatives agencyRepresentatives) {
-    return "Who is to be its contact" + (agencyRepresentatives.hasContact() ? " instead?" : "?");
+    return "Who should be the contact" + (agencyRepresentatives.hasContact() ? " instead?" : "?");
   }
 
   private static Choice choice(
@@ -112,8 +112,8 @@ public record AgencyCard(
     return new Choice(
         what,
         id,
-        contact ? contactLabel(agencyRepresentatives) : "Who else answers for it?",
-        contact ? "Set the contact" : "Let them open the case",
+        contact ? contactLabel(agencyRepresentatives) : "Who else needs access?",
+        contact ? "Set the contact" : "Add colleague",
         people.stream()
             .map(
                 representative ->

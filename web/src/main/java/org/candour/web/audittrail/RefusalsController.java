@@ -45,7 +45,7 @@ public class RefusalsController {
             .orElseThrow(NotFoundException::new);
     return pages.show(
         "audittrail/refusals.vm",
-        Page.of(caller, MenuSection.SCRUTINY, "What was refused")
+        Page.of(caller, MenuSection.SCRUTINY, "Refused actions")
             .withBreadcrumbs(Link.to("Scrutiny", Urls.of("p", partnership, "scrutiny"))),
         RefusalsPage.of(refused, caller));
   }

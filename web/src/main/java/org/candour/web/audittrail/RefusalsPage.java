@@ -13,10 +13,9 @@ import org.candour.web.common.Urls;
 
 /** View model of the refused commands. */
 public record RefusalsPage(List<Row> rows, Pager pager) {
-  private static final String CHANGED = "What they had seen had changed meanwhile.";
+  private static final String CHANGED = "The record changed while they were working on it.";
   private static final String NO_RULE =
-      "No rule of the policy: an answer was missing, it did not fit the record, or it was not"
-          + " theirs to do.";
+      "No policy rule applied. The input was incomplete or invalid, or they did not have permission.";
 
   /**
    * One refusal.

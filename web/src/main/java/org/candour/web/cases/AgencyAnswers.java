@@ -42,12 +42,12 @@ public record AgencyAnswers(String title, String href, List<Row> rows) {
     return new Row(
         FrameworkNames.agency(framework, agency),
         answer == null
-            ? new Badge(Badge.Look.REST, "No answer yet")
+            ? new Badge(Badge.Look.REST, standing.overtaken() ? "Not received" : "Outstanding")
             : new Badge(Badge.Look.DONE, label(standing.step(), answer)));
   }
 
   private static String label(Step step, String answer) {
-    String word = answer.isEmpty() ? "Answered" : answer;
+    String word = answer.isEmpty() ? "Received" : answer;
     return step instanceof Step.Obligation duty
         ? duty.answers().stream()
             .filter(o -> o.id().equals(answer))

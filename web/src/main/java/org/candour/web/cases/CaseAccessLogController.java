@@ -43,7 +43,7 @@ public class CaseAccessLogController {
     CaseView view = callers.openCase(partnership, reference, ReadKind.READINGS, security);
     return pages.show(
         "cases/readings.vm",
-        CaseHeader.subpage(view, view.title() + ": who has opened it"),
+        CaseHeader.subpage(view, view.title() + ": access log"),
         CaseAccessLogPage.of(CaseHeader.of(view, "/readings"), rows));
   }
 }

@@ -1,5 +1,6 @@
 package org.candour.web.cases;
 
+import org.candour.web.common.Link;
 import java.util.List;
 import org.candour.application.request.ListRows;
 import org.candour.domain.time.AtInstant;
@@ -8,6 +9,11 @@ import org.candour.web.common.Urls;
 
 /** View model of a case's access log. */
 public record CaseAccessLogPage(CaseHeader head, List<Row> rows, Pager pager) {
+
+  /** Returns the pages of the History tab. */
+  public List<Link> sections() {
+    return HistoryPage.sections(head, true);
+  }
 
   /** One access, granted or refused. */
   public record Row(String when, String name, String capacity, String what, boolean refused) {}

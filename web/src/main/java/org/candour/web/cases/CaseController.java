@@ -1,5 +1,6 @@
 package org.candour.web.cases;
 
+import java.util.Map;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -37,6 +38,7 @@ public class CaseController {
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
       @QueryParam("done") @Nullable String done,
+      @QueryParam("review") @Nullable String review,
       @Context SecurityContext security) {
     CaseService.Verified verified =
         casework
@@ -52,15 +54,16 @@ public class CaseController {
     if (view.isLimited()) {
       return pages.show("cases/limited.vm", frame, LimitedCasePage.of(view));
     }
-    return pages.show(
-        "cases/case.vm",
-        frame,
-        new CaseOverviewBuilder(view)
-            .page(verified.holds())
+    CaseHeader head =
+        CaseHeader.of(view, "")
             .withDuplicateLink(
                 other ->
                     casework.lists().cases(caller.who(), other, 1).rows().stream()
-                        .anyMatch(row -> row.reference().equals(other))));
+                        .anyMatch(row -> row.reference().equals(other)));
+    return pages.show(
+        "cases/case.vm",
+        frame,
+        new CaseOverviewBuilder(view, head).page(verified.holds(), review, Map::of));
   }
 
   /** Shows every step of the case's reviews. */
@@ -75,7 +78,7 @@ public class CaseController {
         reference,
         security,
         "steps",
-        "all steps",
+        "all tasks",
         v -> new CasePageFactory(v).steps());
   }
 
@@ -103,7 +106,7 @@ public class CaseController {
       @PathParam("reference") String reference,
       @Context SecurityContext security) {
     return showSubpage(
-        partnership, reference, security, "known", "what is known", KnownFactsPage::of);
+        partnership, reference, security, "known", "case details", KnownFactsPage::of);
   }
 
   /** Shows the administrative tasks of the case. */
@@ -160,14 +163,9 @@ public class CaseController {
     if (!view.toDeclare().isEmpty()) {
       return CaseHeader.redirectToDeclarations(caller, view, done);
     }
-    HistoryPage page =
-        new HistoryPage(
-            CaseHeader.of(view, "/history"),
-            new CasePageFactory(view).events(),
-            new CasePageFactory(view).withheldReasons());
     return pages.show(
         "cases/history.vm",
         CaseHeader.subpage(view, view.title() + ": history").withBanner(FlashMessage.textFor(done)),
-        page);
+        HistoryPage.of(view));
   }
 }

@@ -36,6 +36,14 @@ final class CaseDates {
     return WEEKDAY.format(day) + (isNear(day, today) ? "" : " " + day.getYear());
   }
 
+  /** Formats as "Due today", "Due tomorrow" or "Due 28 Jan". */
+  static String due(LocalDate day, LocalDate today) {
+    if (day.equals(today)) {
+      return "Due today";
+    }
+    return day.equals(today.plusDays(1)) ? "Due tomorrow" : "Due " + brief(day, today);
+  }
+
   private static boolean isNear(LocalDate day, LocalDate today) {
     return day.isAfter(today.minusMonths(3)) && day.isBefore(today.plusMonths(3));
   }

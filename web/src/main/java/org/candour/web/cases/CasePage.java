@@ -1,74 +1,44 @@
 package org.candour.web.cases;
 
 import java.util.List;
-import java.util.function.Predicate;
 import org.candour.web.common.Link;
 
 /**
- * View model of the case overview: the subject, the deadline, the user's tasks, outstanding
- * agencies, the next meeting and the latest entry. Everything else is linked.
+ * View model of the case overview. It shows one review at a time. A list of at most one element
+ * stands for an optional part.
  *
- * @param overdue one sentence on what others have not done in time; empty if nothing is overdue
- * @param clock the progress towards the deadline (day n of m), if any
- * @param next what others must do next, if anything
- * @param todo the user's first few tasks
- * @param more text giving the number of tasks, or saying there are none; empty if all are shown
- * @param silent the agencies that have not answered, grouped by request
- * @param meeting the next meeting, if any
- * @param latest the newest entries, of which the first is shown in full
- * @param notices links to other things that need attention
- * @param reviews each review's progress, with a link to its steps
- * @param rest links to the case's pages that have no tab
- * @param whole text saying whether the hash chain of the case's journal is intact
+ * @param intact whether the hash chain of the case's journal verifies
+ * @param reviews a summary of each review, for switching between them
+ * @param next the reader's most urgent task
+ * @param noTask what to say if the reader has none
+ * @param tasks the other open tasks, whoever owes them
+ * @param moreTasks how many further open tasks are not shown
+ * @param notices links to other matters that need attention
+ * @param latest the newest entries. The first is shown; the rest keep their anchors, which released
+ *     links point to
  */
 public record CasePage(
     CaseHeader head,
-    String overdue,
-    List<NextDue> clock,
-    List<NextDue> next,
-    List<ToDo> todo,
-    String more,
-    List<AwaitedAgencies> silent,
-    List<MeetingLine> meeting,
-    List<HistoryItem> latest,
-    List<Link> notices,
+    boolean intact,
     List<Review> reviews,
-    List<Link> rest,
-    String whole) {
-
-  /** Returns a copy that links to the duplicated case, if the user has access to it. */
-  CasePage withDuplicateLink(Predicate<String> opens) {
-    return new CasePage(
-        head.withDuplicateLink(opens),
-        overdue,
-        clock,
-        next,
-        todo,
-        more,
-        silent,
-        meeting,
-        latest,
-        notices,
-        reviews,
-        rest,
-        whole);
-  }
+    List<StageView> stages,
+    List<OutcomeView> outcome,
+    List<OverviewTask> next,
+    String noTask,
+    List<ClockView> clock,
+    List<ReferralSummary> referral,
+    List<ReturnsTable> returns,
+    List<OverviewTask> tasks,
+    int moreTasks,
+    List<MeetingLine> meeting,
+    List<Link> notices,
+    List<HistoryItem> latest) {
 
   /**
-   * The agencies that have not answered a request.
+   * One review of the case.
    *
-   * @param step what they were asked, or that they are still to be asked
-   * @param agencies their names, or a note that there are none yet
-   * @param href the URL that shows who has answered and sends reminders
+   * @param status its stage, outcome and clock, in one line
+   * @param shown whether it is the review that the page shows
    */
-  public record AwaitedAgencies(String step, List<String> agencies, String href) {}
-
-  /**
-   * One review.
-   *
-   * @param id the id used in the anchors of its sections, which keeps older links to this page
-   *     working
-   * @param steps text giving the numbers of open, waiting and completed steps
-   */
-  public record Review(String id, String anchor, String type, String href, String steps) {}
+  public record Review(String id, String type, String status, String href, boolean shown) {}
 }

@@ -45,7 +45,7 @@ record CasePageFactory(CaseView view) {
   }
 
   /** Returns the meeting records with open findings that the user can confirm or dispute. */
-  private List<StepsPage.Recorded> recordsToConfirm() {
+  List<StepsPage.Recorded> recordsToConfirm() {
     Set<Long> places =
         view.assessment().findings().stream()
             .map(Assessment.Attention::place)
@@ -70,9 +70,15 @@ record CasePageFactory(CaseView view) {
 
   /** Returns the history, newest first. */
   List<HistoryItem> events() {
+    return latestEvents(Integer.MAX_VALUE);
+  }
+
+  /** Returns at most this many entries, newest first. */
+  List<HistoryItem> latestEvents(int count) {
     CaseEntryFormatter words = view.words();
     return view.history().stream()
         .sorted(Comparator.comparing(JournalEntry::place).reversed())
+        .limit(count)
         .map(e -> new HistoryItem(words.of(e), links(e)))
         .toList();
   }

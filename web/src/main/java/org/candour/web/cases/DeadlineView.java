@@ -87,14 +87,14 @@ public record DeadlineView(
     List<String> notes = new ArrayList<>();
     due.opens().ifPresent(o -> notes.add("Not before " + o.date() + "."));
     due.extendedFrom()
-        .ifPresent(d -> notes.add("It was " + LondonTime.format(d) + " before it was changed."));
+        .ifPresent(d -> notes.add("It was " + LondonTime.format(d) + " before the deadline was changed."));
     if (due.target()) {
-      notes.add("A target: passing it is shown, and is not called overdue.");
+      notes.add("This is a target date, so the task is not overdue if it passes.");
     }
     due.reckoning()
         .filter(DeadlineCalculation::assumed)
         .ifPresent(
-            r -> notes.add("The hour is not known, so it is counted from the start of the day."));
+            r -> notes.add("The time is not known, so we have counted from the start of the day."));
     return notes;
   }
 }

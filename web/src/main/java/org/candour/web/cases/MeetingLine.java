@@ -1,5 +1,6 @@
 package org.candour.web.cases;
 
+import org.candour.domain.time.LondonTime;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -14,22 +15,24 @@ import org.candour.web.common.Urls;
 public record MeetingLine(String body, String when, String href, Instant starts, Instant over) {
 
   /** The meetings of a case, newest first. */
-  public record Page(CaseHeader head, List<MeetingLine> rows) {
-    /** Returns the next meeting, if any. */
-    List<MeetingLine> nextMeeting(Instant now) {
-      return rows.stream()
-          .filter(row -> !row.over().isBefore(now))
-          .min(Comparator.comparing(MeetingLine::starts))
-          .stream()
-          .toList();
-    }
+  public record Page(CaseHeader head, List<MeetingLine> rows) {}
+
+  /** Returns the case's next meeting, if any. */
+  static List<MeetingLine> next(CaseView view, Instant now) {
+    return all(view).stream()
+        .filter(row -> !LondonTime.dayOf(row.over()).isBefore(LondonTime.dayOf(now)))
+        .min(Comparator.comparing(MeetingLine::starts))
+        .stream()
+        .toList();
   }
 
   static Page of(CaseView view) {
+    return new Page(CaseHeader.of(view, "/meetings"), all(view));
+  }
+
+  private static List<MeetingLine> all(CaseView view) {
     String base = Urls.of("p", view.caller().who().partnership().value(), "meetings");
-    return new Page(
-        CaseHeader.of(view, "/meetings"),
-        view.meetings().stream()
+    return         view.meetings().stream()
             .map(
                 m ->
                     new MeetingLine(
@@ -40,6 +43,6 @@ public record MeetingLine(String body, String when, String href, Instant starts,
                         m.startsAt().last()))
             .distinct()
             .sorted(Comparator.comparing(MeetingLine::starts).reversed())
-            .toList());
+            .toList();
   }
 }

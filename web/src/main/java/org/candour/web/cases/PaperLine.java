@@ -37,7 +37,7 @@ public record PaperLine(
         paperStatus.paper().name(),
         restricted
             ? new Badge(Badge.Look.REST, "Restricted")
-            : new Badge(Badge.Look.DONE, "You may see it"),
+            : new Badge(Badge.Look.DONE, "Available to you"),
         String.join("; ", paperStatus.drawnFrom()),
         String.join("; ", paperStatus.seenBy()),
         paperStatus.draftUntil().orElse(""),

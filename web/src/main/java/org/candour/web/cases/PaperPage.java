@@ -102,7 +102,7 @@ public record PaperPage(
                         .flatMap(r -> r.step(id))
                         .stream())
             .flatMap(step -> AgencyAnswers.waiting(step, view.framework()))
-            .map(agency -> new AnswerLine(agency, "No answer yet"));
+            .map(agency -> new AnswerLine(agency, "Outstanding"));
     return Stream.concat(answered, waited).toList();
   }
 

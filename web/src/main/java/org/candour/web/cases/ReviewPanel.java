@@ -22,6 +22,7 @@ import org.candour.web.common.Urls;
  * @param basis the framework and version that it uses, as text
  * @param agency the referring agency; empty if the reader may not know it
  * @param whole whether the reader sees the review in full
+ * @param noLongerNeeded the tasks that a decision overtook
  * @param ended when and how it ended; empty while it is open
  * @param prohibited the actions that are prohibited in it
  * @param papers its papers and who may see them
@@ -38,6 +39,7 @@ public record ReviewPanel(
     List<ToDo> todo,
     List<BlockedStepView> waiting,
     List<Finished> finished,
+    List<String> noLongerNeeded,
     List<AgencyAnswers> returns,
     String ended,
     List<ReasonView> prohibited,
@@ -60,6 +62,7 @@ public record ReviewPanel(
         new ToDoListBuilder(review, view, CaseHeader.stepsUrl(base, review.review()), now).list(),
         BlockedStepView.of(review),
         finished(review),
+ review.steps().stream().filter(StepStatus::overtaken).map(s -> s.step().taskName()).toList(),
         view.reads(review.review()) ? returns(review, view, here) : List.of(),
         review
             .closed()
@@ -90,15 +93,15 @@ public record ReviewPanel(
             .reduce((first, later) -> later)
             .map(entry -> ", since " + LondonTime.format(entry.stamp().happened().day()))
             .orElse("");
-    return view.framework().name() + ", version " + review.version() + " of its framework" + since;
+    return view.framework().name() + ", version " + review.version() + " of its policy" + since;
   }
 
   private static String done(ReviewEnding last) {
-    return "Everything in this review is done. The last was “"
-        + last.by().name()
+    return "All tasks in this review are complete. The last was “"
+        + last.by().doneName()
         + "”, on "
         + last.when().words()
-        + ". If something more comes up, the review goes on.";
+        + ".";
   }
 
   private static String ended(ReviewEnding closed) {
@@ -128,7 +131,7 @@ public record ReviewPanel(
             s ->
                 new Finished(
                     s.step().doneName(),
-                    s.outcomeLabel().orElse(""),
+                    s.outcomeLabel().filter(label -> !label.equals("Done")).orElse(""),
                     s.answering()
                         .silence()
                         .map(silent -> silent.why().says())

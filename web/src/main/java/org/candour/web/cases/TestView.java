@@ -45,12 +45,12 @@ public record TestView(
 
   private static String label(Strength strength) {
     return switch (strength) {
-      case MUST_MEET -> "Has to be met";
-      case MUST_WEIGH -> "Has to be weighed";
-      case HAVE_REGARD -> "To have regard to";
-      case EXAMPLE -> "Examples, others may count";
-      case EXCLUDES -> "Rules it out when met";
-      case MANDATORY -> "Makes it mandatory when met";
+      case MUST_MEET -> "Must be met";
+      case MUST_WEIGH -> "Must be considered";
+      case HAVE_REGARD -> "Must be taken into account";
+      case EXAMPLE -> "Examples only";
+      case EXCLUDES -> "Rules out a review if met";
+      case MANDATORY -> "Makes a review mandatory if met";
     };
   }
 }

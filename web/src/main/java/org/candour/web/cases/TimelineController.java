@@ -35,7 +35,7 @@ public class TimelineController {
     }
     return pages.show(
         "cases/timeline.vm",
-        CaseHeader.subpage(view, view.title() + ": timeline"),
+        CaseHeader.subpage(view, view.title() + ": key dates"),
         TimelinePage.of(view, CaseHeader.of(view, "/timeline")));
   }
 }

@@ -61,7 +61,7 @@ public record TimelinePage(
 
   private static String summary(List<Milestone> all) {
     if (all.isEmpty()) {
-      return "This framework sets no fixed clock for this case.";
+      return "Your policy sets no deadlines for this case.";
     }
     long done = all.stream().filter(m -> m.met().isPresent()).count();
     List<String> late =
@@ -73,7 +73,7 @@ public record TimelinePage(
     return done
         + " of "
         + all.size()
-        + (all.size() == 1 ? " deadline is met. " : " deadlines are met. ")
+        + (all.size() == 1 ? " deadline has been met. " : " deadlines have been met. ")
         + (late.isEmpty()
             ? "Nothing is overdue."
             : late.size()

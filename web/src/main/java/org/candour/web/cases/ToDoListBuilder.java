@@ -44,14 +44,18 @@ record ToDoListBuilder(ReviewStatus review, CaseView view, String here, Instant 
         .map(offer -> of(offer).href());
   }
 
-  /** A required task and its deadline. */
-  record RequiredTask(Instant dueBefore, ToDo todo) {}
+  /**
+   * A required task and its deadline.
+   *
+   * @param booking whether it is to book a meeting that has no date yet
+   */
+  record RequiredTask(Instant dueBefore, ToDo todo, String step, boolean booking) {}
 
   /** Returns the required tasks, omitting those done only if needed. */
   Stream<RequiredTask> required() {
     return offersForUser()
         .filter(o -> !isOptional(o))
-        .map(o -> new RequiredTask(dueBefore(o), of(o)));
+        .map(o -> new RequiredTask(dueBefore(o), of(o), o.step(), o.act() == Act.PLAN_MEETING && meeting(o).isEmpty()));
   }
 
   private Stream<Offer> offersForUser() {
@@ -145,8 +149,7 @@ record ToDoListBuilder(ReviewStatus review, CaseView view, String here, Instant 
   private ToDo at(MeetingLink meeting, StepStatus step, Offer offer) {
     boolean begun = !now.isBefore(meeting.startsAt().start());
     return new ToDo(
-        (begun ? "Record what was decided: " : "Get ready for the meeting on: ")
-            + step.step().name(),
+        begun ? step.step().taskName() : "Prepare for the meeting",
         Urls.of("p", view.caller().who().partnership().value(), "meetings")
             + Urls.of(meeting.body(), meeting.meeting()),
         meeting.bodyName() + ", " + meeting.startsAt().words(),

@@ -79,7 +79,7 @@ class AccessPagesTest {
   private static String render(AccessView view, List<FieldError> wrong) {
     return TestPageRenderer.page(
         "access/access.vm",
-        Page.of(DESK, MenuSection.CASES, "Who may open this case"),
+        Page.of(DESK, MenuSection.CASES, "Who can see this case"),
         AccessPage.of(view, "/p/x/cases/T-1", FormData.empty(), wrong));
   }
 
@@ -107,7 +107,7 @@ class AccessPagesTest {
     List<FieldError> wrong = form.errors();
     assertEquals(List.of("until-p-2"), wrong.stream().map(FieldError::control).toList());
     String html = render(view(true, true), wrong);
-    assertTrue(html.contains("Enter the last day on which they may open the case"), html);
+    assertTrue(html.contains("Enter the date on which their access should end"), html);
     assertEquals("until-p-2", form.errors(Reason.input("until", "Too late.")).control());
     assertEquals(
         List.of("person"),
@@ -215,7 +215,7 @@ class AccessPagesTest {
     String html =
         TestPageRenderer.page(
             "access/ask.vm",
-            Page.of(DESK, MenuSection.CASES, "Ask to open a case"),
+            Page.of(DESK, MenuSection.CASES, "Request access to a case"),
             new AccessRequestPage(
                 "/p/x/ask-access",
                 "/p/x/cases",
@@ -240,6 +240,6 @@ class AccessPagesTest {
                 "",
                 "key-12345",
                 ErrorSummary.of(List.of())));
-    assertTrue(html.contains("Declare it and close the case to me"), html);
+    assertTrue(html.contains("Declare the conflict and withdraw"), html);
   }
 }

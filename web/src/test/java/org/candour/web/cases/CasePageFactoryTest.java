@@ -1,5 +1,6 @@
 package org.candour.web.cases;
 
+import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -69,7 +70,7 @@ class CasePageFactoryTest {
     KnownFactsPage known = KnownFactsPage.of(view);
     String page = TestPageRenderer.page("cases/known.vm", CaseHeader.subpage(view, "Known"), known);
     assertTrue(known.facts().size() > 3, page);
-    assertEquals(!known.reviews().isEmpty(), page.contains("How the tests stand"), page);
+    assertEquals(!known.reviews().isEmpty(), page.contains("Review criteria"), page);
   }
 
   @ParameterizedTest
@@ -77,7 +78,7 @@ class CasePageFactoryTest {
   void show_the_whole_history(CasePageFixture scenes) {
     CaseView view = scenes.advance().view();
     HistoryPage page =
-        new HistoryPage(CaseHeader.of(view, "/history"), new CasePageFactory(view).events());
+        HistoryPage.of(view);
     String html =
         TestPageRenderer.page("cases/history.vm", CaseHeader.subpage(view, "History"), page);
     assertTrue(html.contains("Referred: " + scenes.type.name()), html);
@@ -134,10 +135,10 @@ class CasePageFactoryTest {
       PaperStatus paper = scenes.view().papers().get(0);
       String name = paper.paper().name();
       String open = line(name, papersPage(scenes.view()));
-      assertTrue(open.contains("You may see it"), open);
+      assertTrue(open.contains("Available to you"), open);
       assertFalse(open.contains("Restricted"), open);
       String restricted = line(name, papersPage(scenes.seenFrom("no-such-seat")));
-      assertFalse(restricted.contains("You may see it"), restricted);
+      assertFalse(restricted.contains("Available to you"), restricted);
       for (String page : List.of(open, restricted)) {
         assertTrue(page.contains(">" + paper.paper().name() + "<"), page);
         assertTrue(page.contains("Drawn from: " + paper.drawnFrom().get(0)), page);
@@ -246,7 +247,7 @@ class CasePageFactoryTest {
     CasePageFixture scenes = withPapers();
     CaseView view = scenes.seenFrom("no-such-seat");
     String page = paper(view, List.of(), null);
-    assertTrue(page.contains("This paper is not shown to you. Who may see it: "), page);
+    assertTrue(page.contains("You cannot see this paper. Who can see it: "), page);
     assertTrue(page.contains("Ask the business unit if you need to see it."), page);
     assertFalse(page.contains("Put together now"), page);
   }
@@ -342,13 +343,13 @@ class CasePageFactoryTest {
             toMeet.scenes(),
             meeting(view, toMeet.step(), CasePageFixture.NOW.plus(Duration.ofDays(3))));
     assertFalse(ahead.contains(toMeet.asked()), ahead);
-    assertTrue(ahead.contains("Get ready for the meeting on: "), ahead);
+    assertTrue(ahead.contains("Prepare for the meeting: "), ahead);
     assertTrue(ahead.contains(((Owner.OfBody) toMeet.step().owner()).body() + "/m1\""), ahead);
     String held =
         casePage(
             toMeet.scenes(),
             meeting(view, toMeet.step(), CasePageFixture.NOW.minus(Duration.ofDays(3))));
-    assertTrue(held.contains("Record what was decided: "), held);
+    assertTrue(held.contains("Record the outcome: "), held);
   }
 
   @ParameterizedTest
@@ -402,7 +403,7 @@ class CasePageFactoryTest {
     return TestPageRenderer.page(
         "cases/case.vm",
         CaseHeader.page(scenes.caller(), view.title()),
-        new CaseOverviewBuilder(view).page(true));
+        new CaseOverviewBuilder(view).page(true, null, Map::of));
   }
 
   private static String stepsPage(CasePageFixture scenes) {

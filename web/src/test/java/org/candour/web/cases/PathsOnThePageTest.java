@@ -32,16 +32,15 @@ class PathsOnThePageTest {
     return TestPageRenderer.page(
         "cases/case.vm",
         CaseHeader.page(paths.caller(post), view.title()),
-        new CaseOverviewBuilder(view).page(true));
+        new CaseOverviewBuilder(view).page(true, null, Map::of));
   }
 
   private String history(String post) {
     CaseView view = paths.view(post);
-    CasePageFactory pages = new CasePageFactory(view);
     return TestPageRenderer.page(
         "cases/history.vm",
         CaseHeader.subpage(view, "History"),
-        new HistoryPage(CaseHeader.of(view, "/history"), pages.events(), pages.withheldReasons()));
+        HistoryPage.of(view));
   }
 
   private static JournalEvent done(String step) {
@@ -51,7 +50,7 @@ class PathsOnThePageTest {
 
   @Test
   void what_may_not_be_done() {
-    assertTrue(page("manager").contains("What may not be done"));
+    assertTrue(page("manager").contains("Not permitted in this review"));
     assertTrue(page("manager").contains("The family takes part"));
   }
 
@@ -101,7 +100,7 @@ class PathsOnThePageTest {
   void what_the_case_itself_owes_and_where_to_do_it() {
     String page = page("manager");
 
-    assertTrue(page.contains("Duties of the case itself"));
+    assertTrue(page.contains("Tasks for the whole case"));
     assertTrue(page.contains("/duties/told/do\""));
     assertTrue(overview("manager").contains("/duties/told/do\""));
     assertTrue(page.contains("Deadlines<span class=\"govuk-visually-hidden\"> of the case itself"));

@@ -137,7 +137,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
     picks.add(
         pick(Corrected.HAPPENED, "When it happened: " + entry.corrected().happened().words()));
     if (entry.mayBeWithdrawn()) {
-      picks.add(pick(Corrected.WITHDRAWN, "All of it: it never happened"));
+      picks.add(pick(Corrected.WITHDRAWN, "The whole entry: it did not happen"));
     }
     return picks;
   }
@@ -191,7 +191,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
     if (wrong.isEmpty() && value().isEmpty()) {
       wrong.add(FieldError.input(control(), "Enter what it should be"));
     } else if (wrong.isEmpty() && isUnchanged()) {
-      wrong.add(FieldError.input(control(), "This is what stands now. Enter what it should be"));
+      wrong.add(FieldError.input(control(), "Enter an answer that is different from the current one"));
     }
     if (wrong.isEmpty()) {
       dateWarnings().ifPresent(days -> wrong.addAll(days.wrong()));

@@ -40,10 +40,10 @@ record SetAsideForm(CaseView view, FormData said) {
   private List<AnswerLine> lines() {
     List<AnswerLine> lines = new ArrayList<>();
     lines.add(new AnswerLine("Case to close", CaseHeader.name(view)));
-    lines.add(new AnswerLine("Case that goes on", instead().orElse("None")));
-    lines.add(new AnswerLine("How it came to be opened", said.text(REASON)));
+    lines.add(new AnswerLine("Case to keep", instead().orElse("None")));
+    lines.add(new AnswerLine("Why it was opened by mistake", said.text(REASON)));
     if (!said.text(WHY).isEmpty()) {
-      lines.add(new AnswerLine("Reason for going against the rule", said.text(WHY)));
+      lines.add(new AnswerLine("Reason for not following the procedure", said.text(WHY)));
     }
     return lines;
   }
@@ -54,7 +54,7 @@ record SetAsideForm(CaseView view, FormData said) {
       wrong.add(FieldError.input(INSTEAD, "The reference must be 200 characters or fewer"));
     }
     if (said.text(REASON).isEmpty()) {
-      wrong.add(FieldError.input(REASON, "Say how the case came to be opened by mistake"));
+      wrong.add(FieldError.input(REASON, "Enter why the case was opened by mistake"));
     }
     wrong.addAll(CommandOptionFields.checkLength(REASON, said));
     wrong.addAll(CommandOptionFields.checkLength(WHY, said));

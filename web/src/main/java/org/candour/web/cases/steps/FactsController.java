@@ -79,7 +79,7 @@ public class FactsController {
     return pages.show(
         status,
         "cases/steps/facts.vm",
-        CaseHeader.subpage(view, "What is known of the case").failing(!wrong.isEmpty()),
+        CaseHeader.subpage(view, "Case details").failing(!wrong.isEmpty()),
         new FactsForm(view, view.caller(), formData).page(wrong));
   }
 }

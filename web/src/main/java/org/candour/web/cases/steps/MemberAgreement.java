@@ -58,8 +58,7 @@ record MemberAgreement(CaseView view, StepForm.Target place, Act act, StepStatus
     says.add(
         "This is for "
             + bodies().get(0).said()
-            + " to say. Each member agrees here for their own part, and it counts once as many have"
-            + " as its rule asks. What it has agreed to already is reported by the business unit.");
+            + " to decide. Each member responds here, and the decision takes effect when enough members agree. The business unit can record a decision that has already been made.");
     view.history().stream()
         .filter(
             entry ->

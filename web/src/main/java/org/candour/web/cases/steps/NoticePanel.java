@@ -34,15 +34,14 @@ public record NoticePanel(
           List.of(describeDelivery(sending)),
           List.of(),
           notice.manualRecipients(),
-          sending.failed().isEmpty() ? NO_LINK : Link.to("See to what did not go out", mail));
+          sending.failed().isEmpty() ? NO_LINK : Link.to("Check the emails that were not sent", mail));
     }
     List<String> before = notice.told().map(NoticePanel::describeEarlierMail).stream().toList();
     if (notice.canBeSent()) {
       String says =
-          "The mail says “"
+          "The email says “"
               + notice.says()
-              + "”, which case it is and where to read more, and nothing about anybody. It goes"
-              + " to:";
+              + "”, with the case reference and a link. It contains no personal details. It will be sent to:";
       return new NoticePanel(
           action,
           Stream.concat(before.stream(), Stream.of(says)).toList(),
@@ -54,16 +53,16 @@ public record NoticePanel(
         "",
         before.isEmpty() || !notice.manualRecipients().isEmpty()
             ? before
-            : List.of(before.get(0) + " That is everybody. Record it below."),
+            : List.of(before.get(0) + " Everyone has now been notified. Record it below."),
         List.of(),
         notice.manualRecipients(),
         NO_LINK);
   }
 
   private static String describeEarlierMail(NoticeView.Notified notified) {
-    return "It went to "
+    return "It was sent to "
         + Sentence.and(names(notified.people()))
-        + " by mail, the last time on "
+        + " by email, most recently on "
         + notified.last().words()
         + ".";
   }
@@ -72,8 +71,8 @@ public record NoticePanel(
     String sent = "This notice was sent on " + LondonTime.format(sending.since()) + ". ";
     return sending.failed().isEmpty()
         ? sending.waits().isEmpty()
-            ? sent + "It has reached everybody whom it went to."
-            : sent + "It is still on its way to " + Sentence.and(names(sending.waits())) + "."
+            ? sent + "It has been sent to every recipient."
+            : sent + "It is waiting to be sent to " + Sentence.and(names(sending.waits())) + "."
         : sent + "It did not reach " + Sentence.or(names(sending.failed())) + ".";
   }
 

@@ -79,7 +79,7 @@ public class RecordConfirmationController {
     return pages.show(
         status,
         "cases/steps/recorded.vm",
-        CaseHeader.subpage(view, "What was recorded of the meeting").failing(!wrong.isEmpty()),
+        CaseHeader.subpage(view, "Confirm the record of the meeting").failing(!wrong.isEmpty()),
         page);
   }
 

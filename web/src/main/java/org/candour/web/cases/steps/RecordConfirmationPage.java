@@ -118,12 +118,12 @@ public record RecordConfirmationPage(
     return switch (answer) {
       case RIGHT, CONFIRMED -> "It is right";
       case NOT_THERE -> "I was not there";
-      case VOTED_OTHERWISE -> "I voted otherwise, or did not agree";
+      case VOTED_OTHERWISE -> "I voted differently or did not agree";
     };
   }
 
   private static String name(CaseView view, PersonId person) {
-    return view.names().getOrDefault(person.value(), "Somebody who is no longer known here");
+    return view.names().getOrDefault(person.value(), "A person whose details have been erased");
   }
 
   private static Present present(CaseView view, Sitting sitting, Attendee attendee) {

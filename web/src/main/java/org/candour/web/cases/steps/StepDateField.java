@@ -45,8 +45,8 @@ record StepDateField(Act act, ReviewStatus review, StepStatus step, FormData sai
         field(),
         act == Act.EXTEND ? "New date" : "Day",
         act == Act.EXTEND
-            ? "The last day on which it is in time. For example, 14 1 2026"
-            : "The day it is planned for"
+            ? "The new due date. For example, 14 1 2026"
+            : "The planned date"
                 + step.planned().map(when -> ", now " + LondonTime.format(when.day())).orElse("")
                 + ". For example, 14 1 2026",
         Question.Parts.of(field(), formData),
@@ -82,7 +82,7 @@ record StepDateField(Act act, ReviewStatus review, StepStatus step, FormData sai
                 .deadlinesLeftNoTime(day).stream()
                     .map(
                         due ->
-                            "It leaves no day for “" + due.stepName() + "”, which has to follow.")
+                            "This leaves no time for “" + due.stepName() + "”, which must come after it.")
                     .distinct()
             : Stream.empty();
     return Stream.concat(closed, following).toList();

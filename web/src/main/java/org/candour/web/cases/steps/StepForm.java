@@ -136,7 +136,7 @@ final class StepForm {
       case DO -> "What is the answer?";
       case ENDORSE -> "What was answered?";
       case EXTEND -> "Which date?";
-      default -> "What is decided?";
+      default -> "What is the decision?";
     };
   }
 
@@ -203,7 +203,7 @@ final class StepForm {
       wrong.add(FieldError.input("option", "Choose one of the answers"));
     }
     if (!agencies().isEmpty() && formData.text("agency").isEmpty()) {
-      wrong.add(FieldError.input("agency", "Choose whose answer this is"));
+      wrong.add(FieldError.input("agency", "Select the agency that sent this return"));
     }
     wrong.addAll(FormAnswers.of(asks(), formData).wrong());
     wrong.addAll(day().validate());
@@ -217,9 +217,9 @@ final class StepForm {
 
   private String missingReasonMessage() {
     return switch (offer.act()) {
-      case RAISE_DISAGREEMENT -> "Say what is not agreed";
-      case ESCALATE_DISAGREEMENT -> "Say why it goes up";
-      default -> "Say why more time is needed";
+      case RAISE_DISAGREEMENT -> "Enter what has not been agreed";
+      case ESCALATE_DISAGREEMENT -> "Enter why it is being escalated";
+      default -> "Enter why more time is needed";
     };
   }
 

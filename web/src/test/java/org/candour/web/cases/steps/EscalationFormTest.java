@@ -58,7 +58,7 @@ class EscalationFormTest {
   @Test
   void requires_a_reason() {
     assertEquals(
-        List.of("Say why it goes up"),
+        List.of("Enter why it is being escalated"),
         form(because("")).errors().stream().map(w -> w.reason().says()).toList());
   }
 

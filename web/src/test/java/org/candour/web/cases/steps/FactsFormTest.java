@@ -35,7 +35,7 @@ class FactsFormTest {
   private static String page(CaseView view, FormData formData, List<FieldError> wrong) {
     return TestPageRenderer.page(
         "cases/steps/facts.vm",
-        CaseHeader.subpage(view, "What is known of the case"),
+        CaseHeader.subpage(view, "Case details"),
         form(view, formData).page(wrong));
   }
 

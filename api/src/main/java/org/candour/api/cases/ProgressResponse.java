@@ -1,0 +1,103 @@
+package org.candour.api.cases;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.view.DueResponse;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.progress.ReviewOutcome;
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.ReviewStage;
+import org.candour.engine.progress.StatutoryClock;
+
+/**
+ * A review's progress, as the case page shows it.
+ *
+ * @param stages the stages in order; empty if the review has none
+ * @param outcome the decision on what follows the referral
+ * @param clock the statutory clock that is running
+ * @param nextTask the most urgent step that can be done now, whoever owes it
+ */
+public record ProgressResponse(
+    List<StageResponse> stages,
+    Optional<DecisionResponse> outcome,
+    Optional<ClockResponse> clock,
+    Optional<NextTaskResponse> nextTask) {
+
+  /** A stage, with the ids of its steps. */
+  public record StageResponse(String name, ReviewStage.State state, List<String> steps) {}
+
+  /**
+   * The outcome of a review.
+   *
+   * @param awaiting the ids of the endorsements that have yet to be given
+   */
+  public record DecisionResponse(
+      String step, String option, String label, EventTime decided, List<String> awaiting) {}
+
+  /** A statutory clock. */
+  public record ClockResponse(
+      String caption,
+      String headline,
+      StatutoryClock.Unit unit,
+      int length,
+      int position,
+      LocalDate start,
+      LocalDate due,
+      boolean passed,
+      DueResponse deadline,
+      List<MilestoneResponse> milestones) {}
+
+  /** A step's planned or due date on the clock. */
+  public record MilestoneResponse(String step, String label, LocalDate day, boolean done) {}
+
+  /** A step that can be done now. */
+  public record NextTaskResponse(String step, String name, Optional<LocalDate> due) {}
+
+  static ProgressResponse of(ReviewProgress progress) {
+    return new ProgressResponse(
+        progress.stages().stream().map(ProgressResponse::stage).toList(),
+        progress.outcome().map(ProgressResponse::outcome),
+        progress.clock().map(ProgressResponse::clock),
+        progress
+            .nextTask()
+            .map(
+                task ->
+                    new NextTaskResponse(
+                        task.status().step().id(),
+                        task.name(),
+                        task.deadline().flatMap(StepDeadline::day))));
+  }
+
+  private static StageResponse stage(ReviewStage stage) {
+    return new StageResponse(
+        stage.name(), stage.state(), stage.steps().stream().map(s -> s.step().id()).toList());
+  }
+
+  private static DecisionResponse outcome(ReviewOutcome outcome) {
+    return new DecisionResponse(
+        outcome.decision().step().id(),
+        outcome.option(),
+        outcome.label(),
+        outcome.decided(),
+        outcome.awaiting().stream().map(Step::id).toList());
+  }
+
+  private static ClockResponse clock(StatutoryClock clock) {
+    return new ClockResponse(
+        clock.caption(),
+        clock.headline(),
+        clock.unit(),
+        clock.length(),
+        clock.position(),
+        clock.start(),
+        clock.due(),
+        clock.passed(),
+        DueResponse.all(List.of(clock.deadline())).get(0),
+        clock.marks().stream()
+            .map(mark -> new MilestoneResponse(mark.step(), mark.label(), mark.day(), mark.done()))
+            .toList());
+  }
+}

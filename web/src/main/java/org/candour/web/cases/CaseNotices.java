@@ -1,0 +1,45 @@
+package org.candour.web.cases;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.rule.Sentence;
+import org.candour.web.common.Link;
+
+/** Finds the matters other than tasks that need attention in a case. */
+record CaseNotices(CaseView view, String base) {
+
+  List<Link> links() {
+    CasePageFactory pages = new CasePageFactory(view);
+    List<Link> notices = new ArrayList<>();
+    for (StepsPage.Recorded recorded : pages.recordsToConfirm()) {
+      notices.add(Link.to("Confirm or dispute: " + recorded.what(), recorded.href()));
+    }
+    int findings = view.assessment().findings().size();
+    if (findings > 0) {
+      notices.add(
+          Link.to(
+              findings == 1 ? "1 entry needs checking" : findings + " entries need checking",
+              base + "/steps#again"));
+    }
+    view.assessment().open().stream()
+        .filter(due -> due.nobody().isPresent() && due.dueBefore().isPresent())
+        .map(
+            due ->
+                Sentence.capitalise(due.owesName())
+                    + (due.agency().isPresent() ? " has no contact" : " is vacant"))
+        .distinct()
+        .forEach(text -> notices.add(Link.to(text, base + "/steps#nobody")));
+    if (!pages.withheldReasons().isEmpty()) {
+      notices.add(Link.to("Some information is hidden from you for now", base + "/steps#unseen"));
+    }
+    int requests = view.keeping().waiting();
+    if (requests > 0) {
+      notices.add(
+          Link.to(
+              (requests == 1 ? "1 person has" : requests + " people have") + " requested access",
+              base + "/access"));
+    }
+    return notices;
+  }
+}

@@ -1,0 +1,84 @@
+package org.candour.web.cases;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewOutcome;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
+
+/**
+ * The decision, at the top of the case overview.
+ *
+ * @param details who decided and when, who has been sent it, and who has yet to respond
+ */
+public record OutcomeView(String decision, String outcome, List<String> details, List<Link> links) {
+
+  static OutcomeView of(ReviewOutcome outcome, ReviewStatus review, CaseView view, String base) {
+    StepStatus decision = outcome.decision();
+    List<String> details = new ArrayList<>();
+    details.add(
+        "Decided on "
+            + LondonTime.format(outcome.decided().day())
+            + decision.takenBy(view.assessment().facts()).map(by -> " by " + by.said()).orElse("")
+            + ".");
+    review.steps().stream()
+        .filter(step -> reportsOn(step.step(), decision.step()))
+        .forEach(step -> completion(step).ifPresent(details::add));
+    if (!outcome.awaiting().isEmpty()) {
+      details.add(
+          "Awaiting a response from "
+              + Sentence.and(
+                  outcome.awaiting().stream().map(step -> step.owner().said()).distinct().toList())
+              + ".");
+    }
+    List<Link> links = new ArrayList<>();
+    decision
+        .place()
+        .ifPresent(place -> links.add(Link.to("Read the reasons", base + "/history#entry-" + place)));
+    meeting(decision, view).ifPresent(links::add);
+    return new OutcomeView(decision.step().name(), outcome.label(), details, links);
+  }
+
+  /** Whether the step is a duty that stops a clock in the same stage as the decision. */
+  private static boolean reportsOn(Step step, Step decision) {
+    return step instanceof Step.Obligation
+        && step.labels().clock().isPresent()
+        && step.labels().stage().equals(decision.labels().stage());
+  }
+
+  private static Optional<String> completion(StepStatus step) {
+    boolean late = step.due().stream().anyMatch(due -> due.state() == StepDeadline.State.MET_LATE);
+    return step.met()
+        .map(
+            when ->
+                step.step().doneName()
+                    + " on "
+                    + LondonTime.format(when.day())
+                    + (late ? ", after its due date." : "."));
+  }
+
+  private static Optional<Link> meeting(StepStatus decision, CaseView view) {
+    return view.history().stream()
+        .filter(entry -> decision.place().equals(Optional.of(entry.place())))
+        .flatMap(entry -> entry.what().basedOnSitting().stream())
+        .findFirst()
+        .map(
+            sitting ->
+                Link.to(
+                    "See the meeting and its minutes",
+                    Urls.of(
+                        "p",
+                        view.caller().who().partnership().value(),
+                        "meetings",
+                        sitting.body(),
+                        sitting.meeting())));
+  }
+}

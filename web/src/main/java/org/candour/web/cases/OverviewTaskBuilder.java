@@ -1,0 +1,138 @@
+package org.candour.web.cases;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.text.FrameworkNames;
+
+/** Lists the open tasks of one review as its reader meets them: their own, and other people's. */
+record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
+  private static final int LONGEST_AGENCY_NAME = 60;
+
+  List<OverviewTask> tasks(ReviewProgress progress) {
+    List<ToDoListBuilder.RequiredTask> own =
+        new ToDoListBuilder(review, view, CaseHeader.stepsUrl(base, review.review()), now())
+            .required()
+            .toList();
+    List<OverviewTask> tasks = new ArrayList<>();
+    for (ReviewProgress.Task task : progress.tasks()) {
+      Optional<ToDoListBuilder.RequiredTask> mine =
+          own.stream().filter(t -> t.step().equals(task.status().step().id())).findFirst();
+      tasks.add(
+          task.status().step().owner() instanceof Owner.ByAgency
+                  && (view.caller().runs() || mine.isEmpty())
+                  && !review.type().isOfCase()
+              ? returns(task, progress)
+              : mine.map(t -> own(t, task.deadline())).orElseGet(() -> others(task)));
+    }
+    own.stream()
+        .filter(
+            mine ->
+                progress.tasks().stream().noneMatch(t -> t.status().step().id().equals(mine.step())))
+        .forEach(mine -> tasks.add(own(mine, Optional.empty())));
+    return tasks;
+  }
+
+  private OverviewTask own(ToDoListBuilder.RequiredTask task, Optional<StepDeadline> deadline) {
+    ToDo todo = task.todo();
+    boolean request = todo.href().startsWith(ReturnsTableBuilder.requestUrl(base, review));
+    OverviewTask.Priority priority =
+        request
+            ? OverviewTask.Priority.REQUEST
+            : task.booking() ? OverviewTask.Priority.BOOKING : OverviewTask.Priority.NORMAL;
+    return task(todo.name(), todo.href(), todo.hint(), deadline, priority);
+  }
+
+  private OverviewTask others(ReviewProgress.Task task) {
+    String owner =
+        task.status().takenBy(view.assessment().facts()).map(by -> "For " + by.name()).orElse("");
+    return task(task.name(), "", owner, task.deadline(), OverviewTask.Priority.NORMAL);
+  }
+
+  /** The business unit requests returns and chases them; otherwise it waits like everyone else. */
+  private OverviewTask returns(ReviewProgress.Task task, ReviewProgress progress) {
+    StepStatus step = task.status();
+    boolean runs = view.caller().runs();
+    if (step.agencies().isEmpty()) {
+      boolean staged = progress.outcome().isEmpty() || progress.currentStage().filter(stage -> stage.contains(step.step().id())).isPresent();
+      return task(
+          progress.outcome().isEmpty() ? "Request agency returns" : "Select agencies: " + step.step().name(),
+          runs ? ReturnsTableBuilder.requestUrl(base, review) : "",
+          "No agencies have been asked yet",
+          Optional.empty(),
+          staged ? OverviewTask.Priority.REQUEST : OverviewTask.Priority.NORMAL);
+    }
+    List<String> late =
+        step.due().stream()
+            .filter(due -> due.state() == StepDeadline.State.OVERDUE)
+            .flatMap(due -> due.agency().stream())
+            .distinct()
+            .toList();
+    if (runs && !late.isEmpty()) {
+      return task(
+          "Chase " + describe(late),
+          ReturnsTableBuilder.chaseUrl(base, review, step, late),
+          late.size() == 1 ? "Its return is overdue" : "Their returns are overdue",
+          task.deadline(),
+          OverviewTask.Priority.OVERDUE);
+    }
+    List<String> outstanding =
+        step.agencies().stream().filter(agency -> !step.byAgency().containsKey(agency)).toList();
+    return task(
+        "Waiting for " + describe(outstanding),
+        "",
+        step.step().name(),
+        task.deadline(),
+        OverviewTask.Priority.NORMAL);
+  }
+
+  private String describe(List<String> agencies) {
+    if (agencies.size() != 1) {
+      return agencies.size() + " agencies";
+    }
+    String name = FrameworkNames.agency(view.framework(), agencies.get(0));
+    return name.length() <= LONGEST_AGENCY_NAME ? name : "1 agency";
+  }
+
+  private OverviewTask task(
+      String name,
+      String href,
+      String detail,
+      Optional<StepDeadline> deadline,
+      OverviewTask.Priority priority) {
+    LocalDate today = LondonTime.dayOf(now());
+    Optional<String> late = deadline.flatMap(due -> due.late(now()));
+    Optional<LocalDate> day = deadline.flatMap(StepDeadline::day);
+    return new OverviewTask(
+        name,
+        href,
+        detail,
+        late.map(by -> Sentence.capitalise(by) + " overdue")
+            .or(() -> day.map(due -> CaseDates.due(due, today)))
+            .orElse(""),
+        day.map(
+                due ->
+                    (due.isBefore(today) ? "It was due on " : "It is due by ")
+                        + CaseDates.full(due, today)
+                        + ".")
+            .orElse(""),
+        late.isPresent(),
+        late.isPresent() && priority != OverviewTask.Priority.REQUEST
+            ? OverviewTask.Priority.OVERDUE
+            : priority);
+  }
+
+  private Instant now() {
+    return view.assessment().about();
+  }
+}

@@ -1,0 +1,73 @@
+package org.candour.web.cases;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.ReviewStage;
+
+/**
+ * One stage of the stage tracker.
+ *
+ * @param state {@code completed}, {@code current}, {@code in-progress}, {@code not-started} or
+ *     {@code not-needed}
+ * @param note a few words on where the stage has got to; may be empty
+ */
+public record StageView(String name, String state, String note) {
+
+  static List<StageView> of(ReviewStatus review, ReviewProgress progress, CaseView view) {
+    return progress.stages().stream()
+        .map(
+            stage ->
+                new StageView(
+                    stage.name(),
+                    stage.state().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                    note(stage, review, progress, view)))
+        .toList();
+  }
+
+  private static String note(
+      ReviewStage stage, ReviewStatus review, ReviewProgress progress, CaseView view) {
+    LocalDate today = LondonTime.dayOf(view.assessment().about());
+    if (stage.equals(progress.stages().get(0))) {
+      return "Received " + CaseDates.brief(review.opened().day(), today);
+    }
+    if (stage.state() == ReviewStage.State.NOT_NEEDED) {
+      return "Not needed";
+    }
+    return progress
+        .outcome()
+        .filter(outcome -> stage.contains(outcome.decision().step().id()))
+        .map(outcome -> "Decided " + CaseDates.brief(outcome.decided().day(), today))
+        .or(() -> meetingDay(stage, review, view).map(day -> "Meeting " + CaseDates.brief(day, today)))
+        .or(() -> returns(stage))
+        .orElse(stage.state() == ReviewStage.State.IN_PROGRESS ? "In progress" : "");
+  }
+
+  private static Optional<LocalDate> meetingDay(
+      ReviewStage stage, ReviewStatus review, CaseView view) {
+    return view.meetings().stream()
+        .filter(meeting -> meeting.review().equals(review.review()))
+        .filter(
+            meeting ->
+                stage.steps().stream()
+                    .anyMatch(step -> !step.isDone() && step.step().id().equals(meeting.step())))
+        .map(meeting -> meeting.startsAt().day())
+        .max(Comparator.naturalOrder());
+  }
+
+  private static Optional<String> returns(ReviewStage stage) {
+    return stage.steps().stream()
+        .filter(step -> step.step().owner() instanceof Owner.ByAgency)
+        .filter(step -> step.state() != StepStatus.State.WAITS && !step.agencies().isEmpty())
+        .findFirst()
+        .map(ReturnsTable::count);
+  }
+}
