@@ -70,6 +70,7 @@ public record DutyBuilder(Step.Obligation step) {
         step.byReferral(),
         step.involving(),
         true,
+        Optional.empty(),
         StepLabels.NONE,
         Optional.empty());
   }

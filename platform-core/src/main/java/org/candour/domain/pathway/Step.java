@@ -114,6 +114,8 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
    *     like a named agency
    * @param agreedFirst whether an agency's response needs approval from one of its managers other
    *     than the author
+   * @param doneOn the fact that dates a duty completed by the referral; while it is unknown, the
+   *     date of the referral is used
    */
   record Obligation(
       String id,
@@ -128,6 +130,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       boolean byReferral,
       Set<String> involving,
       boolean agreedFirst,
+      Optional<String> doneOn,
       StepLabels labels,
       Optional<MeetingTask> meetingTask)
       implements Step {
@@ -190,6 +193,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
           byReferral,
           involving,
           false,
+          Optional.empty(),
           StepLabels.NONE,
           Optional.empty());
     }

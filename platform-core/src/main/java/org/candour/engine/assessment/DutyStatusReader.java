@@ -1,5 +1,6 @@
 package org.candour.engine.assessment;
 
+import org.candour.domain.criteria.Facts;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.engine.validation.KnownEntry;
 
 /** Derives the status of one review's duties, whether done once or by each asked agency. */
-record DutyStatusReader(ReviewJournalIndex review, Register register) {
+record DutyStatusReader(ReviewJournalIndex review, Register register, Facts facts) {
 
   /** Returns the status of a duty that has been completed. */
   Optional<StepStatus> recorded(Step.Obligation step) {
@@ -52,6 +53,12 @@ record DutyStatusReader(ReviewJournalIndex review, Register register) {
   private Optional<StepStatus> byReferral(Step.Obligation step) {
     return step.byReferral()
         ? Optional.of(StepStatus.met(step, review.opening(), "done", "Completed at referral"))
+            .map(
+                status ->
+                    step.doneOn()
+                        .flatMap(fact -> facts.of(fact).moment())
+                        .map(status::metAt)
+                        .orElse(status))
         : Optional.empty();
   }
 

@@ -60,7 +60,7 @@ public final class StepReader {
     this.type = type;
     this.ended = ended;
     this.review = review;
-    this.duties = new DutyStatusReader(review, framework.register());
+    this.duties = new DutyStatusReader(review, framework.register(), record.facts());
     this.decisions = new DecisionStatusReader(type, review, framework.ladders(), silent);
     this.record = record;
     this.closingSteps = type.steps().stream().filter(Step::mayClose).toList();

@@ -289,6 +289,10 @@ public record StepStatus(
         overtaken);
   }
 
+  StepStatus metAt(EventTime when) {
+    return new StepStatus(step, state, waitsFor, due, outcome, outcomeLabel, place, Optional.of(when), planned, byAgency, ladder, answering, overtaken);
+  }
+
   StepStatus plannedFor(Optional<EventTime> day) {
     return new StepStatus(
         step,

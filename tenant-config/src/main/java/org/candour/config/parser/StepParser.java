@@ -137,6 +137,15 @@ final class StepParser {
         .map(decision -> new MeetingTask(kind, decision));
   }
 
+  /** Parses the fact that says when a duty completed by the referral was done. */
+  private Optional<String> doneOn(YamlSection section, boolean byReferral) {
+    Optional<YamlNode.Text> fact = section.optionalText("done on");
+    if (fact.isPresent() && !byReferral) {
+      section.reportError(Kind.MISSING, "done by referral");
+    }
+    return fact.map(id -> known.names().check(SymbolKind.FACT, id));
+  }
+
   /** Parses the text of the notification email, which requires recipients under {@code tells}. */
   private void notice(YamlSection section) {
     Optional<String> says = section.optionalText("notice says").map(YamlNode.Text::text);

@@ -1,5 +1,6 @@
 package org.candour.config.prose;
 
+import org.candour.domain.form.Field;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -131,6 +132,9 @@ final class StepChapterBuilder {
         "When",
         step.guard().neededUntil().map(this::stepName),
         "It is no longer needed once this decision is made: ");
+    if (step instanceof Step.Obligation duty) {
+      describe("done on", "When", duty.doneOn().map(naming.framework().facts()::get).map(Field::label), "Its date is taken from ");
+    }
     StepLabels labels = step.labels();
     describe("task", "Shown as", labels.task(), "The task is called ");
     describe("done", "Shown as", labels.done(), "Once completed, it is called ");
