@@ -12,9 +12,11 @@ changes: >-
   completion. An agency can again confirm that its attached individual management review is complete, instead of answering each section. A
   draft report without its overview or summary is recorded and flagged rather than refused.
   Scoping returns can list key events, and chronologies say whether the person was seen.
+  A practice review is due to be published within 6 months, as Working Together requires. Preparatory tasks close once the decision is made.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020
+  Working Together: Working Together to Safeguard Children
 
 calendar:
   bank holidays: england-and-wales
@@ -301,6 +303,7 @@ reviews:
           says: Any organisation can make a referral, with the agreement of its safeguarding lead.
           cites: Framework, Referral
           level: refuse
+    stages: [Agency returns, Decision, Review, Publication]
     steps:
       national-notification:
         duty: National Panel notified
@@ -323,6 +326,9 @@ reviews:
         done: Agency returns requested
         event: the scoping template was sent
         who: business-manager
+        stage: Agency returns
+        milestone: Requests
+        needed until: rapid-review
         rule: DU-L-04
         says: The scoping letter asks all agencies to secure their records.
         cites: Framework, Securing of records
@@ -351,6 +357,8 @@ reviews:
         task: Book the Rapid Review meeting
         done: Rapid Review meeting booked
         who: business-manager
+        stage: Decision
+        needed until: rapid-review
         done by booking: rapid-review
         after: [scoping-sent]
         rule: DU-D-03
@@ -364,6 +372,9 @@ reviews:
         done: Return received
         event: the scoping templates were received
         who: each involved agency
+        stage: Agency returns
+        milestone: Returns
+        needed until: rapid-review
         after: [scoping-sent]
         rule: DU-L-01
         says: All agencies that have been involved with the child or family must contribute.
@@ -409,6 +420,8 @@ reviews:
         task: Send the papers for the meeting
         done: Papers sent for the meeting
         who: business-manager
+        stage: Decision
+        needed until: rapid-review
         done by sending papers: rapid-review
         after: [scoping-sent]
         rule: DU-M-01
@@ -427,6 +440,9 @@ reviews:
         done: Decision recorded
         event: the Rapid Review meeting made its decision
         who: rapid-review-meeting
+        stage: Decision
+        clock: Report due with the national Panel
+        milestone: Meeting
         after: [scoping-sent]
         rule: DU-I-01
         says: The Rapid Review meeting decides whether to hold a practice review, an alternative review or audit, or no review.
@@ -499,6 +515,9 @@ reviews:
         done: Report sent to the national Panel
         event: the template was sent to the national Panel
         who: safeguarding-partner
+        stage: Decision
+        clock: Report due with the national Panel
+        milestone: Report
         after: [rapid-review]
         rule: DU-K-03
         says: The safeguarding partners send the completed template and a covering letter to the national Panel.
@@ -534,6 +553,7 @@ reviews:
         done: Independent Chair's response recorded
         on: rapid-review
         who: partnership-chair
+        stage: Decision
         rule: DU-B-02
         says: The Independent Chair is asked to endorse the outcome.
         cites: Framework, The Rapid Review meeting
@@ -551,6 +571,7 @@ reviews:
         done: National Panel's response recorded
         on: rapid-review
         who: national-panel
+        stage: Decision
         after: [template-to-panel]
         rule: DU-I-02
         says: The partnership informs the national Panel of its decision and awaits its endorsement before commissioning reviewers.
@@ -567,6 +588,7 @@ reviews:
         task: Commission a reviewer
         done: Reviewer commissioned
         who: safeguarding-partner
+        stage: Review
         after: [{ rapid-review: cspr }, national-panel]
         rule: DU-I-02
         set by case: The framework does not set a deadline.
@@ -575,6 +597,7 @@ reviews:
         task: Request further information from agencies
         done: Further information requested
         who: business-manager
+        stage: Review
         after: [{ rapid-review: [cspr, alternative] }, national-panel]
         rule: DU-G-05
         says: More detailed information is requested if the Rapid Review finds potential for learning and decides on a practice review or an alternative review.
@@ -587,6 +610,7 @@ reviews:
         task: Agree the methodology with the reviewer
         done: Methodology agreed with the reviewer
         who: safeguarding-partner
+        stage: Review
         after: [reviewer-commissioned]
         rule: DU-G-06
         says: The safeguarding partners agree the methodology for the review with the reviewer.
@@ -599,6 +623,7 @@ reviews:
         done: Practice review report completed
         event: the report was completed
         who: safeguarding-partner
+        stage: Review
         after: [method-agreed]
         rule: DU-M-06
         says: The standard report template is used for all practice reviews.
@@ -615,6 +640,9 @@ reviews:
         done: Practice review report published
         event: the report was published
         who: safeguarding-partner
+        stage: Publication
+        clock: Publication due
+        milestone: Publish
         after: [practice-report]
         rule: DU-P-01
         says: Practice review reports are published in full as far as possible.
@@ -623,7 +651,14 @@ reviews:
         answers: { in-full: Published in full, in-part: Published in part }
         asks:
           why-in-part: { name: Why is the report not being published in full?, takes: text, for: in-part, rule: DU-P-01 }
-        set by case: The framework does not set a deadline.
+        limits:
+          - rule: NA-C-24
+            says: A local child safeguarding practice review is completed and published within 6 months.
+            cites: Working Together, chapter 5
+            level: remind
+            assumed: The 6 months run from the decision to hold the review.
+            within: 6 months
+            of: rapid-review
     report:
       name: Rapid review report
       to: national-panel
@@ -758,6 +793,7 @@ reviews:
           level: refuse
         care-needs: { rule: DU-E-05, must be: yes }
         working-concern: { rule: DU-E-06, must be: yes }
+    stages: [Screening, Agency returns, Decision, Review, Publication, Actions]
     steps:
       screening:
         decision: Business Manager's screening
@@ -765,6 +801,7 @@ reviews:
         done: Referral screened
         event: the Business Manager screened the referral
         who: business-manager
+        stage: Screening
         rule: DU-F-07
         says: Referrals are screened by the Business Manager and the chair of the SAR Panel, and signed off for scoping by the Independent Chair.
         cites: Framework, Referrals
@@ -789,6 +826,7 @@ reviews:
         task: Return the incomplete referral to the sender
         done: Incomplete referral returned to the sender
         who: business-manager
+        stage: Screening
         after: [{ screening: incomplete }]
         rule: DU-F-08
         tells: the agency that referred
@@ -799,6 +837,7 @@ reviews:
         done: Referral screened by the panel chair
         on: screening
         who: chair of sar-panel
+        stage: Screening
         after: [{ screening: complete }]
         rule: DU-B-01
         outcomes:
@@ -811,6 +850,7 @@ reviews:
         done: Decision on scoping recorded
         event: the Independent Chair signed off the referral
         who: partnership-chair
+        stage: Screening
         after: [{ panel-chair-screening: agrees }]
         rule: DU-F-07
         options:
@@ -824,6 +864,7 @@ reviews:
         done: Agency returns requested
         event: scoping was requested
         who: business-manager
+        stage: Agency returns
         after: [{ scoping-sign-off: agreed }]
         rule: DU-F-07
         tells: [every agency involved]
@@ -834,6 +875,9 @@ reviews:
         done: Return received
         event: the scoping returns were received
         who: each involved agency
+        stage: Agency returns
+        milestone: Returns
+        needed until: sar-decision
         after: [scoping-sent]
         rule: DU-L-06
         says: All agencies that have been involved must provide information for scoping.
@@ -854,6 +898,9 @@ reviews:
         done: SAR Panel's recommendation recorded
         event: the SAR Panel held its rapid review
         who: sar-panel
+        stage: Decision
+        clock: Recommendation due
+        milestone: Panel
         recommends: yes
         after: [scoping-sent]
         rule: DU-I-04
@@ -885,6 +932,7 @@ reviews:
         done: Independent Chair's decision recorded
         event: the Independent Chair agreed the review
         who: partnership-chair
+        stage: Decision
         after: [sar-recommendation]
         rule: DU-I-04
         also carries: [DU-I-05]
@@ -944,6 +992,7 @@ reviews:
         task: Draft the terms of reference
         done: Terms of reference drafted
         who: business-manager
+        stage: Review
         after: [{ sar-decision: [sar, discretionary-sar] }]
         rule: DU-G-08
         says: The terms of reference are based on the learning identified in the rapid review.
@@ -956,6 +1005,8 @@ reviews:
         done: Reviewers commissioned
         event: the reviewers were commissioned
         who: business-manager
+        stage: Review
+        milestone: Reviewers
         after: [{ sar-decision: [sar, discretionary-sar] }]
         rule: DU-G-02
         limits:
@@ -972,6 +1023,8 @@ reviews:
         done: First meeting with the reviewers held
         event: the reviewers and the SAR Panel first met
         who: business-manager
+        stage: Review
+        milestone: First meeting
         after: [reviewers-commissioned]
         rule: DU-G-02
         limits:
@@ -1015,6 +1068,7 @@ reviews:
         done: Individual management reviews requested
         event: individual management reviews were requested
         who: business-manager
+        stage: Review
         after: [first-meeting]
         rule: DU-H-14
         says: Individual management reviews and interviews follow the first meeting of the reviewers and the SAR Panel.
@@ -1027,6 +1081,7 @@ reviews:
         task: Interview the key people involved
         done: Interviews held
         who: sar-reviewer
+        stage: Review
         after: [first-meeting]
         rule: DU-H-14
         set by case: After the first meeting. The framework does not set a deadline.
@@ -1036,6 +1091,7 @@ reviews:
         done: Individual management review received
         event: the individual management reviews were received
         who: each involved agency
+        stage: Review
         after: [imrs-asked]
         rule: DU-L-07
         says: Each agency involved arranges an individual management review by a manager who is independent of the case.
@@ -1072,6 +1128,8 @@ reviews:
         done: Draft report and summary presented to the SAR Panel
         event: the draft final report was presented to the SAR Panel
         who: sar-reviewer
+        stage: Review
+        milestone: Draft report
         after: [terms-of-reference, imrs-asked]
         rule: DU-G-09
         says: The overview report and draft summary are presented to the SAR Panel, then to the Board to agree the actions, and then to the partnership for oversight.
@@ -1099,6 +1157,7 @@ reviews:
         done: Final draft agreed and recommended
         event: the SAR Panel recommended the final draft
         who: sar-panel
+        stage: Review
         after: [draft-report]
         rule: DU-I-07
         says: The SAR Panel agrees the final draft and recommends it to the SAR Committee, then to the Board.
@@ -1125,6 +1184,7 @@ reviews:
         done: SAR Committee's response recorded
         on: final-draft
         who: sar-committee
+        stage: Review
         rule: DU-I-07
         limits:
           - rule: DU-H-16
@@ -1145,6 +1205,7 @@ reviews:
         done: Actions agreed
         event: the Board agreed the actions
         who: adults-board
+        stage: Review
         after: [{ committee-considers: supports }]
         rule: DU-G-09
         options: { agreed: Agreed }
@@ -1164,6 +1225,9 @@ reviews:
         done: Report signed off
         event: the Board signed off the report
         who: adults-board
+        stage: Review
+        clock: Sign-off due
+        milestone: Sign-off
         after: [actions-agreed]
         rule: DU-G-02
         limits:
@@ -1199,6 +1263,7 @@ reviews:
         task: Present the agreed actions to the Executive
         done: Agreed actions presented to the Executive
         who: business-manager
+        stage: Actions
         after: [actions-agreed]
         rule: DU-I-06
         tells: dspp-executive
@@ -1208,6 +1273,7 @@ reviews:
         task: Report progress on actions to the Board
         done: Progress reported to the Board
         who: sar-panel
+        stage: Actions
         after: [actions-agreed]
         rule: DU-N-01
         says: The Board monitors the actions with the help of the SAR Panel.
@@ -1221,6 +1287,7 @@ reviews:
         task: Share the report with the family
         done: Report sharing recorded
         who: business-manager
+        stage: Publication
         after: [sab-sign-off]
         rule: DU-G-02
         answers: { shared: Shared, nobody: No family to share it with }
@@ -1248,6 +1315,7 @@ reviews:
         done: Publication decision recorded
         event: the partnership agreed to publication
         who: dspp-executive
+        stage: Publication
         after: [sab-sign-off]
         rule: DU-I-09
         says: A completed report is published with the agreement of the partnership.
@@ -1264,6 +1332,7 @@ reviews:
         done: Report published
         event: the report was published
         who: business-manager
+        stage: Publication
         after: [{ publication-agreed: agreed }, shared-with-family]
         rule: DU-I-09
         limits:
@@ -1279,6 +1348,7 @@ reviews:
         task: Hold the learning event
         done: Learning event held
         who: business-manager
+        stage: Actions
         after: [sab-sign-off]
         rule: DU-G-02
         limits:
@@ -1294,6 +1364,7 @@ reviews:
         task: Report the review to the Learning and Improvement Sub Group
         done: Review reported to the Learning and Improvement Sub Group
         who: business-manager
+        stage: Actions
         after: [sab-sign-off]
         rule: DU-A-08
         also carries: [DU-N-05]
@@ -1320,6 +1391,7 @@ reviews:
         scope: { name: What is the scope of the audit?, takes: text, personal: no, rule: DU-T-01 }
         timescale: { name: What period does the audit cover?, takes: text, personal: no, rule: DU-T-01 }
         deadline: { name: When must the audit be completed?, takes: date, personal: no, rule: DU-T-01 }
+    stages: [Agency returns, Report, Publication, Actions]
     steps:
       tool-sent:
         duty: Audit tool sent to the agencies
@@ -1327,6 +1399,7 @@ reviews:
         done: Audit tool sent to agencies
         event: the audit tool was sent
         who: business-manager
+        stage: Agency returns
         rule: DU-T-03
         says: Each agency is sent the same questions about the named child or adult.
         cites: Framework, Multi Agency Case File Audits
@@ -1340,6 +1413,7 @@ reviews:
         done: Audit form received
         event: the audit forms were received
         who: each involved agency
+        stage: Agency returns
         after: [tool-sent]
         rule: DU-T-06
         says: No section of the form should be left blank. An agency that holds no information should state this clearly.
@@ -1382,6 +1456,7 @@ reviews:
         done: Learning event held
         event: the learning event was held
         who: business-manager
+        stage: Report
         after: [tool-sent]
         rule: DU-G-11
         set by case: The framework does not set a deadline.
@@ -1391,6 +1466,7 @@ reviews:
         done: Audit report sent
         event: the audit report was sent
         who: business-manager
+        stage: Report
         after: [learning-event]
         rule: DU-T-11
         says: The report includes findings, recommendations and a proposed action plan.
@@ -1407,6 +1483,7 @@ reviews:
         done: Findings of the child's audit ratified
         event: the Children's Partnership Group ratified the findings
         who: childrens-group
+        stage: Report
         when: { fact: audit-of, is: child }
         after: [audit-report]
         rule: DU-A-06
@@ -1419,6 +1496,7 @@ reviews:
         done: Findings of the adult's audit ratified
         event: the Board ratified the findings
         who: adults-board
+        stage: Report
         when: { fact: audit-of, is: adult }
         after: [audit-report]
         rule: DU-A-06
@@ -1430,6 +1508,7 @@ reviews:
         task: Share the findings with the Executive
         done: Findings shared with the Executive
         who: business-manager
+        stage: Publication
         after: [ratified-for-a-child, ratified-for-an-adult]
         rule: DU-I-10
         says: Audit findings are ratified before they are shared with the Executive.
@@ -1443,6 +1522,7 @@ reviews:
         done: Action plan agreed
         event: the sub group agreed the action plan
         who: quality-assurance-group
+        stage: Actions
         after: [audit-report]
         rule: DU-I-11
         says: The Quality Assurance and Performance Sub Group agrees the action plan for each audit.
@@ -1456,6 +1536,7 @@ reviews:
         task: Send the action plan to sub group leads
         done: Action plan sent to sub group leads
         who: business-manager
+        stage: Actions
         after: [plan-agreed]
         rule: DU-I-11
         tells: the leads of the sub groups
@@ -1465,6 +1546,7 @@ reviews:
         task: Report progress on the action plan
         done: Progress on the action plan reported
         who: business-manager
+        stage: Actions
         after: [plan-begun]
         rule: DU-N-02
         also carries: [DU-N-03]
@@ -1479,6 +1561,7 @@ reviews:
         task: Add the learning to the website
         done: Learning added to the website
         who: business-manager
+        stage: Publication
         after: [executive-told]
         rule: DU-G-11
         set by case: The framework does not set a deadline.

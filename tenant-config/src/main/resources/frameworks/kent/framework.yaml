@@ -8,9 +8,11 @@ changes: >-
   Fourth version. Questions, guidance and rules are reworded in plain English, and each step has a name for the task and a name for its
   completion.
   Agency summaries can list key events, which are merged into one chronology.
+  A practice review is due to be published within 6 months, as Working Together requires. Preparatory tasks close once the decision is made.
 
 documents:
   Framework: KSCMP Practice Improvement Framework, 2020
+  Working Together: Working Together to Safeguard Children
 
 calendar:
   bank holidays: england-and-wales
@@ -73,6 +75,7 @@ facts:
   incident-on: { name: Date of the incident, takes: date, event: the incident happened, personal: no }
   council-aware: { name: When the local authority became aware, takes: date and time, event: the local authority became aware, personal: no }
   panel-notified: { name: The local authority has notified the national Panel, takes: yes or no, personal: no }
+  panel-notified-on: { name: Date the national Panel was notified, hint: "If you leave this blank, we will use the date of this referral.", takes: date, personal: no }
   abuse: { name: Abuse or neglect, one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }, personal: no }
   died: { name: The child died, takes: yes or no, personal: no }
   seriously-harmed:
@@ -232,7 +235,7 @@ reviews:
       cites: Framework, Duty to notify
       level: refuse
       by: [local-authority]
-      facts: [child-name, born, incident-on, council-aware, panel-notified, abuse, died, seriously-harmed, place, normally-resident, looked-after]
+      facts: [child-name, born, incident-on, council-aware, panel-notified, panel-notified-on, abuse, died, seriously-harmed, place, normally-resident, looked-after]
       asks:
         national-reference: { name: What is the national Panel's reference?, hint: "This is the reference for the serious incident notification. The Panel's online form asks for the date, time and place of the incident, and each child's age, health and address.", takes: short text, personal: no, rule: KE-F-02 }
         initial-assessment:
@@ -242,6 +245,7 @@ reviews:
           says: The notification includes an initial assessment of the key areas for the rapid review to consider.
           cites: Framework, Duty to notify
           level: refuse
+    stages: [Agency returns, Decision, Review, Publication, Actions]
     steps:
       national-notification:
         duty: National Panel notified
@@ -250,6 +254,7 @@ reviews:
         event: the national Panel was notified
         who: local-authority
         done by referral: yes
+        done on: panel-notified-on
         rule: KE-F-01
         says: The local authority is responsible for notifying the national Panel.
         cites: Framework, Duty to notify
@@ -270,6 +275,9 @@ reviews:
         done: Agency summaries requested
         event: the agency summaries were requested
         who: partnership-manager
+        stage: Agency returns
+        milestone: Requests
+        needed until: decision
         rule: KE-A-05
         also carries: [KE-L-05]
         tells: [practice-review-contact]
@@ -286,6 +294,9 @@ reviews:
         done: Agency summary received
         event: the agency summaries were received
         who: each involved agency
+        stage: Agency returns
+        milestone: Returns
+        needed until: decision
         after: [summaries-requested]
         rule: KE-G-01
         also carries: [KE-L-01]
@@ -345,6 +356,8 @@ reviews:
         task: Collate the agency summaries
         done: Agency summaries collated
         who: partnership-manager
+        stage: Agency returns
+        needed until: decision
         after: [summaries-requested]
         rule: KE-G-01
         also carries: [KE-M-06]
@@ -389,6 +402,9 @@ reviews:
         done: Papers sent to the Rapid Review Group
         event: the report was sent
         who: partnership-manager
+        stage: Decision
+        milestone: Pack
+        needed until: decision
         done by sending papers: decision
         after: [collated]
         rule: KE-G-01
@@ -407,6 +423,8 @@ reviews:
         done: Decision recorded
         event: the Rapid Review Group made its decision
         who: rapid-review-group
+        stage: Decision
+        milestone: Meeting
         after: [national-notification, papers-sent]
         rule: KE-I-01
         also carries: [KE-G-01]
@@ -518,6 +536,9 @@ reviews:
         done: Outcome sent to the national Panel
         event: the outcome was sent to the national Panel
         who: chair of rapid-review-group
+        stage: Decision
+        clock: Report due with the national Panel
+        milestone: Report
         after: [decision]
         rule: KE-B-03
         also carries: [KE-I-02, KE-K-05]
@@ -560,6 +581,7 @@ reviews:
         task: Commission a reviewer
         done: Reviewer commissioned
         who: safeguarding-partner
+        stage: Review
         after: [{ decision: lcspr }]
         rule: KE-B-04
         says: The safeguarding partners must consider whether the reviewer has any real or perceived conflict of interest.
@@ -612,6 +634,7 @@ reviews:
         done: Final report completed
         event: the final report was completed
         who: rapid-review-group
+        stage: Review
         after: [reviewer-commissioned]
         rule: KE-G-12
         says: The final report must include a summary of the recommended improvements and an analysis of any systemic or underlying reasons.
@@ -626,6 +649,7 @@ reviews:
         task: Agree the recommendations
         done: Recommendations agreed
         who: rapid-review-group
+        stage: Actions
         after: [final-report]
         rule: KE-H-09
         also carries: [KE-N-01]
@@ -643,6 +667,7 @@ reviews:
         task: Produce the action plans
         done: Action plans produced
         who: partnership-manager
+        stage: Actions
         after: [recommendations-made]
         rule: KE-N-03
         says: Single-agency and multi-agency action plans are produced to address the recommendations.
@@ -656,6 +681,7 @@ reviews:
         task: Report progress on actions to the safeguarding partners
         done: Progress reported to the safeguarding partners
         who: partnership-manager
+        stage: Actions
         after: [action-plans]
         rule: KE-N-04
         also carries: [KE-N-02]
@@ -691,6 +717,7 @@ reviews:
         done: Publication decision recorded
         event: the group decided on publication
         who: rapid-review-group
+        stage: Publication
         after: [final-report]
         rule: KE-P-01
         says: The report must be published unless the safeguarding partners consider it inappropriate to do so.
@@ -722,6 +749,7 @@ reviews:
         task: Notify the national Panel of the publication decision
         done: National Panel notified of the publication decision
         who: chair of rapid-review-group
+        stage: Publication
         after: [publication]
         rule: KE-K-05
         tells: national-panel
@@ -732,6 +760,9 @@ reviews:
         done: Report or improvements published
         event: the report or improvements were published
         who: partnership-manager
+        stage: Publication
+        clock: Publication due
+        milestone: Publish
         after: [publication]
         rule: KE-P-03
         says: The publication must name the reviewer.
@@ -757,7 +788,14 @@ reviews:
             says: The publication must remain publicly available for at least one year.
             cites: Framework, Publication of the final report
             level: refuse
-        set by case: The framework does not set a deadline.
+        limits:
+          - rule: NA-C-24
+            says: A local child safeguarding practice review is completed and published within 6 months.
+            cites: Working Together, chapter 5
+            level: remind
+            assumed: The 6 months run from the decision to hold the review.
+            within: 6 months
+            of: decision
       board-informed:
         duty: Executive Board informed
         task: Update the Executive Board
@@ -896,6 +934,7 @@ reviews:
           name: Why do you think the case meets the criteria for a practice review?
           takes: text
           rule: KE-E-10
+    stages: [Decision, Review, Publication, Actions]
     steps:
       decision:
         decision: Practice review decision
@@ -903,6 +942,7 @@ reviews:
         done: Decision recorded
         event: the Practice Review Group made its decision
         who: practice-review-group
+        stage: Decision
         rule: KE-I-08
         options:
           lcspr: { name: Local child safeguarding practice review, counts as: statutory-review }
@@ -931,6 +971,7 @@ reviews:
         task: Commission a reviewer
         done: Reviewer commissioned
         who: safeguarding-partner
+        stage: Review
         after: [{ decision: lcspr }]
         rule: KE-B-04
         answers: { no-conflict: No conflict of interest, conflict: A real or perceived conflict of interest }
@@ -969,6 +1010,7 @@ reviews:
         done: Final report completed
         event: the final report was completed
         who: practice-review-group
+        stage: Review
         after: [reviewer-commissioned]
         rule: KE-G-12
         asks:
@@ -980,6 +1022,7 @@ reviews:
         task: Agree the recommendations
         done: Recommendations agreed
         who: practice-review-group
+        stage: Actions
         after: [final-report]
         rule: KE-H-09
         also carries: [KE-N-01]
@@ -994,6 +1037,7 @@ reviews:
         task: Produce the action plans
         done: Action plans produced
         who: partnership-manager
+        stage: Actions
         after: [recommendations-made]
         rule: KE-N-03
         asks:
@@ -1004,6 +1048,7 @@ reviews:
         task: Report progress on actions to the safeguarding partners
         done: Progress reported to the safeguarding partners
         who: partnership-manager
+        stage: Actions
         after: [action-plans]
         rule: KE-N-04
         also carries: [KE-N-02]
@@ -1030,6 +1075,7 @@ reviews:
         done: Publication decision recorded
         event: the group decided on publication
         who: practice-review-group
+        stage: Publication
         after: [final-report]
         rule: KE-P-01
         options: { report: The report, improvements: The improvements only }
@@ -1051,6 +1097,7 @@ reviews:
         task: Notify the national Panel of the publication decision
         done: National Panel notified of the publication decision
         who: partnership-manager
+        stage: Publication
         after: [publication]
         rule: KE-K-05
         tells: national-panel
@@ -1061,6 +1108,9 @@ reviews:
         done: Report or improvements published
         event: the report or improvements were published
         who: partnership-manager
+        stage: Publication
+        clock: Publication due
+        milestone: Publish
         after: [publication]
         rule: KE-P-03
         asks:
@@ -1077,7 +1127,10 @@ reviews:
             takes: date
             personal: no
             rule: KE-P-04
-        set by case: The framework does not set a deadline.
+        limits:
+          - rule: NA-C-24
+            within: 6 months
+            of: decision
       rationale-shared:
         duty: Rationale shared
         task: Share the reasons for the decision

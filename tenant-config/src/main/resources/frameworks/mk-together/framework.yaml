@@ -705,6 +705,7 @@ reviews:
             internal-review: Internal incident review
             other: Another meeting or review
           personal: no
+    stages: [Agency returns, Decision, Review, Publication, Actions, Impact]
     steps:
       referral-form:
         duty: Referral form sent to the MK Together Team
@@ -730,6 +731,7 @@ reviews:
         done: Threshold decision recorded
         event: the threshold was agreed
         who: mk-together-team
+        stage: Agency returns
         rule: MK-F-06
         says: A rapid review can only start once a strategy meeting or the panel has agreed that the threshold is met.
         cites: Thresholds, Appendix 1
@@ -754,6 +756,8 @@ reviews:
         done: Rapid review started and panel notified
         event: the rapid review started
         who: mk-together-team
+        stage: Agency returns
+        milestone: Start
         after: [{ threshold-agreement: [strategy-meeting, panel] }]
         rule: MK-F-06
         also carries: [MK-K-02, MK-K-03]
@@ -771,6 +775,7 @@ reviews:
         task: Obtain the strategy meeting minutes
         done: Strategy meeting minutes obtained
         who: mk-together-team
+        needed until: recommendation
         after: [{ threshold-agreement: [strategy-meeting, panel] }]
         rule: MK-G-08
         says: In a child's case, the MK Together Team obtains the strategy meeting minutes or equivalent, and logs the decisions and actions.
@@ -819,6 +824,9 @@ reviews:
         done: Return received
         event: the agency information was received
         who: each involved agency
+        stage: Agency returns
+        milestone: Returns
+        needed until: recommendation
         after: [{ threshold-agreement: [strategy-meeting, panel] }]
         rule: MK-L-02
         says: Each Review Group member is responsible for the timeliness and quality of their agency's response.
@@ -843,6 +851,8 @@ reviews:
         task: Facilitate the rapid review with the panel
         done: Rapid review facilitated
         who: mk-together-team
+        stage: Agency returns
+        needed until: recommendation
         after: [begin]
         rule: MK-G-09
         says: The MK Together Team facilitates the rapid review with the panel. The panel considers the information, and its recommendation goes to the scrutineer.
@@ -876,6 +886,9 @@ reviews:
         done: Panel's recommendation recorded
         event: the panel made its recommendation
         who: lcrp
+        stage: Decision
+        clock: Report due with the national Panel
+        milestone: Meeting
         after: [{ threshold-agreement: [strategy-meeting, panel] }, referral-form, begin]
         rule: MK-I-04
         says: The panel decides whether a threshold is met and what type of review is needed.
@@ -947,6 +960,8 @@ reviews:
         done: Scrutineer's response recorded
         on: recommendation
         who: safeguarding-scrutineer
+        stage: Decision
+        milestone: Scrutiny
         rule: MK-I-07
         says: The scrutineer agrees with or challenges the panel's recommendation before the case moves on.
         cites: Handbook, Appendix 4
@@ -970,6 +985,7 @@ reviews:
         task: Send the outcome to the Review Group
         done: Outcome sent to the Review Group
         who: mk-together-team
+        stage: Decision
         after: [scrutineer, { recommendation: [lcspr, cle, learning-complete] }]
         rule: MK-G-10
         says: After the decision, the case is referred to the Review Group unless there is no further action.
@@ -1002,6 +1018,9 @@ reviews:
         task: Send the outcome to the national Panel
         done: Outcome sent to the national Panel
         who: mk-together-team
+        stage: Decision
+        clock: Report due with the national Panel
+        milestone: Report
         after: [scrutineer]
         rule: MK-K-05
         says: The national Panel is notified of the outcome of a child's rapid review.
@@ -1039,6 +1058,7 @@ reviews:
         done: Reviewer appointed
         event: the reviewer was appointed
         who: mk-together-team
+        stage: Review
         after: [{ recommendation: lcspr }, outcome-to-review-group]
         rule: MK-B-09
         says: Statutory reviews are carried out by a suitably experienced and qualified person who is independent of the partnership.
@@ -1054,6 +1074,7 @@ reviews:
         done: Terms of reference agreed
         event: the Review Group agreed the terms of reference
         who: review-group
+        stage: Review
         after: [{ recommendation: lcspr }, outcome-to-review-group]
         rule: MK-G-13
         says: The Review Group agrees the terms of reference and a proportionate review model before work on the review starts.
@@ -1069,6 +1090,7 @@ reviews:
         done: Work on the review started
         event: work on the review started
         who: mk-together-team
+        stage: Review
         after: [{ terms-of-reference: agreed }, reviewer]
         rule: MK-G-13
       final-report:
@@ -1077,6 +1099,9 @@ reviews:
         done: Final report signed off
         event: the Review Group signed off the final report
         who: review-group
+        stage: Review
+        clock: Final report due
+        milestone: Final report
         after: [review-work]
         rule: MK-I-10
         says: The Review Group agrees and signs off the final report and the action plan.
@@ -1099,6 +1124,7 @@ reviews:
         done: Action plan decision recorded
         event: the Review Group signed off the action plan
         who: review-group
+        stage: Actions
         after: [final-report]
         rule: MK-I-10
         also carries: [MK-N-01]
@@ -1124,13 +1150,14 @@ reviews:
             says: Action plans must be specific, measurable, achievable, relevant and time-bound (SMART).
             cites: Handbook, Review terms of reference
             level: refuse
-      learning-bulletin: { duty: Learning bulletin completed, task: Complete the learning bulletin, done: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11 }
+      learning-bulletin: { duty: Learning bulletin completed, task: Complete the learning bulletin, done: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11, stage: Actions }
       learning:
         duty: Action plan handed to the Delivery Group
         task: Hand over the action plan to the Delivery Group
         done: Action plan handover recorded
         event: the action plan was handed to the Delivery Group
         who: mk-together-team
+        stage: Actions
         after: [action-plan, learning-bulletin]
         rule: MK-G-11
         also carries: [MK-N-02]
@@ -1141,6 +1168,7 @@ reviews:
         done: Progress reported to the Assurance Group
         event: the Delivery Group reported on the actions
         who: delivery
+        stage: Actions
         after: [{ action-plan: signed-off }, learning]
         rule: MK-N-04
         says: The Delivery Group reports progress on the actions to the Assurance Group.
@@ -1155,6 +1183,7 @@ reviews:
         done: Approach to testing agreed
         event: the Assurance Group decided what to test
         who: assurance
+        stage: Impact
         after: [progress-reported]
         rule: MK-I-12
         says: The Assurance Group decides what to test, and how, to check that practice has improved.
@@ -1171,6 +1200,7 @@ reviews:
         done: Final report considered by the partnership
         event: the partnership considered the report
         who: mktsp
+        stage: Publication
         after: [final-report]
         rule: MK-G-17
         says: The partnership considers every completed report before it is published.
@@ -1184,6 +1214,7 @@ reviews:
         done: Final report sent to the national Panel
         event: the final report was sent to the national Panel
         who: mk-together-team
+        stage: Publication
         after: [final-report]
         rule: MK-H-15
         says: The final report of a child's review must be sent to the national Panel at least seven working days before publication.
@@ -1197,6 +1228,7 @@ reviews:
         done: Report published
         event: the report was published
         who: mk-together-team
+        stage: Publication
         after: [partnership-considers, report-to-national-panel]
         rule: MK-G-17
         limits: [{ rule: MK-H-15, not before: 7 working days, closed office days count: yes, of: report-to-national-panel }]
@@ -1305,6 +1337,7 @@ reviews:
           says: A professional and their line manager first discuss the case and agree that the threshold is met.
           cites: Thresholds, Appendix 2
           level: refuse
+    stages: [Agency returns, Decision, Review, Publication, Actions, Impact]
     steps:
       referral-form: { duty: Referral form sent to the MK Together Team, task: Send the referral form to the MK Together Team, done: Referral form received, who: mk-together-team, done by referral: yes, rule: MK-F-15, limits: [{ rule: MK-H-01, within: 24 hours, of: professional-aware }] }
       begin:
@@ -1313,6 +1346,8 @@ reviews:
         done: Rapid review started and panel notified
         event: the rapid review started
         who: mk-together-team
+        stage: Agency returns
+        milestone: Start
         rule: MK-G-05
         says: The MK Together Team starts the rapid review and informs the panel.
         cites: Thresholds, Appendix 2
@@ -1327,6 +1362,9 @@ reviews:
         done: Return received
         event: the agency information was received
         who: each involved agency
+        stage: Agency returns
+        milestone: Returns
+        needed until: recommendation
         rule: MK-L-02
         also carries: [MK-L-05]
         answers: { return: Information returned, nothing-held: No information held, not-involved: Not involved }
@@ -1336,7 +1374,7 @@ reviews:
           chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the adult seen?", key-event: "Is this a key event?" }, for: return }
         set by case: The policy does not set a deadline.
         day set by: mk-together-team
-      facilitate: { duty: Rapid review facilitated with the panel, task: Facilitate the rapid review with the panel, done: Rapid review facilitated, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }] }
+      facilitate: { duty: Rapid review facilitated with the panel, task: Facilitate the rapid review with the panel, done: Rapid review facilitated, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }], stage: Agency returns, needed until: recommendation }
       threshold-dispute:
         decision: Decision on a disputed threshold
         task: Decide whether the disputed threshold is met
@@ -1353,6 +1391,9 @@ reviews:
         done: Panel's recommendation recorded
         event: the panel made its recommendation
         who: lcrp
+        stage: Decision
+        clock: Decision due
+        milestone: Meeting
         after: [referral-form, begin]
         rule: MK-I-04
         limits:
@@ -1405,6 +1446,9 @@ reviews:
         done: Scrutineer's response recorded
         on: recommendation
         who: safeguarding-scrutineer
+        stage: Decision
+        clock: Decision due
+        milestone: Scrutiny
         rule: MK-I-07
         outcomes: { agrees: { name: Agrees, then: goes on }, challenges: { name: Challenges, then: goes back } }
         silence means: waits
@@ -1415,6 +1459,7 @@ reviews:
         task: Send the outcome to the Review Group
         done: Outcome sent to the Review Group
         who: mk-together-team
+        stage: Decision
         after: [scrutineer, { recommendation: [sar, cle, learning-complete] }]
         rule: MK-G-10
         tells: review-group
@@ -1428,6 +1473,7 @@ reviews:
         done: Reviewer appointed
         event: the reviewer was appointed
         who: mk-together-team
+        stage: Review
         after: [{ recommendation: sar }, outcome-to-review-group]
         rule: MK-B-09
         asks:
@@ -1439,6 +1485,7 @@ reviews:
         done: Terms of reference agreed
         event: the Review Group agreed the terms of reference
         who: review-group
+        stage: Review
         after: [{ recommendation: sar }, outcome-to-review-group]
         rule: MK-G-13
         options: { agreed: Agreed }
@@ -1451,6 +1498,7 @@ reviews:
         done: Work on the review started
         event: work on the review started
         who: mk-together-team
+        stage: Review
         after: [{ terms-of-reference: agreed }, reviewer]
         rule: MK-G-13
       final-report:
@@ -1459,6 +1507,9 @@ reviews:
         done: Final report signed off
         event: the Review Group signed off the final report
         who: review-group
+        stage: Review
+        clock: Final report due
+        milestone: Final report
         after: [review-work]
         rule: MK-I-10
         limits:
@@ -1474,6 +1525,7 @@ reviews:
         done: Action plan decision recorded
         event: the Review Group signed off the action plan
         who: review-group
+        stage: Actions
         after: [final-report]
         rule: MK-I-10
         also carries: [MK-N-01]
@@ -1486,13 +1538,14 @@ reviews:
             for: no-actions
             rule: MK-G-11
           smart: { name: "Does every action state what will be done, by whom, by when, and how its impact will be measured?", takes: yes or no, personal: no, for: signed-off, must be: yes, rule: MK-N-08 }
-      learning-bulletin: { duty: Learning bulletin completed, task: Complete the learning bulletin, done: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11 }
+      learning-bulletin: { duty: Learning bulletin completed, task: Complete the learning bulletin, done: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11, stage: Actions }
       learning:
         duty: Action plan handed to the Delivery Group
         task: Hand over the action plan to the Delivery Group
         done: Action plan handover recorded
         event: the action plan was handed to the Delivery Group
         who: mk-together-team
+        stage: Actions
         after: [action-plan, learning-bulletin]
         rule: MK-G-11
         also carries: [MK-N-02]
@@ -1503,6 +1556,7 @@ reviews:
         done: Progress reported to the Assurance Group
         event: the Delivery Group reported on the actions
         who: delivery
+        stage: Actions
         after: [{ action-plan: signed-off }, learning]
         rule: MK-N-04
         also carries: [MK-N-05]
@@ -1514,6 +1568,7 @@ reviews:
         done: Approach to testing agreed
         event: the Assurance Group decided what to test
         who: assurance
+        stage: Impact
         after: [progress-reported]
         rule: MK-I-12
         options: { decided: Decided }
@@ -1527,6 +1582,7 @@ reviews:
         done: Final report considered by the partnership
         event: the partnership considered the report
         who: mktsp
+        stage: Publication
         after: [final-report]
         rule: MK-G-17
         options: { considered: Considered }
@@ -1537,6 +1593,7 @@ reviews:
         done: Report published
         event: the report was published
         who: mk-together-team
+        stage: Publication
         after: [partnership-considers]
         rule: MK-G-17
 
@@ -1595,6 +1652,7 @@ reviews:
           must be: no
           rule: MK-F-05
         lessons: { name: What lessons might there be for inter-agency working?, takes: text, when: { fact: dhr-route, is: referral }, rule: MK-F-05 }
+    stages: [Agency returns, Decision, Review, Publication, Actions, Impact]
     steps:
       referral-form: { duty: Referral form sent to the MK Together Team, task: Send the referral form to the MK Together Team, done: Referral form received, who: mk-together-team, done by referral: yes, rule: MK-F-15, limits: [{ rule: MK-H-01, within: 24 hours, of: professional-aware }] }
       begin:
@@ -1603,6 +1661,8 @@ reviews:
         done: Rapid review started and panel notified
         event: the rapid review started
         who: mk-together-team
+        stage: Agency returns
+        milestone: Start
         rule: MK-G-05
         also carries: [MK-K-02, MK-K-03]
         tells: [lcrp, safeguarding-scrutineer, chair of review-group, csp-chair]
@@ -1614,6 +1674,9 @@ reviews:
         done: Return received
         event: the agency information was received
         who: each involved agency
+        stage: Agency returns
+        milestone: Returns
+        needed until: recommendation
         rule: MK-L-02
         also carries: [MK-L-05]
         answers: { return: Information returned, nothing-held: No information held, not-involved: Not involved }
@@ -1623,7 +1686,7 @@ reviews:
           chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the person seen?", key-event: "Is this a key event?" }, for: return }
         set by case: The policy does not set a deadline.
         day set by: mk-together-team
-      facilitate: { duty: Rapid review facilitated with the panel, task: Facilitate the rapid review with the panel, done: Rapid review facilitated, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }] }
+      facilitate: { duty: Rapid review facilitated with the panel, task: Facilitate the rapid review with the panel, done: Rapid review facilitated, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }], stage: Agency returns, needed until: recommendation }
       threshold-dispute:
         decision: Decision on a disputed threshold
         task: Decide whether the disputed threshold is met
@@ -1640,6 +1703,9 @@ reviews:
         done: Panel's recommendation recorded
         event: the panel made its recommendation
         who: lcrp
+        stage: Decision
+        clock: Decision due
+        milestone: Meeting
         after: [referral-form, begin]
         rule: MK-I-04
         limits:
@@ -1683,6 +1749,9 @@ reviews:
         done: Scrutineer's response recorded
         on: recommendation
         who: safeguarding-scrutineer
+        stage: Decision
+        clock: Decision due
+        milestone: Scrutiny
         rule: MK-I-07
         outcomes: { agrees: { name: Agrees, then: goes on }, challenges: { name: Challenges, then: goes back } }
         silence means: waits
@@ -1693,6 +1762,7 @@ reviews:
         task: Send the outcome to the Review Group
         done: Outcome sent to the Review Group
         who: mk-together-team
+        stage: Decision
         after: [scrutineer, { recommendation: [dhr, cle] }]
         rule: MK-G-10
         tells: review-group
@@ -1706,6 +1776,7 @@ reviews:
         done: Review panel confirmed
         event: the review panel was confirmed
         who: mk-together-team
+        stage: Review
         after: [{ recommendation: dhr }, outcome-to-review-group]
         rule: MK-A-28
         asks:
@@ -1717,6 +1788,7 @@ reviews:
         done: Reviewer appointed
         event: the reviewer was appointed
         who: mk-together-team
+        stage: Review
         after: [{ recommendation: dhr }, outcome-to-review-group]
         rule: MK-B-09
         asks:
@@ -1728,6 +1800,7 @@ reviews:
         done: Terms of reference agreed
         event: the Review Group agreed the terms of reference
         who: review-group
+        stage: Review
         after: [{ recommendation: dhr }, outcome-to-review-group]
         rule: MK-G-13
         options: { agreed: Agreed }
@@ -1740,6 +1813,7 @@ reviews:
         done: Work on the review started
         event: work on the review started
         who: mk-together-team
+        stage: Review
         after: [{ terms-of-reference: agreed }, reviewer, review-panel]
         rule: MK-G-13
       final-report:
@@ -1748,6 +1822,9 @@ reviews:
         done: Final report signed off
         event: the Review Group signed off the final report
         who: review-group
+        stage: Review
+        clock: Final report due
+        milestone: Final report
         after: [review-work]
         rule: MK-I-10
         limits:
@@ -1763,6 +1840,7 @@ reviews:
         done: Action plan decision recorded
         event: the Review Group signed off the action plan
         who: review-group
+        stage: Actions
         after: [final-report]
         rule: MK-I-10
         also carries: [MK-N-01]
@@ -1776,13 +1854,14 @@ reviews:
             rule: MK-G-11
           smart: { name: "Does every action state what will be done, by whom, by when, and how its impact will be measured?", takes: yes or no, personal: no, for: signed-off, must be: yes, rule: MK-N-08 }
           actions-with-dasp: { for: signed-off, rule: MK-N-06 }
-      learning-bulletin: { duty: Learning bulletin completed, task: Complete the learning bulletin, done: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11 }
+      learning-bulletin: { duty: Learning bulletin completed, task: Complete the learning bulletin, done: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11, stage: Actions }
       learning:
         duty: Action plan handed to the Delivery Group
         task: Hand over the action plan to the Delivery Group
         done: Action plan handover recorded
         event: the action plan was handed to the Delivery Group
         who: mk-together-team
+        stage: Actions
         after: [action-plan, learning-bulletin]
         rule: MK-G-11
         also carries: [MK-N-02]
@@ -1793,6 +1872,7 @@ reviews:
         done: Progress reported to the Assurance Group
         event: the Delivery Group reported on the actions
         who: delivery
+        stage: Actions
         after: [{ action-plan: signed-off }, learning]
         rule: MK-N-04
         also carries: [MK-N-05]
@@ -1817,6 +1897,7 @@ reviews:
         done: Approach to testing agreed
         event: the Assurance Group decided what to test
         who: assurance
+        stage: Impact
         after: [progress-reported]
         rule: MK-I-12
         options: { decided: Decided }
@@ -1830,6 +1911,7 @@ reviews:
         done: Final report considered by the partnership
         event: the partnership considered the report
         who: mktsp
+        stage: Publication
         after: [final-report]
         rule: MK-G-17
         options: { considered: Considered }
@@ -1840,6 +1922,7 @@ reviews:
         done: Report published
         event: the report was published
         who: mk-together-team
+        stage: Publication
         after: [partnership-considers]
         rule: MK-G-17
 
@@ -1891,6 +1974,7 @@ reviews:
           level: refuse
           assumed: A disagreement about the threshold for a domestic homicide review does not prevent a referral.
         directed-by: { when: { fact: threshold-disputed }, rule: MK-E-10 }
+    stages: [Decision, Agency returns, Exercise, Actions, Impact]
     steps:
       suitability:
         decision: Suitability for the Review Group
@@ -1898,6 +1982,7 @@ reviews:
         done: Decision on suitability recorded
         event: the chair of the Review Group made a decision
         who: chair of review-group
+        stage: Decision
         rule: MK-I-09
         says: The chair of the Review Group decides whether a case is suitable for the group, and gives feedback to the referrer.
         cites: Thresholds, Appendix 4
@@ -1911,6 +1996,7 @@ reviews:
         task: Notify the referrer of the decision
         done: Referrer notified of the decision
         who: chair of review-group
+        stage: Decision
         after: [suitability]
         rule: MK-K-10
         says: The chair of the Review Group informs the referrer of their decision.
@@ -1924,6 +2010,7 @@ reviews:
         done: Referral sent to Review Group members
         event: the referral was sent to members
         who: mk-together-team
+        stage: Agency returns
         after: [{ suitability: accepted }]
         rule: MK-G-12
         says: An accepted referral is sent to Review Group members to collate information. The group then carries out a desktop exercise.
@@ -1937,6 +2024,7 @@ reviews:
         done: Return received
         event: the agency information was received
         who: each involved agency
+        stage: Agency returns
         after: [{ suitability: accepted }]
         rule: MK-L-02
         also carries: [MK-L-05]
@@ -1947,13 +2035,14 @@ reviews:
           chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the person seen?", key-event: "Is this a key event?" }, for: return }
         set by case: The policy does not set a deadline.
         day set by: mk-together-team
-      desktop-exercise: { duty: Desktop exercise held, task: Hold the desktop exercise, done: Desktop exercise held, event: the desktop exercise was held, who: review-group, after: [referral-to-members], rule: MK-G-12 }
+      desktop-exercise: { duty: Desktop exercise held, task: Hold the desktop exercise, done: Desktop exercise held, event: the desktop exercise was held, who: review-group, after: [referral-to-members], rule: MK-G-12, stage: Exercise }
       learning:
         duty: Action plan handed to the Delivery Group
         task: Hand over the action plan to the Delivery Group
         done: Action plan handover recorded
         event: the action plan was handed to the Delivery Group
         who: mk-together-team
+        stage: Actions
         after: [desktop-exercise]
         rule: MK-N-09
         says: An action plan is developed as appropriate.
@@ -1967,6 +2056,7 @@ reviews:
         done: Progress reported to the Assurance Group
         event: the Delivery Group reported on the actions
         who: delivery
+        stage: Actions
         after: [{ learning: plan }]
         rule: MK-N-04
         also carries: [MK-N-05]
@@ -1978,6 +2068,7 @@ reviews:
         done: Approach to testing agreed
         event: the Assurance Group decided what to test
         who: assurance
+        stage: Impact
         after: [progress-reported]
         rule: MK-I-12
         options: { decided: Decided }

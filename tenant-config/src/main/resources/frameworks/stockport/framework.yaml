@@ -265,12 +265,14 @@ reviews:
           cites: "Policy, Referral form, section C"
           level: refuse
         summary: { name: What happened?, takes: text, rule: ST-F-09 }
+    stages: [Agency returns, Decision, Review, Publication, Actions]
     steps:
       circulated:
         duty: Details circulated to the panel
         task: Circulate the details to the panel
         done: Details circulated to the panel
         who: head-of-safeguarding
+        stage: Agency returns
         done by sending papers: panel-decision
         rule: ST-G-10
         says: Panel members are sent the details before they meet.
@@ -285,6 +287,8 @@ reviews:
         done: Agency reports requested
         event: agency reports were requested
         who: head-of-safeguarding
+        stage: Agency returns
+        needed until: panel-decision
         when: { fact: scr-likely }
         rule: ST-G-04
         says: If the criteria for a Serious Case Review are likely to be met, the Head of Safeguarding requests agency reports.
@@ -296,6 +300,8 @@ reviews:
         task: Send your agency's report
         done: Agency report received
         who: each involved agency
+        stage: Agency returns
+        needed until: panel-decision
         when: { fact: scr-likely }
         after: [agency-reports-asked]
         rule: ST-L-06
@@ -311,6 +317,7 @@ reviews:
         done: Panel's decision recorded
         event: the panel made its decision
         who: learning-and-improvement-panel
+        stage: Decision
         after: [circulated]
         rule: ST-I-01
         says: The panel decides what level of review should be held.
@@ -393,6 +400,7 @@ reviews:
         done: Recommendation made to the Independent Chair
         event: the Service Director made a recommendation
         who: service-director
+        stage: Decision
         recommends: yes
         after: [{ panel-decision: scr-consideration }]
         rule: ST-I-02
@@ -413,6 +421,7 @@ reviews:
         done: Independent Chair's decision recorded
         event: the Independent Chair made a decision
         who: board-chair
+        stage: Decision
         after: [service-director-recommendation]
         rule: ST-I-03
         says: The Independent Chair scrutinises the panel's information and makes the final decision.
@@ -432,6 +441,7 @@ reviews:
         task: Notify Ofsted and the national panel
         done: Ofsted and the national panel notified
         who: board-chair
+        stage: Decision
         after: [{ chair-decision: scr }]
         rule: ST-K-01
         says: The Independent Chair informs Ofsted and the national panel of a decision to hold a Serious Case Review.
@@ -445,6 +455,7 @@ reviews:
         done: Independent review commissioned
         event: the independent review was commissioned
         who: board-chair
+        stage: Review
         after: [{ chair-decision: scr }]
         rule: ST-B-04
         also carries: [ST-G-02]
@@ -462,6 +473,7 @@ reviews:
         done: Serious Case Review panel agreed
         event: the Serious Case Review panel was agreed
         who: board-chair
+        stage: Review
         after: [scr-commissioned]
         rule: ST-G-02
         says: The stages of a Serious Case Review are, in order, commissioning, agreeing the panel, agreeing the methodology, timescales, terms of reference and interviews, the review itself, sign-off by the Board and considering publication.
@@ -474,6 +486,7 @@ reviews:
         done: Scope of the review agreed
         event: the scope of the Serious Case Review was agreed
         who: head-of-safeguarding
+        stage: Review
         after: [scr-panel-agreed]
         rule: ST-G-02
         asks:
@@ -493,6 +506,7 @@ reviews:
         done: Serious Case Review carried out
         event: the Serious Case Review was carried out
         who: head-of-safeguarding
+        stage: Review
         after: [scr-scope-agreed]
         rule: ST-G-02
         set by case: The review panel sets the deadline.
@@ -503,6 +517,7 @@ reviews:
         done: Sign-off decision recorded
         event: the Board signed off the review
         who: safeguarding-board
+        stage: Review
         after: [scr-conducted]
         rule: ST-I-06
         also carries: [ST-G-02]
@@ -519,6 +534,7 @@ reviews:
         task: Consider publication
         done: Publication considered
         who: board-chair
+        stage: Publication
         after: [{ scr-sign-off: signed-off }]
         rule: ST-G-02
         asks:
@@ -530,6 +546,7 @@ reviews:
         task: Submit the decision to the national panel
         done: Decision submitted to the national panel
         who: board-chair
+        stage: Decision
         after: [{ chair-decision: [no-scr, other-form] }]
         rule: ST-K-02
         says: A decision not to hold a Serious Case Review goes to the national panel for scrutiny.
@@ -560,6 +577,7 @@ reviews:
         done: Independent Chair's response recorded
         on: panel-decision
         who: board-chair
+        stage: Decision
         after: [{ panel-decision: other-form }]
         rule: ST-I-04
         says: For another form of review, the panel chooses the methodology and the Independent Chair endorses it.
@@ -574,6 +592,7 @@ reviews:
         task: Start the review
         done: Review started
         who: head-of-safeguarding
+        stage: Review
         after: [{ method-endorsed: endorsed }]
         rule: ST-I-04
         set by case: The policy does not set a deadline.
@@ -583,6 +602,7 @@ reviews:
         done: Agency check received
         event: the agency checks were completed
         who: every agency
+        stage: Review
         after: [{ panel-decision: malr }]
         rule: ST-G-06
         also carries: [ST-L-01]
@@ -609,6 +629,7 @@ reviews:
         done: Dates, chronology template and terms of reference circulated
         event: the dates were circulated
         who: board-administrator
+        stage: Review
         after: [{ panel-decision: malr }]
         rule: ST-A-09
         says: The administrator circulates the dates, the chronology template and the terms of reference.
@@ -629,6 +650,7 @@ reviews:
         done: Chronology received
         event: the chronologies were received
         who: each involved agency
+        stage: Review
         after: [dates-circulated]
         rule: ST-G-03
         also carries: [ST-L-02]
@@ -654,6 +676,7 @@ reviews:
         done: Chronologies combined
         event: the chronologies were combined
         who: board-administrator
+        stage: Review
         after: [dates-circulated]
         rule: ST-G-07
         says: Agency chronologies are combined to form the basis of the review.
@@ -667,6 +690,7 @@ reviews:
         done: Case discussion held
         event: the discussion was held
         who: head-of-safeguarding
+        stage: Review
         after: [chronologies-combined]
         rule: ST-G-03
         says: The stages of a Multi-Agency Learning Review are, in order, the terms of reference, agency checks, chronologies, an open discussion, agreed findings, a report or summary, and action plans.
@@ -680,6 +704,7 @@ reviews:
         done: Findings and recommendations agreed
         event: the findings were agreed
         who: head-of-safeguarding
+        stage: Review
         after: [discussion]
         rule: ST-I-07
         also carries: [ST-G-03, ST-G-09]
@@ -709,6 +734,7 @@ reviews:
         task: Report the findings to the Board
         done: Findings reported to the Board
         who: head-of-safeguarding
+        stage: Review
         after: [findings]
         rule: ST-K-04
         says: The findings are reported to the Board, so that each agency knows what is expected of it.
@@ -721,6 +747,7 @@ reviews:
         task: Circulate the action plan
         done: Action plan circulated
         who: performance-manager
+        stage: Actions
         after: [findings]
         rule: ST-N-01
         says: The Performance and Development Manager circulates the action plan to all relevant agencies.
@@ -734,6 +761,7 @@ reviews:
         task: Report progress on the action plan
         done: Progress on the action plan reported
         who: audit-and-monitoring
+        stage: Actions
         after: [action-plan-circulated]
         rule: ST-N-02
         also carries: [ST-N-03]
@@ -747,6 +775,7 @@ reviews:
         task: Update the Board on the action plan
         done: Board updated on the action plan
         who: quality-assurance
+        stage: Actions
         after: [plan-monitored]
         rule: ST-K-05
         says: The Quality Assurance and Performance Sub Group updates the Board through exception and highlight reports.
@@ -759,6 +788,7 @@ reviews:
         task: Take forward the learning in your agency
         done: Learning taken forward
         who: each involved agency
+        stage: Actions
         after: [findings-reported]
         rule: ST-N-05
         says: Agencies take forward the learning in their own organisations and training programmes.

@@ -222,6 +222,7 @@ reviews:
       level: warn
       assumed: Anyone in an agency can make a referral.
       facts: [person-name, born, incident-on, council-aware, abuse, died, seriously-harmed, place, lives-here, looked-after]
+    stages: [Agency returns, Decision, Review, Publication]
     steps:
       panel-notified:
         duty: National Panel notified
@@ -229,6 +230,7 @@ reviews:
         done: National Panel notified
         event: the national Panel was notified
         who: local-authority
+        milestone: Notification
         rule: NA-C-01
         tells: [national-panel, safeguarding-partners]
         asks:
@@ -246,6 +248,8 @@ reviews:
         task: Send your agency's return
         done: Return received
         who: each involved agency
+        stage: Agency returns
+        needed until: decision
         after: [panel-notified]
         rule: NA-C-29
         says: The safeguarding partners can request information for a review from any person or organisation, and they must provide it.
@@ -259,6 +263,9 @@ reviews:
         done: Decision recorded
         event: the safeguarding partners made their decision
         who: safeguarding-partners
+        stage: Decision
+        clock: Report due with the national Panel
+        milestone: Decision
         after: [panel-notified]
         rule: NA-C-10
         options:
@@ -301,6 +308,8 @@ reviews:
         done: Outcome sent to the national Panel
         event: the outcome was sent to the national Panel
         who: business-manager
+        stage: Decision
+        clock: Report due with the national Panel
         after: [decision]
         rule: NA-C-12
         tells: national-panel
@@ -310,6 +319,7 @@ reviews:
         task: Appoint a reviewer
         done: Reviewer appointed
         who: safeguarding-partners
+        stage: Review
         after: [{ decision: local-review }]
         rule: NA-C-18
         says: The safeguarding partners appoint the reviewer.
@@ -321,6 +331,7 @@ reviews:
         task: Invite the family to take part
         done: Family invited to take part
         who: business-manager
+        stage: Review
         after: [{ decision: local-review }]
         rule: NA-C-22
         says: Families, including surviving children, are invited to contribute to the review.
@@ -334,6 +345,7 @@ reviews:
         done: Report completed
         event: the report was completed
         who: business-manager
+        stage: Review
         after: [reviewer-appointed]
         rule: NA-C-21
         says: The report must include a summary of the recommended improvements and an analysis of any systemic or underlying reasons.
@@ -349,6 +361,8 @@ reviews:
         done: Report sent to the Secretary of State and the national Panel
         event: the report was sent
         who: business-manager
+        stage: Publication
+        milestone: To Panel
         after: [report]
         rule: NA-C-25
         says: The report must be sent to the Secretary of State and the national Panel at least 7 days before publication.
@@ -371,6 +385,9 @@ reviews:
         done: Report published
         event: the report was published
         who: business-manager
+        stage: Publication
+        clock: Publication due
+        milestone: Publish
         after: [report-sent]
         rule: NA-C-27
         says: The report must be published unless the safeguarding partners consider it inappropriate. In that case, they must publish any information about the improvements that they consider appropriate.
@@ -491,12 +508,15 @@ reviews:
       level: warn
       assumed: Anyone in an agency can make a referral.
       facts: [person-name, born, incident-on, abuse, died, seriously-harmed, care-needs, working-together]
+    stages: [Agency returns, Decision, Review]
     steps:
       agency-facts:
         duty: Agency returns
         task: Send your agency's return
         done: Return received
         who: each involved agency
+        stage: Agency returns
+        needed until: decision
         rule: NA-A-04
         says: Members of the Board must co-operate with the review.
         cites: "Care Act, section 44"
@@ -509,6 +529,7 @@ reviews:
         done: Decision recorded
         event: the Safeguarding Adults Board made its decision
         who: adults-board
+        stage: Decision
         rule: NA-A-01
         options:
           adult-review: { name: Safeguarding adults review, counts as: statutory-review }
@@ -525,6 +546,7 @@ reviews:
         task: Appoint a reviewer
         done: Reviewer appointed
         who: adults-board
+        stage: Review
         after: [{ decision: adult-review }]
         rule: NA-A-07
         says: The reviewer should be independent of the case and of the agencies involved.
@@ -539,6 +561,7 @@ reviews:
         task: Invite the adult or family to take part
         done: Adult or family invited to take part
         who: business-manager
+        stage: Review
         after: [{ decision: adult-review }]
         rule: NA-A-08
         says: The adult or their family is informed and invited to take part, with an advocate if they need one.
@@ -552,6 +575,9 @@ reviews:
         done: Report completed
         event: the report was completed
         who: business-manager
+        stage: Review
+        clock: Report due
+        milestone: Report
         after: [reviewer-appointed]
         rule: NA-A-09
         says: The aim is to complete the review within 6 months. Reasons should be given if it takes longer.
@@ -586,6 +612,7 @@ reviews:
       level: warn
       assumed: This comes from the 2016 guidance. Other agencies can also make a referral.
       facts: [person-name, born, incident-on, died, close-person]
+    stages: [Scoping, Decision, Review, Publication]
     steps:
       scoping:
         duty: Scoping review completed
@@ -593,6 +620,7 @@ reviews:
         done: Scoping review completed
         event: the scoping review was completed
         who: business-manager
+        stage: Scoping
         rule: NA-D-05
         says: A scoping review is carried out first. It identifies early learning, the agencies involved, any other reviews and the family's views.
         cites: Domestic abuse guidance
@@ -608,6 +636,9 @@ reviews:
         done: Decision recorded
         event: the community safety partnership made its decision
         who: community-safety
+        stage: Decision
+        clock: Decision due
+        milestone: Decision
         after: [scoping]
         rule: NA-S-06
         options:
@@ -629,6 +660,7 @@ reviews:
         task: Notify the Home Office of the decision
         done: Home Office notified of the decision
         who: business-manager
+        stage: Decision
         after: [decision]
         rule: NA-D-13
         says: The Home Office is notified of the decision on whether to hold a review.
@@ -643,6 +675,9 @@ reviews:
         done: Report completed
         event: the report was completed
         who: business-manager
+        stage: Review
+        clock: Report due
+        milestone: Report
         after: [{ decision: full-review }]
         rule: NA-D-09
         says: An independent chair and a panel carry out the review, and family and friends are central to it.
@@ -662,6 +697,7 @@ reviews:
         task: Send the report to the Domestic Abuse Commissioner
         done: Report sent to the Domestic Abuse Commissioner
         who: business-manager
+        stage: Review
         after: [report]
         rule: NA-D-11
         says: The report must be sent to the Domestic Abuse Commissioner as soon as reasonably practicable.
@@ -675,6 +711,7 @@ reviews:
         done: Report quality assured by the Home Office
         event: the Home Office quality assured the report
         who: business-manager
+        stage: Review
         after: [report]
         rule: NA-D-10
         says: The Home Office quality assures the report before it is published.
@@ -689,6 +726,7 @@ reviews:
         done: Report and summary published
         event: the report was published
         who: business-manager
+        stage: Publication
         after: [quality-assured]
         rule: NA-D-12
         says: The report and summary are anonymised before publication.

@@ -169,6 +169,7 @@ reviews:
       level: warn
       assumed: Anyone in an agency can make a referral.
       facts: [person-name, born, incident-on, council-aware, abuse, died, seriously-harmed, place, lives-here, looked-after]
+    stages: [Agency returns, Decision, Review, Publication]
     steps:
       panel-notified:
         duty: National Panel notified
@@ -176,6 +177,7 @@ reviews:
         done: National Panel notified
         event: the national Panel was notified
         who: local-authority
+        milestone: Notification
         rule: NA-C-01
         tells: [national-panel, safeguarding-partners]
         asks:
@@ -193,6 +195,8 @@ reviews:
         task: Send your agency's return
         done: Return received
         who: each involved agency
+        stage: Agency returns
+        needed until: decision
         after: [panel-notified]
         rule: NA-C-29
         says: The safeguarding partners can request information for a review from any person or organisation, and they must provide it.
@@ -206,6 +210,9 @@ reviews:
         done: Decision recorded
         event: the safeguarding partners made their decision
         who: safeguarding-partners
+        stage: Decision
+        clock: Report due with the national Panel
+        milestone: Decision
         after: [panel-notified]
         rule: NA-C-10
         options:
@@ -248,6 +255,8 @@ reviews:
         done: Outcome sent to the national Panel
         event: the outcome was sent to the national Panel
         who: business-manager
+        stage: Decision
+        clock: Report due with the national Panel
         after: [decision]
         rule: NA-C-12
         tells: national-panel
@@ -257,6 +266,7 @@ reviews:
         task: Appoint a reviewer
         done: Reviewer appointed
         who: safeguarding-partners
+        stage: Review
         after: [{ decision: local-review }]
         rule: NA-C-18
         says: The safeguarding partners appoint the reviewer.
@@ -268,6 +278,7 @@ reviews:
         task: Invite the family to take part
         done: Family invited to take part
         who: business-manager
+        stage: Review
         after: [{ decision: local-review }]
         rule: NA-C-22
         says: Families, including surviving children, are invited to contribute to the review.
@@ -281,6 +292,7 @@ reviews:
         done: Report completed
         event: the report was completed
         who: business-manager
+        stage: Review
         after: [reviewer-appointed]
         rule: NA-C-21
         says: The report must include a summary of the recommended improvements and an analysis of any systemic or underlying reasons.
@@ -296,6 +308,8 @@ reviews:
         done: Report sent to the Secretary of State and the national Panel
         event: the report was sent
         who: business-manager
+        stage: Publication
+        milestone: To Panel
         after: [report]
         rule: NA-C-25
         says: The report must be sent to the Secretary of State and the national Panel at least 7 days before publication.
@@ -318,6 +332,9 @@ reviews:
         done: Report published
         event: the report was published
         who: business-manager
+        stage: Publication
+        clock: Publication due
+        milestone: Publish
         after: [report-sent]
         rule: NA-C-27
         says: The report must be published unless the safeguarding partners consider it inappropriate. In that case, they must publish any information about the improvements that they consider appropriate.

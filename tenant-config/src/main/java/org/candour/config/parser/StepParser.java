@@ -102,6 +102,7 @@ final class StepParser {
         byReferral,
         involving(section, answers.stream().map(Option::id).collect(Collectors.toSet())),
         needsManagerApproval(section, common.owner()),
+        doneOn(section, byReferral),
         labels.labels(section),
         inReview ? meetingTask(section, common.owner()) : Optional.empty());
   }
