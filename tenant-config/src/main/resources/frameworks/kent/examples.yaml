@@ -270,7 +270,7 @@ examples:
       - { involve: [hospitals] }
       - { at: 2026-04-15 10:00, do: papers-sent }
     when: { at: 2026-04-15 10:15, decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse] }
-    then: { steps: { agency-summaries: open, decision: met } }
+    then: { steps: { agency-summaries: not asked, decision: met } }
 
   outcomes:
     name: A practice review, an alternative learning review, or neither

@@ -1,6 +1,5 @@
 package org.candour.api;
 
-import org.candour.api.cases.ProgressResponse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -32,6 +31,7 @@ import org.candour.api.cases.FactResponse;
 import org.candour.api.cases.JournalResource;
 import org.candour.api.cases.OfferResponse;
 import org.candour.api.cases.PaperResponse;
+import org.candour.api.cases.ProgressResponse;
 import org.candour.api.cases.QuestionResponse;
 import org.candour.api.cases.ReferralFormsResponse;
 import org.candour.api.cases.ReviewResponse;

@@ -1,16 +1,16 @@
 package org.candour.api.cases;
 
-import org.candour.engine.progress.ReviewProgress;
-import org.candour.application.cases.CaseView;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.problem.ReasonResponse;
 import org.candour.api.problem.RuleResponse;
 import org.candour.api.view.FindingResponse;
+import org.candour.application.cases.CaseView;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.progress.ReviewProgress;
 
 /**
  * A review within a case: its criteria tests with their sub-conditions, its steps and the possible

@@ -153,6 +153,7 @@ class ChairIT extends AbstractUserStory {
     grace.press("Withdraw the arrival");
     grace.page().navigate(aCase + "/steps");
     grace.assertShows("it would not have been valid on the information now recorded");
-    assertEquals(1, grace.page().locator("h2:has-text('Entries that need checking')").count(), aCase);
+    assertEquals(
+        1, grace.page().locator("h2:has-text('Entries that need checking')").count(), aCase);
   }
 }

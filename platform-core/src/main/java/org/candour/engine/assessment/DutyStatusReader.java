@@ -1,6 +1,5 @@
 package org.candour.engine.assessment;
 
-import org.candour.domain.criteria.Facts;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.body.Register;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.MeetingTask;

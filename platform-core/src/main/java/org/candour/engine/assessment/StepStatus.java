@@ -290,7 +290,20 @@ public record StepStatus(
   }
 
   StepStatus metAt(EventTime when) {
-    return new StepStatus(step, state, waitsFor, due, outcome, outcomeLabel, place, Optional.of(when), planned, byAgency, ladder, answering, overtaken);
+    return new StepStatus(
+        step,
+        state,
+        waitsFor,
+        due,
+        outcome,
+        outcomeLabel,
+        place,
+        Optional.of(when),
+        planned,
+        byAgency,
+        ladder,
+        answering,
+        overtaken);
   }
 
   StepStatus plannedFor(Optional<EventTime> day) {

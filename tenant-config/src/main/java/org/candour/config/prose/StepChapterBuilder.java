@@ -1,10 +1,10 @@
 package org.candour.config.prose;
 
-import org.candour.domain.form.Field;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.body.MeetingMode;
+import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.BusinessRules;
 import org.candour.domain.pathway.MeetingTask;
@@ -133,7 +133,11 @@ final class StepChapterBuilder {
         step.guard().neededUntil().map(this::stepName),
         "It is no longer needed once this decision is made: ");
     if (step instanceof Step.Obligation duty) {
-      describe("done on", "When", duty.doneOn().map(naming.framework().facts()::get).map(Field::label), "Its date is taken from ");
+      describe(
+          "done on",
+          "When",
+          duty.doneOn().map(naming.framework().facts()::get).map(Field::label),
+          "Its date is taken from ");
     }
     StepLabels labels = step.labels();
     describe("task", "Shown as", labels.task(), "The task is called ");

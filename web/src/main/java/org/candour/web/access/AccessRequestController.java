@@ -57,11 +57,11 @@ public class AccessRequestController {
     List<FieldError> wrong =
         new ArrayList<>(CommandOptionFields.checkLength(AccessRequestPage.REASON, formData));
     if (formData.text(AccessRequestPage.REASON).isEmpty()) {
-      wrong.add(FieldError.input(AccessRequestPage.REASON, "Enter why you need access to the case"));
+      wrong.add(
+          FieldError.input(AccessRequestPage.REASON, "Enter why you need access to the case"));
     }
     if (formData.text(AccessRequestPage.REFERENCE).isEmpty()) {
-      wrong.add(
-          0, FieldError.input(AccessRequestPage.REFERENCE, "Enter the case reference"));
+      wrong.add(0, FieldError.input(AccessRequestPage.REFERENCE, "Enter the case reference"));
     }
     if (!wrong.isEmpty()) {
       return show(422, caller, formData, wrong);

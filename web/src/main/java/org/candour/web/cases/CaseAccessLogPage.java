@@ -1,9 +1,9 @@
 package org.candour.web.cases;
 
-import org.candour.web.common.Link;
 import java.util.List;
 import org.candour.application.request.ListRows;
 import org.candour.domain.time.AtInstant;
+import org.candour.web.common.Link;
 import org.candour.web.common.Pager;
 import org.candour.web.common.Urls;
 

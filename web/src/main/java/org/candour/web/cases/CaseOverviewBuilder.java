@@ -70,7 +70,8 @@ record CaseOverviewBuilder(CaseView view, CaseHeader head) {
                 .thenComparing(review -> !view.reads(review.review()))
                 .thenComparing(
                     review ->
-                        review.due().stream().noneMatch(d -> d.state() == StepDeadline.State.OVERDUE))
+                        review.due().stream()
+                            .noneMatch(d -> d.state() == StepDeadline.State.OVERDUE))
                 .thenComparing(review -> review.steps().stream().allMatch(StepStatus::isDone)))
         .orElseThrow();
   }

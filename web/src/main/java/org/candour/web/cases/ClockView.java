@@ -9,8 +9,8 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.progress.StatutoryClock;
 
 /**
- * The statutory clock, drawn as a bar with local deadlines marked below it. Horizontal positions are
- * percentages, so the text keeps its size at any width.
+ * The statutory clock, drawn as a bar with local deadlines marked below it. Horizontal positions
+ * are percentages, so the text keeps its size at any width.
  *
  * @param overdue whether a binding due date has passed
  * @param labelsFit whether the marks can be drawn side by side; otherwise they are listed

@@ -87,7 +87,8 @@ public record DeadlineView(
     List<String> notes = new ArrayList<>();
     due.opens().ifPresent(o -> notes.add("Not before " + o.date() + "."));
     due.extendedFrom()
-        .ifPresent(d -> notes.add("It was " + LondonTime.format(d) + " before the deadline was changed."));
+        .ifPresent(
+            d -> notes.add("It was " + LondonTime.format(d) + " before the deadline was changed."));
     if (due.target()) {
       notes.add("This is a target date, so the task is not overdue if it passes.");
     }

@@ -1,10 +1,10 @@
 package org.candour.web.cases;
 
-import org.candour.domain.time.LondonTime;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Urls;
 
 /**
@@ -32,17 +32,17 @@ public record MeetingLine(String body, String when, String href, Instant starts,
 
   private static List<MeetingLine> all(CaseView view) {
     String base = Urls.of("p", view.caller().who().partnership().value(), "meetings");
-    return         view.meetings().stream()
-            .map(
-                m ->
-                    new MeetingLine(
-                        m.bodyName(),
-                        m.startsAt().words(m.closed()),
-                        base + Urls.of(m.body(), m.meeting()),
-                        m.startsAt().start(),
-                        m.startsAt().last()))
-            .distinct()
-            .sorted(Comparator.comparing(MeetingLine::starts).reversed())
-            .toList();
+    return view.meetings().stream()
+        .map(
+            m ->
+                new MeetingLine(
+                    m.bodyName(),
+                    m.startsAt().words(m.closed()),
+                    base + Urls.of(m.body(), m.meeting()),
+                    m.startsAt().start(),
+                    m.startsAt().last()))
+        .distinct()
+        .sorted(Comparator.comparing(MeetingLine::starts).reversed())
+        .toList();
   }
 }

@@ -42,7 +42,8 @@ public record OutcomeView(String decision, String outcome, List<String> details,
     List<Link> links = new ArrayList<>();
     decision
         .place()
-        .ifPresent(place -> links.add(Link.to("Read the reasons", base + "/history#entry-" + place)));
+        .ifPresent(
+            place -> links.add(Link.to("Read the reasons", base + "/history#entry-" + place)));
     meeting(decision, view).ifPresent(links::add);
     return new OutcomeView(decision.step().name(), outcome.label(), details, links);
   }

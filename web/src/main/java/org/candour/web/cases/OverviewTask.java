@@ -1,6 +1,5 @@
 package org.candour.web.cases;
 
-
 /**
  * An open task on the case overview.
  *

@@ -38,7 +38,8 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
     own.stream()
         .filter(
             mine ->
-                progress.tasks().stream().noneMatch(t -> t.status().step().id().equals(mine.step())))
+                progress.tasks().stream()
+                    .noneMatch(t -> t.status().step().id().equals(mine.step())))
         .forEach(mine -> tasks.add(own(mine, Optional.empty())));
     return tasks;
   }
@@ -64,9 +65,16 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
     StepStatus step = task.status();
     boolean runs = view.caller().runs();
     if (step.agencies().isEmpty()) {
-      boolean staged = progress.outcome().isEmpty() || progress.currentStage().filter(stage -> stage.contains(step.step().id())).isPresent();
+      boolean staged =
+          progress.outcome().isEmpty()
+              || progress
+                  .currentStage()
+                  .filter(stage -> stage.contains(step.step().id()))
+                  .isPresent();
       return task(
-          progress.outcome().isEmpty() ? "Request agency returns" : "Select agencies: " + step.step().name(),
+          progress.outcome().isEmpty()
+              ? "Request agency returns"
+              : "Select agencies: " + step.step().name(),
           runs ? ReturnsTableBuilder.requestUrl(base, review) : "",
           "No agencies have been asked yet",
           Optional.empty(),

@@ -39,12 +39,15 @@ public record ReferralSummary(String question, String text, String href) {
 
   private static ReferralSummary of(
       KnownEntry referral, ReviewStatus review, CaseView view, String href) {
-    Map<String, Value> answers = new Facts(referral.what().answers()).with(view.assessment().facts().values()).values();
+    Map<String, Value> answers =
+        new Facts(referral.what().answers()).with(view.assessment().facts().values()).values();
     return Stream.concat(
             review.type().referral().asks().stream().map(PathwayQuestion::field),
             view.framework().facts().values().stream().filter(ReferralSummary::isAccount))
         .filter(field -> field.kind() == FieldKind.NARRATIVE)
-        .filter(field -> answers.getOrDefault(field.id(), new Value.NotKnown()).open() instanceof Value.Text)
+        .filter(
+            field ->
+                answers.getOrDefault(field.id(), new Value.NotKnown()).open() instanceof Value.Text)
         .min(Comparator.comparing(field -> !isAccount(field)))
         .map(
             field ->

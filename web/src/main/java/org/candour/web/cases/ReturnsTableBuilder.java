@@ -55,7 +55,9 @@ record ReturnsTableBuilder(
             .sorted(
                 Comparator.comparing(
                     agency ->
-                        deadline(step, agency).flatMap(StepDeadline::dueBefore).orElse(Instant.MAX)))
+                        deadline(step, agency)
+                            .flatMap(StepDeadline::dueBefore)
+                            .orElse(Instant.MAX)))
             .map(agency -> outstanding(step, agency, entries));
     Stream<ReturnsTable.Row> received =
         step.agencies().stream()
@@ -94,7 +96,9 @@ record ReturnsTableBuilder(
         contacts.getOrDefault(agency, ""),
         overdue ? "Overdue" : "Outstanding",
         overdue ? "red" : "grey",
-        due.flatMap(StepDeadline::day).map(day -> CaseDates.due(day, today())).orElse("No due date"),
+        due.flatMap(StepDeadline::day)
+            .map(day -> CaseDates.due(day, today()))
+            .orElse("No due date"),
         reminded
             .or(() -> due.flatMap(StepDeadline::extendedFrom).map(day -> "Deadline changed"))
             .orElse(""),
@@ -112,14 +116,16 @@ record ReturnsTableBuilder(
                         && isFor(step, done.review(), done.step())
                         && done.agency().equals(Optional.of(agency)))
             .reduce((earlier, later) -> later);
-    Optional<String> answer = sent.flatMap(entry -> ((ProgressEvent.StepDone) entry.what()).answer());
+    Optional<String> answer =
+        sent.flatMap(entry -> ((ProgressEvent.StepDone) entry.what()).answer());
     boolean nil =
         step.step() instanceof Step.Obligation duty
             && !duty.answers().isEmpty()
             && answer.filter(duty::needsNoDetails).isPresent();
     return new ReturnsTable.Row(
         FrameworkNames.agency(view.framework(), agency),
-        sent.map(entry -> view.names().getOrDefault(entry.entry().stamp().by().person().value(), ""))
+        sent.map(
+                entry -> view.names().getOrDefault(entry.entry().stamp().by().person().value(), ""))
             .filter(name -> !name.isEmpty())
             .map(name -> "Entered by " + name)
             .orElse(""),

@@ -62,7 +62,10 @@ public record ReviewPanel(
         new ToDoListBuilder(review, view, CaseHeader.stepsUrl(base, review.review()), now).list(),
         BlockedStepView.of(review),
         finished(review),
- review.steps().stream().filter(StepStatus::overtaken).map(s -> s.step().taskName()).toList(),
+        review.steps().stream()
+            .filter(StepStatus::overtaken)
+            .map(s -> s.step().taskName())
+            .toList(),
         view.reads(review.review()) ? returns(review, view, here) : List.of(),
         review
             .closed()

@@ -46,7 +46,10 @@ public record StageView(String name, String state, String note) {
         .outcome()
         .filter(outcome -> stage.contains(outcome.decision().step().id()))
         .map(outcome -> "Decided " + CaseDates.brief(outcome.decided().day(), today))
-        .or(() -> meetingDay(stage, review, view).map(day -> "Meeting " + CaseDates.brief(day, today)))
+        .or(
+            () ->
+                meetingDay(stage, review, view)
+                    .map(day -> "Meeting " + CaseDates.brief(day, today)))
         .or(() -> returns(stage))
         .orElse(stage.state() == ReviewStage.State.IN_PROGRESS ? "In progress" : "");
   }

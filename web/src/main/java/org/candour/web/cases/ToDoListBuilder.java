@@ -55,7 +55,13 @@ record ToDoListBuilder(ReviewStatus review, CaseView view, String here, Instant 
   Stream<RequiredTask> required() {
     return offersForUser()
         .filter(o -> !isOptional(o))
-        .map(o -> new RequiredTask(dueBefore(o), of(o), o.step(), o.act() == Act.PLAN_MEETING && meeting(o).isEmpty()));
+        .map(
+            o ->
+                new RequiredTask(
+                    dueBefore(o),
+                    of(o),
+                    o.step(),
+                    o.act() == Act.PLAN_MEETING && meeting(o).isEmpty()));
   }
 
   private Stream<Offer> offersForUser() {

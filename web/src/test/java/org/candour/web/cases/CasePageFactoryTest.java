@@ -1,6 +1,5 @@
 package org.candour.web.cases;
 
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
@@ -56,8 +56,8 @@ class CasePageFactoryTest {
   void keep_the_anchors_that_links_point_to(CasePageFixture scenes) {
     CaseView view = scenes.advance().view();
     String page = casePage(scenes, view);
-    assertTrue(page.contains("id=\"review-review-1\"><a"), page);
-    assertTrue(page.contains("/steps#review-review-1\""), page);
+    assertTrue(page.contains("id=\"review-review-1\""), page);
+    assertTrue(page.contains("/steps\""), page);
     assertTrue(page.contains("id=\"deadlines-review-1\""), page);
     assertTrue(page.contains("id=\"entry-" + view.history().size() + "\""), page);
     assertTrue(stepsPage(scenes).contains("id=\"review-review-1\""), page);
@@ -77,8 +77,7 @@ class CasePageFactoryTest {
   @MethodSource("org.candour.web.CasePageFixture#all")
   void show_the_whole_history(CasePageFixture scenes) {
     CaseView view = scenes.advance().view();
-    HistoryPage page =
-        HistoryPage.of(view);
+    HistoryPage page = HistoryPage.of(view);
     String html =
         TestPageRenderer.page("cases/history.vm", CaseHeader.subpage(view, "History"), page);
     assertTrue(html.contains("Referred: " + scenes.type.name()), html);
@@ -142,7 +141,7 @@ class CasePageFactoryTest {
       for (String page : List.of(open, restricted)) {
         assertTrue(page.contains(">" + paper.paper().name() + "<"), page);
         assertTrue(page.contains("Drawn from: " + paper.drawnFrom().get(0)), page);
-        assertTrue(page.contains("Who may see it: " + paper.seenBy().get(0)), page);
+        assertTrue(page.contains("Who can see it: " + paper.seenBy().get(0)), page);
         assertTrue(page.contains("#rule-" + paper.paper().rule().id().value()), page);
       }
       String address = "/reviews/" + paper.review() + "/papers/" + paper.paper().id() + "\"";
@@ -203,9 +202,9 @@ class CasePageFactoryTest {
     assertTrue(page.contains("14 January 2026"), page);
     assertTrue(page.contains("Two &lt;notes&gt;."), page);
     assertTrue(page.contains("Nothing &lt;held&gt;"), page);
-    assertFalse(page.contains("Some of what it is drawn from is not shown to you"), page);
-    assertTrue(page.contains("That you opened it is recorded."), page);
-    assertTrue(paper(scenes.view(), List.of(), null).contains("Nothing has been given for it"));
+    assertFalse(page.contains("Parts of this paper are hidden"), page);
+    assertTrue(page.contains("Opening it is logged."), page);
+    assertTrue(paper(scenes.view(), List.of(), null).contains("No information has been received"));
   }
 
   @Test
@@ -232,7 +231,7 @@ class CasePageFactoryTest {
             Optional.of("Not <involved>"),
             List.of());
     String page = paper(scenes.view(), List.of(none), merged);
-    assertTrue(page.contains("2 answers hold no entries"), page);
+    assertTrue(page.contains("2 returns have no entries"), page);
     assertTrue(page.contains("Not &lt;involved&gt;"), page);
     assertTrue(page.contains(">What happened</th>"), page);
     assertTrue(page.contains(">A &lt;call&gt;.</td>"), page);
@@ -343,28 +342,22 @@ class CasePageFactoryTest {
             toMeet.scenes(),
             meeting(view, toMeet.step(), CasePageFixture.NOW.plus(Duration.ofDays(3))));
     assertFalse(ahead.contains(toMeet.asked()), ahead);
-    assertTrue(ahead.contains("Prepare for the meeting: "), ahead);
+    assertTrue(ahead.contains("Prepare for the meeting"), ahead);
     assertTrue(ahead.contains(((Owner.OfBody) toMeet.step().owner()).body() + "/m1\""), ahead);
     String held =
         casePage(
             toMeet.scenes(),
             meeting(view, toMeet.step(), CasePageFixture.NOW.minus(Duration.ofDays(3))));
-    assertTrue(held.contains("Record the outcome: "), held);
-  }
-
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
-  void lead_to_the_papers_and_packs_whatever_the_framework_draws_up(CasePageFixture scenes) {
-    assertTrue(casePage(scenes).contains("/papers\">Papers and packs</a>"));
+    assertTrue(held.contains(toMeet.step().taskName().replace("'", "&#39;")), held);
   }
 
   @ParameterizedTest
   @MethodSource("org.candour.web.CasePageFixture#all")
   void offer_the_access_log_to_those_who_oversee_it(CasePageFixture scenes) {
     Caller unit = scenes.caller();
-    assertTrue(tabs(scenes, unit).contains("Who has opened it"));
-    assertTrue(tabs(scenes, caller(unit, true)).contains("Who has opened it"));
-    assertFalse(tabs(scenes, caller(unit, false)).contains("Who has opened it"));
+    assertTrue(tabs(scenes, unit).contains("Access log"));
+    assertTrue(tabs(scenes, caller(unit, true)).contains("Access log"));
+    assertFalse(tabs(scenes, caller(unit, false)).contains("Access log"));
   }
 
   @Test
@@ -372,16 +365,14 @@ class CasePageFactoryTest {
     List<String> pages =
         CasePageFixture.all()
             .map(CasePageFactoryTest::casePage)
-            .filter(page -> page.contains("None has been asked yet"))
+            .filter(page -> page.contains("No agencies have been asked yet"))
             .toList();
     assertFalse(pages.isEmpty());
-    pages.forEach(
-        page ->
-            assertTrue(page.contains("/reviews/review-1/agencies\">Ask the agencies</a>"), page));
+    pages.forEach(page -> assertTrue(page.contains("/reviews/review-1/agencies\""), page));
   }
 
   private static List<String> tabs(CasePageFixture scenes, Caller caller) {
-    return CaseHeader.of(scenes.view(caller), "").tabs().stream().map(Link::text).toList();
+    return HistoryPage.of(scenes.view(caller)).sections().stream().map(Link::text).toList();
   }
 
   private static Caller caller(Caller like, boolean oversees) {

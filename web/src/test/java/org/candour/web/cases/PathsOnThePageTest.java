@@ -38,9 +38,7 @@ class PathsOnThePageTest {
   private String history(String post) {
     CaseView view = paths.view(post);
     return TestPageRenderer.page(
-        "cases/history.vm",
-        CaseHeader.subpage(view, "History"),
-        HistoryPage.of(view));
+        "cases/history.vm", CaseHeader.subpage(view, "History"), HistoryPage.of(view));
   }
 
   private static JournalEvent done(String step) {
@@ -84,7 +82,7 @@ class PathsOnThePageTest {
     paths.does("chief", done("other"));
 
     assertTrue(page("director").contains("What you cannot see yet"));
-    assertTrue(overview("director").contains("1 thing is not shown to you yet"));
+    assertTrue(overview("director").contains("Some information is hidden from you"));
     assertFalse(page("director").contains("app-finished__name\">The Chief Executive"));
     assertTrue(history("director").contains("What you cannot see yet"));
     assertFalse(history("director").contains("Entry 3."));

@@ -191,7 +191,8 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
     if (wrong.isEmpty() && value().isEmpty()) {
       wrong.add(FieldError.input(control(), "Enter what it should be"));
     } else if (wrong.isEmpty() && isUnchanged()) {
-      wrong.add(FieldError.input(control(), "Enter an answer that is different from the current one"));
+      wrong.add(
+          FieldError.input(control(), "Enter an answer that is different from the current one"));
     }
     if (wrong.isEmpty()) {
       dateWarnings().ifPresent(days -> wrong.addAll(days.wrong()));

@@ -34,7 +34,9 @@ public record NoticePanel(
           List.of(describeDelivery(sending)),
           List.of(),
           notice.manualRecipients(),
-          sending.failed().isEmpty() ? NO_LINK : Link.to("Check the emails that were not sent", mail));
+          sending.failed().isEmpty()
+              ? NO_LINK
+              : Link.to("Check the emails that were not sent", mail));
     }
     List<String> before = notice.told().map(NoticePanel::describeEarlierMail).stream().toList();
     if (notice.canBeSent()) {

@@ -82,7 +82,9 @@ record StepDateField(Act act, ReviewStatus review, StepStatus step, FormData sai
                 .deadlinesLeftNoTime(day).stream()
                     .map(
                         due ->
-                            "This leaves no time for “" + due.stepName() + "”, which must come after it.")
+                            "This leaves no time for “"
+                                + due.stepName()
+                                + "”, which must come after it.")
                     .distinct()
             : Stream.empty();
     return Stream.concat(closed, following).toList();

@@ -1,0 +1,117 @@
+package org.candour.web.cases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.candour.application.cases.CaseView;
+import org.candour.application.request.Caller;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class CaseOverviewTest {
+  private static CasePage page(CaseView view, @Nullable String review) {
+    return new CaseOverviewBuilder(view)
+        .page(true, review, () -> Map.of(firstAgency(view), "Priya Nair, 01632 960 412"));
+  }
+
+  private static String firstAgency(CaseView view) {
+    return view.framework().agencies().keySet().iterator().next();
+  }
+
+  private static String html(CaseView view, CasePage page) {
+    return TestPageRenderer.page("cases/case.vm", CaseHeader.page(view.caller(), "Case"), page);
+  }
+
+  /** Cases in which agencies were asked two weeks ago and at least one return is overdue. */
+  private static List<CasePageFixture> withOverdueReturns() {
+    List<CasePageFixture> cases =
+        CasePageFixture.all()
+            .map(CasePageFixture::advance)
+            .filter(
+                fixture ->
+                    fixture.view().assessment().open().stream()
+                        .anyMatch(
+                            due ->
+                                due.agency().isPresent()
+                                    && due.state() == StepDeadline.State.OVERDUE))
+            .toList();
+    assertThat(cases).isNotEmpty();
+    return cases;
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void has_at_most_one_green_button_one_clock_and_one_current_stage(CasePageFixture fixture) {
+    for (CaseView view : List.of(fixture.view(), fixture.advance().view())) {
+      CasePage page = page(view, null);
+      String html = html(view, page);
+
+      assertThat(html.split("class=\"govuk-button(?! govuk-button--)", -1))
+          .hasSize(page.next().size() + 1);
+      assertThat(page.clock()).hasSizeLessThan(2);
+      assertThat(page.stages()).filteredOn(s -> s.state().equals("current")).hasSizeLessThan(2);
+      assertThat(html).doesNotContain("Invented <b>", "$view");
+    }
+  }
+
+  @Test
+  void an_overdue_return_is_chased_with_its_contact() {
+    for (CasePageFixture fixture : withOverdueReturns()) {
+      CasePage page = page(fixture.view(), null);
+
+      assertThat(page.next().get(0).name()).isEqualTo("Chase 3 agencies");
+      assertThat(page.returns().get(0).heading()).endsWith("0 of 3 received");
+      assertThat(page.returns().get(0).rows())
+          .extracting(ReturnsTable.Row::action)
+          .containsOnly("Chase");
+      assertThat(page.returns().get(0).rows())
+          .extracting(ReturnsTable.Row::contact)
+          .contains("Priya Nair, 01632 960 412");
+    }
+  }
+
+  @Test
+  void only_the_business_unit_is_offered_chasing() {
+    CasePageFixture fixture = withOverdueReturns().get(0);
+    Caller unit = fixture.caller();
+    CaseView view =
+        fixture.view(
+            new Caller(unit.who(), "Member", List.of(), Set.of(), false, false, unit.framework()));
+
+    assertThat(page(view, null).returns().get(0).rows())
+        .allSatisfy(row -> assertThat(row.action() + row.contact()).isEmpty());
+    assertThat(ManageCasePage.of(view).options())
+        .extracting(ManageCasePage.Option::href)
+        .noneMatch(href -> href.endsWith("/erasure") || href.endsWith("/set-aside"));
+  }
+
+  @Test
+  void a_broken_hash_chain_is_reported() {
+    CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
+
+    assertThat(html(view, new CaseOverviewBuilder(view).page(false, null, Map::of)))
+        .contains("integrity check");
+    assertThat(html(view, page(view, null))).doesNotContain("integrity check");
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void labels_on_the_clock_stay_inside_it_and_in_order(CasePageFixture fixture) {
+    for (ClockView clock : page(fixture.advance().view(), null).clock()) {
+      assertThat(
+              clock.marks().stream()
+                  .map(m -> Double.parseDouble(m.labelX().replace("%", "")))
+                  .toList())
+          .isSorted()
+          .doesNotHaveDuplicates()
+          .allMatch(x -> x > 0 && x < 100);
+    }
+  }
+}
