@@ -124,6 +124,7 @@ public final class Northshire {
               false,
               Set.of(),
               false,
+              Optional.empty(),
               StepLabels.NONE,
               Optional.of(new MeetingTask(kind, "what-next"))));
     }
