@@ -3144,6 +3144,103 @@ paths:
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/requests:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: The review's id in the case., schema: { type: string } }
+      - { name: step, in: path, required: true, description: The id of a step that agencies answer., schema: { type: string } }
+    post:
+      operationId: requestReturns
+      tags: [cases]
+      summary: Request or chase agency returns, and learn who was emailed
+      description: |
+        Business unit only. `request-returns` adds any new organisations and contacts, asks the agencies and completes
+        the step that `requests` these returns, all in one transaction. `chase-returns` is refused if the service sends
+        email but can reach none of the agencies. Maximum body size: 256 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ReturnRequest" }
+            examples:
+              request-returns:
+                summary: Ask an agency and a new school
+                value:
+                  do: request-returns
+                  agencies: [icb]
+                  organisations: [{ agency: education, name: Millbrook Primary School, contact: { name: Hannah Voss, address: hannah.voss@example.org } }]
+              chase-returns:
+                summary: Chase one agency
+                value: { do: chase-returns, agencies: [icb] }
+      responses:
+        "200":
+          description: Who was emailed, for each agency that was newly asked or was chased.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/RequestReceipt" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/organisations:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listOrganisations
+      tags: [people]
+      summary: List the named organisations and their contacts
+      description: Business unit and scrutineers only. An organisation's `id` is accepted wherever an agency id is.
+      responses:
+        "200":
+          description: The organisations in order of name, including archived ones.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Organisations" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/organisations/entries:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    post:
+      operationId: recordOrganisation
+      tags: [people]
+      summary: Add or change an organisation, or add a contact to one
+      description: Business unit only. To remove a contact, use `end-appointment` or `withdraw-invitation`.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/OrganisationEntry" }
+            examples:
+              add-organisation:
+                summary: Add a school with a team mailbox
+                value: { do: add-organisation, agency: education, name: Millbrook Primary School, mailbox: safeguarding@example.org }
+      responses:
+        "200":
+          description: The organisation as it now is.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Organisation" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/cases/{reference}/agency-mails:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -4650,6 +4747,153 @@ components:
       properties:
         agrees: { type: boolean, default: false }
         reason: { type: string, maxLength: 20000, description: "The reason, if the caller does not approve." }
+    NewContact:
+      type: object
+      description: A known person with this email address is appointed; anyone else is invited.
+      required: [name, address]
+      additionalProperties: false
+      properties:
+        name: { type: string, maxLength: 200 }
+        address: { type: string, maxLength: 200, description: Their work email address. }
+        telephone: { type: string, maxLength: 200 }
+    OrganisationEntry:
+      type: object
+      description: |
+        `add-organisation` takes the details and an optional `contact`. `change-organisation` takes `organisation` and
+        replaces all its details. `add-contact` takes `organisation` and the contact's `name`, `address` and `telephone`.
+      required: [do, name]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [add-organisation, change-organisation, add-contact] }
+        organisation: { type: string, maxLength: 200, description: The organisation's id. }
+        agency: { type: string, maxLength: 200, description: The framework's agency that it comes under. }
+        name: { type: string, maxLength: 200 }
+        location: { type: string, maxLength: 60, description: "A town or postcode, required if another has the same name." }
+        mailbox: { type: string, maxLength: 200, description: The team mailbox. }
+        telephone: { type: string, maxLength: 200 }
+        archived: { type: boolean }
+        address: { type: string, maxLength: 200 }
+        contact: { $ref: "#/components/schemas/NewContact" }
+    Organisations:
+      type: object
+      required: [organisations]
+      additionalProperties: false
+      properties:
+        organisations: { type: array, items: { $ref: "#/components/schemas/Organisation" } }
+    Organisation:
+      type: object
+      required: [id, agency, name, displayName, archived, contacts]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        agency: { type: string }
+        name: { type: string }
+        location: { type: string }
+        displayName: { type: string, description: The name with the location. }
+        mailbox: { type: string }
+        telephone: { type: string }
+        archived: { type: boolean }
+        contacts: { type: array, items: { $ref: "#/components/schemas/OrganisationContact" } }
+        link: { $ref: "#/components/schemas/HandedLink" }
+    OrganisationContact:
+      type: object
+      required: [person, name, invited]
+      additionalProperties: false
+      properties:
+        person: { type: string }
+        name: { type: string }
+        address: { type: string }
+        telephone: { type: string }
+        invited: { type: boolean, description: Whether they have yet to accept their invitation. }
+    ReturnRequest:
+      type: object
+      description: "`chase-returns` takes only `agencies` and `newContacts`."
+      required: [do]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [request-returns, chase-returns] }
+        agencies: { type: array, maxItems: 100, description: Ids of agencies and organisations., items: { type: string, maxLength: 200 } }
+        organisations:
+          type: array
+          description: Organisations to add to the directory and ask.
+          items:
+            type: object
+            required: [agency, name]
+            additionalProperties: false
+            properties:
+              agency: { type: string, maxLength: 200 }
+              name: { type: string, maxLength: 120 }
+              location: { type: string, maxLength: 60 }
+              mailbox: { type: string, maxLength: 200 }
+              telephone: { type: string, maxLength: 200 }
+              contact: { $ref: "#/components/schemas/NewContact" }
+        contacts:
+          type: array
+          description: Known people to set as contacts for this case.
+          items:
+            type: object
+            required: [agency, person]
+            additionalProperties: false
+            properties:
+              agency: { type: string, maxLength: 200 }
+              person: { type: string, maxLength: 80 }
+        newContacts:
+          type: array
+          description: Contacts given by email address. Anyone new to the partnership is invited.
+          items:
+            type: object
+            required: [agency, name, address]
+            additionalProperties: false
+            properties:
+              agency: { type: string, maxLength: 200 }
+              name: { type: string, maxLength: 200 }
+              address: { type: string, maxLength: 200 }
+              telephone: { type: string, maxLength: 200 }
+        message: { type: string, maxLength: 20000, description: Shown with the return form and never emailed. }
+        dueBy: { $ref: "#/components/schemas/GivenDay" }
+        deadlines:
+          type: array
+          description: Different due dates for individual agencies. They need `why`.
+          items:
+            type: object
+            required: [agency, until]
+            additionalProperties: false
+            properties:
+              agency: { type: string, maxLength: 200 }
+              until: { $ref: "#/components/schemas/GivenDay" }
+        answers: { $ref: "#/components/schemas/AnswerMap" }
+        why: { type: string, maxLength: 20000 }
+    RequestReceipt:
+      type: object
+      required: [repeated, emailsSent, waiting, agencies, links]
+      additionalProperties: false
+      properties:
+        repeated: { type: boolean, description: "The idempotency key was used before, so nothing was done and the other fields are empty." }
+        emailsSent: { type: boolean, description: "False without a mail server, and in a sandbox." }
+        waiting: { type: boolean, description: "The step is not open yet, so the request goes out later." }
+        dueBy: { type: string, format: date }
+        agencies: { type: array, items: { $ref: "#/components/schemas/RequestDelivery" } }
+        links: { type: array, description: Invitation links to pass on. They are returned only once., items: { $ref: "#/components/schemas/RequestInvitation" } }
+    RequestDelivery:
+      type: object
+      required: [agency, name, reached, emailed, invited, contacts, inviteeNeedsAccess]
+      additionalProperties: false
+      properties:
+        agency: { type: string }
+        name: { type: string }
+        reached: { type: boolean, description: Whether any email goes to the agency. }
+        emailed: { type: array, description: The names of those emailed the request or reminder., items: { type: string } }
+        invited: { type: array, description: The names of those emailed an invitation., items: { type: string } }
+        mailbox: { type: string, description: "The team mailbox, if it is emailed." }
+        contacts: { type: array, description: Who can respond for the agency., items: { $ref: "#/components/schemas/OrganisationContact" } }
+        inviteeNeedsAccess: { type: boolean, description: Whether an invitee must be added with `take-part` once they accept. }
+    RequestInvitation:
+      type: object
+      required: [name, link]
+      additionalProperties: false
+      properties:
+        name: { type: string }
+        link: { $ref: "#/components/schemas/HandedLink" }
     AgencyMails:
       type: object
       required: [mails]

@@ -50,6 +50,7 @@ agencies:
   probation: { name: Probation Service }
   housing: { name: Housing }
   voluntary-sector: { name: Voluntary sector }
+  general-practice: { name: GP surgeries }
 
 posts:
   business-manager: { name: DSPP Business Manager, is: business-unit }
@@ -329,6 +330,7 @@ reviews:
         stage: Agency returns
         milestone: Requests
         needed until: rapid-review
+        requests: scoping-returned
         rule: DU-L-04
         says: The scoping letter asks all agencies to secure their records.
         cites: Framework, Securing of records
@@ -865,6 +867,7 @@ reviews:
         event: scoping was requested
         who: business-manager
         stage: Agency returns
+        requests: scoping-returned
         after: [{ scoping-sign-off: agreed }]
         rule: DU-F-07
         tells: [every agency involved]
@@ -1069,6 +1072,7 @@ reviews:
         event: individual management reviews were requested
         who: business-manager
         stage: Review
+        requests: imrs-returned
         after: [first-meeting]
         rule: DU-H-14
         says: Individual management reviews and interviews follow the first meeting of the reviewers and the SAR Panel.
@@ -1400,6 +1404,7 @@ reviews:
         event: the audit tool was sent
         who: business-manager
         stage: Agency returns
+        requests: returns
         rule: DU-T-03
         says: Each agency is sent the same questions about the named child or adult.
         cites: Framework, Multi Agency Case File Audits

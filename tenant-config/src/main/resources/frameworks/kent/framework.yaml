@@ -46,6 +46,7 @@ agencies:
   district-councils: { name: District councils }
   probation: { name: Probation Service }
   youth-justice: { name: Youth justice services }
+  general-practice: { name: GP surgeries }
 
 posts:
   partnership-manager: { name: Partnership Team Manager, is: business-unit }
@@ -278,6 +279,7 @@ reviews:
         stage: Agency returns
         milestone: Requests
         needed until: decision
+        requests: agency-summaries
         rule: KE-A-05
         also carries: [KE-L-05]
         tells: [practice-review-contact]

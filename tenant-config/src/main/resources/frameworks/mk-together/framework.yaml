@@ -54,6 +54,7 @@ agencies:
   coroner: { name: Coroner's Office }
   pcc: { name: Thames Valley Police and Crime Commissioner }
   healthwatch: { name: Healthwatch Milton Keynes }
+  general-practice: { name: GP surgeries }
 
 posts:
   mk-together-team: { name: MK Together Team, is: business-unit }

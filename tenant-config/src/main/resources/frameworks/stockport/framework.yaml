@@ -289,6 +289,7 @@ reviews:
         who: head-of-safeguarding
         stage: Agency returns
         needed until: panel-decision
+        requests: agency-reports
         when: { fact: scr-likely }
         rule: ST-G-04
         says: If the criteria for a Serious Case Review are likely to be met, the Head of Safeguarding requests agency reports.

@@ -44,6 +44,7 @@ agencies:
   probation-service: { name: The Probation Service, is: probation }
   education: { name: Schools and colleges }
   hospitals: { name: Hospitals }
+  general-practice: { name: GP surgeries }
 
 posts:
   business-manager: { name: Business manager, is: business-unit }
@@ -250,7 +251,6 @@ reviews:
         who: each involved agency
         stage: Agency returns
         needed until: decision
-        after: [panel-notified]
         rule: NA-C-29
         says: The safeguarding partners can request information for a review from any person or organisation, and they must provide it.
         cites: "Children Act, section 16H"

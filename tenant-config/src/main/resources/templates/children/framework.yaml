@@ -38,6 +38,7 @@ agencies:
   police-force: { name: The police, is: [police, safeguarding-partner] }
   education: { name: Schools and colleges }
   hospitals: { name: Hospitals }
+  general-practice: { name: GP surgeries }
 
 posts:
   business-manager: { name: Business manager, is: business-unit }
@@ -197,7 +198,6 @@ reviews:
         who: each involved agency
         stage: Agency returns
         needed until: decision
-        after: [panel-notified]
         rule: NA-C-29
         says: The safeguarding partners can request information for a review from any person or organisation, and they must provide it.
         cites: "Children Act, section 16H"

@@ -38,6 +38,7 @@ import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.retention.RetentionService;
+import org.candour.application.returns.ReturnRequestService;
 import org.candour.application.returns.ReturnService;
 import org.candour.application.scrutiny.ScrutinyService;
 import org.candour.application.store.Store;
@@ -128,6 +129,11 @@ public class Casework {
   /** Returns the service for agency returns. */
   public ReturnService returns() {
     return new ReturnService(runner, queries);
+  }
+
+  /** Returns the service for requesting and chasing agency returns. */
+  public ReturnRequestService returnRequests() {
+    return new ReturnRequestService(runner, queries);
   }
 
   /** Returns the service for the actions that follow reviews. */

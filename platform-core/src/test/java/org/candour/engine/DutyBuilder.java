@@ -72,6 +72,7 @@ public record DutyBuilder(Step.Obligation step) {
         true,
         Optional.empty(),
         StepLabels.NONE,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -89,5 +90,27 @@ public record DutyBuilder(Step.Obligation step) {
             step.asks(),
             options,
             step.tells()));
+  }
+
+  /** Makes requesting the returns of the given step complete this one. Call it last. */
+  DutyBuilder requesting(String returns) {
+    return new DutyBuilder(
+        new Step.Obligation(
+            step.id(),
+            step.name(),
+            step.rule(),
+            step.guard(),
+            step.limits(),
+            step.owner(),
+            step.asks(),
+            step.answers(),
+            step.tells(),
+            step.byReferral(),
+            step.involving(),
+            false,
+            Optional.empty(),
+            StepLabels.NONE,
+            Optional.empty(),
+            Optional.of(returns)));
   }
 }

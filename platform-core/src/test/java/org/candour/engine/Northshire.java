@@ -126,7 +126,8 @@ public final class Northshire {
               false,
               Optional.empty(),
               StepLabels.NONE,
-              Optional.of(new MeetingTask(kind, "what-next"))));
+              Optional.of(new MeetingTask(kind, "what-next")),
+              Optional.empty()));
     }
     return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.with(plain, steps));
   }

@@ -121,6 +121,7 @@ public final class PathwayFixtures {
   private static Step request() {
     return duty("request", "Ask the agencies", "NS-K-03", MANAGER, StepGuard.none())
         .by(within("NS-H-02", new Hours(24), REFERRAL))
+        .requesting("returns")
         .step();
   }
 

@@ -211,6 +211,22 @@ public final class JsonRequest {
     return read;
   }
 
+  /** Reads an optional object with the given function. */
+  public <T> Optional<T> optionalObject(String name, Function<JsonRequest, T> reader) {
+    Optional<JsonNode> field = read(name);
+    if (field.isEmpty()) {
+      return Optional.empty();
+    }
+    if (!(field.get() instanceof ObjectNode object)) {
+      addError(name, "must be an object.", "Put its fields in curly brackets.");
+      return Optional.empty();
+    }
+    JsonRequest form = new JsonRequest(object, path + name + ".", errors);
+    T value = reader.apply(form);
+    form.reportUnknownFields();
+    return Optional.of(value);
+  }
+
   /** Reads an object of raw answers by ID. Returns an empty map if it is omitted. */
   public Map<String, JsonNode> map(String name) {
     Optional<JsonNode> field = read(name);

@@ -76,7 +76,7 @@ public record PeopleResponse(
 
   /** An invitation link for the caller to pass on. It is returned only once. */
   public record InvitationLinkResponse(String address, Instant until) {
-    static InvitationLinkResponse of(IssuedInvitationLink made) {
+    public static InvitationLinkResponse of(IssuedInvitationLink made) {
       return new InvitationLinkResponse(
           PublicUrl.fromConfig().resolve(made.path()).map(URI::toString).orElse(made.path()),
           made.until());

@@ -97,8 +97,8 @@ class AccessIT extends BrowserTest {
     assertEquals("tom-ferris", page.locator("#contact-tvp").inputValue(), "who was it last");
     assertAccessible(page);
     screenshot(page, "agencies-and-contacts");
-    v.press("Ask them");
-    v.assertShows("The agencies have been asked");
+    v.press("Request returns");
+    v.assertShows("1 agency");
     page.navigate(aCase + "/access");
     v.assertShows("Tom Ferris, contact");
     assertAccessible(page);

@@ -200,8 +200,8 @@ public record BrowserUser(Page page, String partnership) {
     for (String agency : agencies) {
       page.locator("input[name='agencies'][value='" + agency + "']").check(FORCED);
     }
-    press("Ask them");
-    assertShows("The agencies have been asked");
+    press("Request returns");
+    assertShows("Agency returns: ");
   }
 
   /** Answers for the user's own agency on a step that each involved agency must answer. */

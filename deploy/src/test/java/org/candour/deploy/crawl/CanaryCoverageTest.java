@@ -50,7 +50,9 @@ class CanaryCoverageTest {
           "mail",
           "meeting",
           "member",
+          "newContacts",
           "option",
+          "organisation",
           "outcome",
           "part",
           "populationHash",
@@ -77,7 +79,7 @@ class CanaryCoverageTest {
           Map.entry(Canary.RELATIVE_NOTE, "ChangeFamilyMember FamilyMemberChanged"),
           Map.entry(Canary.OTHER_REVIEW_NARRATIVE, "OpenReview"),
           Map.entry(Canary.SET_ASIDE_REASON, "SetAside CaseSetAside"),
-          Map.entry(Canary.REQUEST_TO_RESPONDENT, "AskAgencies AgenciesAsked"),
+          Map.entry(Canary.REQUEST_TO_RESPONDENT, "AskAgencies RequestReturns AgenciesAsked"),
           Map.entry(Canary.RETURN, "SendReturn StepDone"),
           Map.entry(Canary.RETURN_FILE, "AttachFile FileAttached"),
           Map.entry(Canary.RETURN_CORRECTION, "Correct Corrected"),
@@ -125,7 +127,7 @@ class CanaryCoverageTest {
       Map.of(
           "The staff directory, which is about no case and is shared within the partnership",
           "NamePerson PersonNamed InvitePerson SayHowToReach HowToReach Appoint Appointed"
-              + " WithdrawAppointment AccountConfirmationRequested",
+              + " WithdrawAppointment AccountConfirmationRequested OrganisationRecorded",
           "The policy and its approval, which hold no personal data",
           "BeginDraft ReviseDraft SendDraft ProposeText ApproveVersion ReturnVersion"
               + " WithdrawVersion PolicySent PolicyApproved PolicyReturned PolicyWithdrawn"

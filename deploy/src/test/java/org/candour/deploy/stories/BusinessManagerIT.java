@@ -98,8 +98,8 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.follows("Ask the agencies");
     grace.ticks("agencies", "mkuh");
     grace.answers("words", "Please look at the last two years.");
-    grace.presses("Ask them");
-    grace.reads("The agencies have been asked");
+    grace.presses("Request returns");
+    grace.reads("Returns requested from");
     job("");
   }
 

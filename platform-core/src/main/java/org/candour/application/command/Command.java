@@ -34,6 +34,7 @@ public sealed interface Command
         ReportCommand,
         RetentionCommand,
         ReturnCommand,
+        ReturnRequestCommand,
         SamplingCommand,
         WebhookCommand {
   /** Returns the command's name, which scopes an idempotency key. */

@@ -17,7 +17,6 @@ import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.participants.PendingTask;
-import org.candour.engine.validation.Authority;
 
 /**
  * Notifies the users to whom new entries assign a task in a case. The author of the entries and
@@ -35,7 +34,9 @@ public record AssignmentNotifier(
    * @param known the assessment before those entries, if already calculated
    */
   public void enqueue(List<JournalEntry> entries, Optional<Assessment> known) {
-    if (mailEnqueuer().reachablePeople().isEmpty() || entries.isEmpty()) {
+    boolean noRecipients =
+        mailEnqueuer().reachablePeople().isEmpty() && change.data().directory().all().isEmpty();
+    if (noRecipients || entries.isEmpty()) {
       return;
     }
     Set<String> before =
@@ -46,10 +47,7 @@ public record AssignmentNotifier(
     String place = Long.toString(entries.get(entries.size() - 1).place());
     PendingTask.in(after).stream()
         .filter(asked -> !before.contains(asked.code()) && !asked.atMeeting(after))
-        .forEach(
-            asked ->
-                mailEnqueuer()
-                    .enqueue(recipients(asked), MailKind.YOURS, caseId, asked.code(), place));
+        .forEach(asked -> enqueueTask(asked, MailKind.YOURS, place));
     new ActionNotifier(change, caseId, caseFile(all), after).enqueue(entries);
     entries.stream()
         .map(JournalEntry::what)
@@ -86,15 +84,13 @@ public record AssignmentNotifier(
             asked ->
                 asked.owner() instanceof Owner.OfAgency ofAgency
                     && agenciesAsked.agencies().contains(ofAgency.agency()))
-        .forEach(
-            asked ->
-                mailEnqueuer()
-                    .enqueue(
-                        recipients(asked),
-                        MailKind.REMINDED,
-                        caseId,
-                        asked.code(),
-                        Long.toString(place)));
+        .forEach(asked -> enqueueTask(asked, MailKind.REMINDED, Long.toString(place)));
+  }
+
+  private void enqueueTask(PendingTask task, MailKind kind, String occurrence) {
+    mailEnqueuer().enqueue(recipients(task), kind, caseId, task.code(), occurrence);
+    new TeamMailboxNotifier(mailEnqueuer())
+        .enqueue(task, kind, caseId, occurrence, change.person());
   }
 
   private MailEnqueuer mailEnqueuer() {
@@ -139,17 +135,6 @@ public record AssignmentNotifier(
   }
 
   private List<PersonId> recipients(PendingTask asked) {
-    CaseFile caseFile = caseFile(all);
-    Authority authority =
-        Authority.at(after.about(), caseFile.frameworks(), caseFile.appointments());
-    return mailEnqueuer().reachablePeople().stream()
-        .filter(person -> !person.equals(change.person()))
-        .filter(
-            person ->
-                mailEnqueuer()
-                    .isFor(person, personId -> asked.isFor(personId, caseFile, authority, after)))
-        .filter(person -> Engine.checkAccess(caseFile, after, person).open())
-        .sorted(Comparator.comparing(PersonId::value))
-        .toList();
+    return new TaskRecipients(change, caseFile(all), after).of(asked);
   }
 }

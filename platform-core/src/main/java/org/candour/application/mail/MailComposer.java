@@ -33,6 +33,16 @@ record MailComposer(MailEnqueuer context) {
       return Optional.empty();
     }
     MailSender sender = new MailSenderResolver(context, framework).resolve(rows);
+    if (TeamMailboxNotifier.handles(first)) {
+      Optional<RenderedMail> copy =
+          isExpired(first)
+              ? Optional.empty()
+              : new TeamMailboxNotifier(context).render(first, framework, sender);
+      if (copy.isEmpty()) {
+        end(rows, OutboxRow.State.DROPPED, "");
+      }
+      return copy;
+    }
     Optional<RenderedMail.Invitation> meeting =
         current(first, MailKind.MEETING).flatMap(new MeetingInvitationNotifier(context)::render);
     Optional<IssuedInvitationLink> joinLink =

@@ -106,6 +106,26 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
                                 : item.withOpening(COVER)));
   }
 
+  /** Words a task for a recipient who is not a user, if it is still outstanding. */
+  Optional<MailItem> outstandingTask(OutboxRow row, String code) {
+    Optional<CaseRow> caseRow = context.tx().cases().byId(context.p(), row.subject());
+    if (caseRow.isEmpty()) {
+      return Optional.empty();
+    }
+    Assessment whole = context.data().caseFile(caseRow.get(), context.now()).assessment();
+    return PendingTask.in(whole).stream()
+        .filter(task -> task.code().equals(code))
+        .findFirst()
+        .flatMap(
+            task ->
+                whole
+                    .review(task.review())
+                    .flatMap(
+                        review ->
+                            task(
+                                MailKind.of(row.kind()), task, review, caseRow.get().reference())));
+  }
+
   private Authority authority(CaseFile caseFile) {
     return Authority.at(context.now(), caseFile.frameworks(), caseFile.appointments());
   }

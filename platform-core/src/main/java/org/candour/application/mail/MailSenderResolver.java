@@ -32,7 +32,9 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
     Set<PersonId> members =
         new HashSet<>(
             Authority.at(context.now(), data.history(), data.appointments()).businessUnitMembers());
-    members.remove(rows.get(0).person());
+    if (!TeamMailboxNotifier.handles(rows.get(0))) {
+      members.remove(rows.get(0).person());
+    }
     members.removeIf(InvitedPerson::isProvisional);
     List<JournalEntry> entries = new ArrayList<>();
     for (OutboxRow row : rows) {

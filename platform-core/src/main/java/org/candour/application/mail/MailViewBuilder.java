@@ -72,11 +72,20 @@ record MailViewBuilder(RequestContext request) {
     return new NotSent(
         first.mail(),
         first.person(),
-        name(first.person()),
+        recipient(first),
         rows.stream().map(this::about).distinct().toList(),
         MailFailure.of(first.why()),
         first.putAt(),
         Optional.of(first.nextAt()).filter(next -> first.state() == OutboxRow.State.WAITING));
+  }
+
+  private String recipient(OutboxRow row) {
+    return TeamMailboxNotifier.handles(row)
+        ? new TeamMailboxNotifier(MailEnqueuer.of(request))
+            .organisation(row.about())
+            .map(organisation -> organisation.displayName() + " (team mailbox)")
+            .orElse("A team mailbox")
+        : name(row.person());
   }
 
   private String name(PersonId person) {

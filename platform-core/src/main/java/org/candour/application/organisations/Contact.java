@@ -30,6 +30,11 @@ public record Contact(
     Optional<String> telephone,
     boolean invited) {
 
+  /** Returns the name with the telephone number, noting a pending invitation. */
+  public String label() {
+    return name + telephone.map(number -> ", " + number).orElse("") + (invited ? " (invited)" : "");
+  }
+
   /** Returns the contacts of every agency and organisation that has any, in order of name. */
   public static Map<String, List<Contact>> byAgency(RequestContext request) {
     Roster roster = Engine.roster(PartnershipJournal.of(request).journal().entries(), Instant.MAX);

@@ -76,7 +76,11 @@ public record ContactEnroller(CommandContext change, boolean handOver) {
     InvitedPerson invitee = PeopleService.latestInvitee(roster);
     String name = name(roster, invitee.person());
     return new EnrolledContact(
-        agency, invitee.person(), name, PeopleService.deliver(change, invitee, name, handOver));
+        agency,
+        invitee.person(),
+        name,
+        true,
+        PeopleService.deliver(change, invitee, name, handOver));
   }
 
   private EnrolledContact addKnown(
@@ -101,7 +105,7 @@ public record ContactEnroller(CommandContext change, boolean handOver) {
             .isPresent();
     return linkExpired
         ? inviteAgain(agency, person)
-        : new EnrolledContact(agency, person, name(roster, person), Optional.empty());
+        : new EnrolledContact(agency, person, name(roster, person), false, Optional.empty());
   }
 
   /** Leavers are left out, so that typing an old address never restores an account's access. */

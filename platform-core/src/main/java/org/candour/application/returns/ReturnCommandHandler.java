@@ -90,6 +90,10 @@ record ReturnCommandHandler(
         .answers()
         .forEach(
             (id, value) -> {
+              if (id.equals(ReturnView.CHOSEN)) {
+                choose(value, (Step.Obligation) standing.step());
+                return;
+              }
               if (!asked.containsKey(id)) {
                 throw refused(Reason.input(id, "No question called “" + id + "” is asked here."));
               }
@@ -105,6 +109,15 @@ record ReturnCommandHandler(
                 throw new RollbackException(new Outcome.Changed<>(at));
               }
             });
+  }
+
+  /** The latest choice wins without a conflict, because whoever sends the return sees it first. */
+  private void choose(Value response, Step.Obligation duty) {
+    if (duty.answers().stream()
+        .noneMatch(option -> response.equals(new Value.Choice(option.id())))) {
+      throw refused(Reason.input("answer", "Select one of the responses listed."));
+    }
+    put(ReturnView.CHOSEN, views().chosen(at).map(DraftAnswerRow::number).orElse(0) + 1, response);
   }
 
   /** Returns the version number of each draft answer. */

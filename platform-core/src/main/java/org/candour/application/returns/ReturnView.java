@@ -24,6 +24,7 @@ import org.candour.engine.assessment.StepStatus;
  * @param sent the submission, unless it has been withdrawn
  * @param word the approval request, if there is one
  * @param colleagues the possible approvers; empty if no approval is required
+ * @param chosen the id of the response selected in the draft
  */
 public record ReturnView(
     CaseView inCase,
@@ -35,7 +36,11 @@ public record ReturnView(
     List<Saved> saved,
     Optional<Sent> sent,
     Optional<Approval> word,
-    List<Colleague> colleagues) {
+    List<Colleague> colleagues,
+    Optional<String> chosen) {
+  /** The key under which the selected response is saved with a draft. No question has this id. */
+  public static final String CHOSEN = "@answer";
+
   public ReturnView {
     colleagues = List.copyOf(colleagues);
     asks = List.copyOf(asks);
@@ -52,7 +57,18 @@ public record ReturnView(
       Optional<String> words,
       List<Saved> saved,
       Optional<Sent> sent) {
-    this(inCase, at, agencyName, standing, asks, words, saved, sent, Optional.empty(), List.of());
+    this(
+        inCase,
+        at,
+        agencyName,
+        standing,
+        asks,
+        words,
+        saved,
+        sent,
+        Optional.empty(),
+        List.of(),
+        Optional.empty());
   }
 
   /** A possible approver. */

@@ -9,6 +9,7 @@ import org.candour.application.journal.JournalFormat;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.returns.DraftAnswerRow;
 import org.candour.application.store.returns.DraftReturnRepository;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.Owner;
@@ -99,7 +100,12 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
                                     person ->
                                         new ReturnView.Colleague(person, name(person.value())))
                                 .toList()
-                        : List.of()));
+                        : List.of(),
+                    chosen(at)
+                        .map(
+                            row ->
+                                ((Value.Choice) JournalFormat.readValue(row.content().array()))
+                                    .option())));
   }
 
   private Optional<ReturnView.Approval> approval(ReturnLocator at) {
@@ -132,7 +138,17 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
         .map(words -> words.open().words());
   }
 
+  /** Returns the draft's answers to questions. */
   List<DraftAnswerRow> saved(ReturnLocator at) {
+    return draft(at).stream().filter(row -> !row.field().equals(ReturnView.CHOSEN)).toList();
+  }
+
+  /** Returns the draft's selected response. */
+  Optional<DraftAnswerRow> chosen(ReturnLocator at) {
+    return draft(at).stream().filter(row -> row.field().equals(ReturnView.CHOSEN)).findFirst();
+  }
+
+  private List<DraftAnswerRow> draft(ReturnLocator at) {
     return request
         .tx()
         .repository(DraftReturnRepository.class)

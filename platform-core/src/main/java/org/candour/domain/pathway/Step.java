@@ -116,6 +116,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
    *     than the author
    * @param doneOn the fact that dates a duty completed by the referral; while it is unknown, the
    *     date of the referral is used
+   * @param requests the step whose returns it requests; sending that request completes it
    */
   record Obligation(
       String id,
@@ -132,7 +133,8 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       boolean agreedFirst,
       Optional<String> doneOn,
       StepLabels labels,
-      Optional<MeetingTask> meetingTask)
+      Optional<MeetingTask> meetingTask,
+      Optional<String> requests)
       implements Step {
     public Obligation {
       limits = List.copyOf(limits);
@@ -195,6 +197,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
           false,
           Optional.empty(),
           StepLabels.NONE,
+          Optional.empty(),
           Optional.empty());
     }
 

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
@@ -153,5 +154,16 @@ public record ReviewStatus(
             type.tests().stream()
                 .map(t -> new TestReport(t, t.criterion().evaluate(facts)))
                 .toList());
+  }
+
+  /** Returns the open step that is completed by requesting the returns of the given step. */
+  public Optional<StepStatus> openRequestFor(String returnsStep) {
+    return steps().stream()
+        .filter(status -> status.state() == StepStatus.State.OPEN)
+        .filter(
+            status ->
+                status.step() instanceof Step.Obligation duty
+                    && duty.requests().equals(Optional.of(returnsStep)))
+        .findFirst();
   }
 }

@@ -71,7 +71,8 @@ public record AgencyRequestValidator(
    * An individual deadline later than the policy's is treated like any other breach of that rule.
    */
   private void validateDeadline(AgenciesAsked agenciesAsked, StepStatus standing) {
-    if (proposal.why().isEmpty()) {
+    boolean policySetsDate = standing.due().stream().anyMatch(due -> due.reckoning().isPresent());
+    if (policySetsDate && proposal.why().isEmpty()) {
       judgement.addViolation(
           Reason.input("why", "Enter why this agency needs a different deadline."));
     }

@@ -24,6 +24,7 @@ public final class SemanticChecks {
           new SeparationOfDutiesCheck(),
           new MeetingModeReasonCheck(),
           new OnlyWhoAnsweredCheck(),
+          new RequestStepCheck(),
           new DeadlineAnchorCheck(),
           new InvalidRecurrenceCheck(),
           new UnreachableQuorumCheck(),

@@ -104,7 +104,8 @@ final class StepParser {
         needsManagerApproval(section, common.owner()),
         doneOn(section, byReferral),
         labels.labels(section),
-        inReview ? meetingTask(section, common.owner()) : Optional.empty());
+        inReview ? meetingTask(section, common.owner()) : Optional.empty(),
+        inReview ? section.optionalText("requests").map(steps::check) : Optional.empty());
   }
 
   /**

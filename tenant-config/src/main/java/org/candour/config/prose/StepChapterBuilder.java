@@ -215,6 +215,11 @@ final class StepChapterBuilder {
                           "Sending the pack of the meeting for "
                               + stepName(decision)
                               + " completes this task."));
+      describe(
+          "requests",
+          "When",
+          duty.requests().map(this::stepName),
+          "It is completed by sending agencies the request for ");
       if (!duty.tells().isEmpty()) {
         clauses
             .forKey("tells")

@@ -11,7 +11,10 @@ import org.candour.web.common.Link;
 enum CaseTab {
   OVERVIEW("Overview", "", view -> true, "/steps", "/timeline", "/known"),
 
+  RETURNS("Returns", "/returns", view -> !view.isLimited()),
+
   FAMILY("Family and chronology", "/family", view -> !view.isLimited()),
+
   MEETINGS("Meetings", "/meetings", view -> !view.isLimited()),
 
   DOCUMENTS("Documents", "/documents", view -> true, "/files", "/papers", "/letters"),

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseView.MeetingLink;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.Offer.Act;
@@ -184,11 +185,34 @@ record ToDoListBuilder(ReviewStatus review, CaseView view, String here, Instant 
     String owner = step.map(s -> s.step().owner().name()).orElse("");
     return new ToDo(
         offer.label(),
-        here + Urls.of(offer.step(), answersForAgency(offer, step) ? "return" : code(offer)),
+        href(offer, step),
         offer.act() == Act.DO || offer.act() == Act.ENDORSE || offer.act() == Act.DECIDE
             ? "For " + owner
             : "",
         step.map(s -> badge(s, offer)).orElse(new Badge(Badge.Look.REST, "Open")));
+  }
+
+  /** The business unit completes a step that requests returns by sending the request. */
+  private String href(Offer offer, Optional<StepStatus> step) {
+    return step.filter(
+            status ->
+                offer.act() == Act.DO
+                    && view.caller().runs()
+                    && status.state() == StepStatus.State.OPEN)
+        .flatMap(
+            status ->
+                status.step() instanceof Step.Obligation duty ? duty.requests() : Optional.empty())
+        .map(
+            returns ->
+                CaseHeader.url(view.caller(), view.reference())
+                    + Urls.of("reviews", review.review(), "agencies")
+                    + "?step="
+                    + Urls.encode(returns))
+        .orElseGet(
+            () ->
+                here
+                    + Urls.of(
+                        offer.step(), answersForAgency(offer, step) ? "return" : code(offer)));
   }
 
   /**

@@ -67,6 +67,8 @@ public class TemplateRenderer {
             ROOT + "meetings/parts.vm",
             ROOT + "admin/fields.vm",
             ROOT + "people/fields.vm",
+            ROOT + "organisations/fields.vm",
+            ROOT + "returns/parts.vm",
             ROOT + "policy/parts/fields.vm",
             ROOT + "policy/drafts/parts.vm",
             ROOT + "packs/blocks.vm",

@@ -11,7 +11,10 @@ import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
 
 /** URLs and page layouts of the people pages. */
-final class PeopleUrls {
+public final class PeopleUrls {
+  /** Identifies the tab of the directory of organisations. */
+  public static final String ORGANISATIONS = "organisations";
+
   /** The path, below the people page, of the access log for data outside any case. */
   static final String ACCESS_LOG = "/readings";
 
@@ -25,7 +28,7 @@ final class PeopleUrls {
    * Returns a person's URL. The id is a query parameter, because a sign-in identifier may contain
    * any character.
    */
-  static String person(Caller caller, PersonId person) {
+  public static String person(Caller caller, PersonId person) {
     return people(caller) + "/person?who=" + Urls.encode(person.value());
   }
 
@@ -67,12 +70,24 @@ final class PeopleUrls {
 
   /** Returns the tabs, with the given one active. */
   static List<Link> tabs(Caller caller, PeopleView view, String activeTab) {
+    return tabs(caller, view.audits(), activeTab);
+  }
+
+  /** Returns the tabs for a user who may or may not read the partnership's history. */
+  public static List<Link> tabs(Caller caller, boolean readsHistory, String activeTab) {
     List<Link> tabs = new ArrayList<>();
     tabs.add(tab(caller, "People", "", activeTab));
+    if (caller.runs() || caller.scrutinises()) {
+      tabs.add(
+          new Link(
+              "Organisations",
+              Urls.of("p", caller.who().partnership().value(), ORGANISATIONS),
+              activeTab.equals(ORGANISATIONS)));
+    }
     tabs.add(tab(caller, "Seats", "/seats", activeTab));
     tabs.add(
         Link.to("Non-working days", Urls.of("p", caller.who().partnership().value(), "calendar")));
-    if (view.audits()) {
+    if (readsHistory) {
       tabs.add(tab(caller, "History", "/history", activeTab));
     }
     if (caller.maySeeAccessLog()) {

@@ -2,84 +2,202 @@ package org.candour.web.returns;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.candour.application.command.AgencyCommand;
 import org.candour.application.command.CaseCommand;
+import org.candour.application.command.NewContact;
+import org.candour.application.command.ReturnRequestCommand;
+import org.candour.application.returns.ReturnRequestService;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.DateInput;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormAnswers;
 import org.candour.web.form.FormData;
+import org.candour.web.organisations.ContactFields;
+import org.candour.web.organisations.OrganisationFields;
 
-/** The business unit's form for asking or reminding agencies. */
-record AgencyRequestForm(String review, String step, FormData said) {
+/** The business unit's form for requesting returns. */
+record AgencyRequestForm(RequestTarget target, Facts facts, FormData form) {
   static final String AGENCIES = "agencies";
 
-  /** The prefix of the field that names an agency's contact. */
+  /** The prefix of the field that selects a known person as an agency's contact. */
   static final String CONTACT = "contact-";
 
-  static final String WORDS = "words";
+  static final String MESSAGE = "words";
 
-  /** The field that selects one agency to have its own deadline. */
-  static final String OWN_DEADLINE_AGENCY = "one";
+  /** The due date for all, where the policy sets none. */
+  static final String DUE = "due";
 
-  static final String UNTIL = "until";
-  static final String WHY = "why";
+  /** The field that selects one agency to have a different deadline. */
+  static final String DEADLINE_AGENCY = "one";
+
+  static final String DEADLINE = "until";
+  static final String REASON = "why";
+
+  private static final int NEW_ORGANISATIONS = 3;
+
+  /** Returns the inputs for a new contact at an agency. */
+  static ContactFields newContact(String agency, FormData form) {
+    return new ContactFields("new-" + agency + "-", form);
+  }
+
+  /** Returns the contacts typed for these agencies. */
+  static Map<String, NewContact> newContacts(Set<String> agencies, FormData form) {
+    Map<String, NewContact> contacts = new TreeMap<>();
+    agencies.forEach(
+        agency ->
+            newContact(agency, form).read().ifPresent(contact -> contacts.put(agency, contact)));
+    return contacts;
+  }
+
+  /** Returns the input that a reason about a new contact refers to, if it is one. */
+  static Optional<String> contactControl(String field, Set<String> agencies, FormData form) {
+    return agencies.stream()
+        .filter(agency -> field.startsWith(ReturnRequestService.contactField(agency)))
+        .findFirst()
+        .map(
+            agency ->
+                newContact(agency, form)
+                    .control(field.substring(ReturnRequestService.contactField(agency).length())));
+  }
+
+  Set<String> selected() {
+    return new TreeSet<>(form.all(AGENCIES));
+  }
+
+  List<OrganisationFields> organisationSlots() {
+    return IntStream.rangeClosed(1, NEW_ORGANISATIONS)
+        .mapToObj(number -> new OrganisationFields("organisation-" + number + "-", form))
+        .toList();
+  }
+
+  private List<OrganisationFields> newOrganisations() {
+    return organisationSlots().stream().filter(OrganisationFields::isUsed).toList();
+  }
 
   List<FieldError> validate() {
-    List<FieldError> wrong = new ArrayList<>();
-    if (said.all(AGENCIES).isEmpty()
-        && said.text(OWN_DEADLINE_AGENCY).isEmpty()
-        && said.text(WORDS).isEmpty()) {
-      wrong.add(FieldError.input(AGENCIES, "Choose at least one agency"));
+    List<FieldError> errors = new ArrayList<>();
+    if (selected().isEmpty() && newOrganisations().isEmpty() && target.asked().isEmpty()) {
+      errors.add(FieldError.input(AGENCIES, "Select at least one agency, or add an organisation"));
     }
-    DateInput day = DateInput.read(UNTIL, said);
+    selected().forEach(agency -> errors.addAll(newContact(agency, form).validate()));
+    newOrganisations().forEach(organisation -> errors.addAll(organisation.contact().validate()));
+    DateInput.read(DUE, form)
+        .wrong()
+        .ifPresent(fault -> errors.add(FieldError.input(DUE, "The due date " + fault)));
+    if (date(DUE).filter(day -> !target.takesDueDate()).isPresent()) {
+      errors.add(
+          FieldError.input(
+              "", "The policy sets the due date. Use “Set a different deadline” for one agency"));
+    }
+    errors.addAll(
+        FormAnswers.of(target.questions(facts), form).wrong().stream()
+            .filter(this::blocks)
+            .toList());
+    errors.addAll(validateDeadline());
+    errors.addAll(CommandOptionFields.checkLength(MESSAGE, form));
+    errors.addAll(CommandOptionFields.checkLength(REASON, form));
+    return errors;
+  }
+
+  /** Whether a rule is enforced, and can be departed from, is left to the engine. */
+  private boolean blocks(FieldError error) {
+    return error.reason().rule().isEmpty();
+  }
+
+  private List<FieldError> validateDeadline() {
+    List<FieldError> errors = new ArrayList<>();
+    DateInput day = DateInput.read(DEADLINE, form);
     boolean dated = day.when().isPresent() || day.wrong().isPresent();
-    if (dated && said.text(OWN_DEADLINE_AGENCY).isEmpty()) {
-      wrong.add(FieldError.input(OWN_DEADLINE_AGENCY, "Choose the agency that this day is for"));
+    if (form.text(DEADLINE_AGENCY).isEmpty()) {
+      return dated
+          ? List.of(
+              FieldError.input(DEADLINE_AGENCY, "Select the agency that this deadline is for"))
+          : List.of();
     }
-    if (!said.text(OWN_DEADLINE_AGENCY).isEmpty()) {
-      day.wrong().ifPresent(w -> wrong.add(FieldError.input(UNTIL, "The day " + w)));
-      if (!dated) {
-        wrong.add(FieldError.input(UNTIL, "Enter the day by which this agency is to answer"));
-      }
-      if (said.text(WHY).isEmpty()) {
-        wrong.add(FieldError.input(WHY, "Say why this agency has a day of its own"));
-      }
+    day.wrong().ifPresent(fault -> errors.add(FieldError.input(DEADLINE, "The deadline " + fault)));
+    if (!dated) {
+      errors.add(FieldError.input(DEADLINE, "Enter the agency’s deadline"));
     }
-    wrong.addAll(CommandOptionFields.checkLength(WORDS, said));
-    wrong.addAll(CommandOptionFields.checkLength(WHY, said));
-    return wrong;
+    if (form.text(REASON).isEmpty()) {
+      errors.add(FieldError.input(REASON, "Enter the reason for the different deadline"));
+    }
+    return errors;
   }
 
-  /** Builds the command that asks all the selected agencies. */
-  CaseCommand ask() {
-    Set<String> agencies = new HashSet<>(said.all(AGENCIES));
-    Map<String, PersonId> contacts = new HashMap<>();
-    agencies.forEach(a -> said.person(CONTACT + a).ifPresent(who -> contacts.put(a, who)));
-    Map<String, LocalDate> days = new HashMap<>();
-    Optional<LocalDate> until = DateInput.read(UNTIL, said).when().map(EventTime::day);
-    until
-        .filter(day -> !said.text(OWN_DEADLINE_AGENCY).isEmpty())
-        .ifPresent(day -> days.put(said.text(OWN_DEADLINE_AGENCY), day));
+  ReturnRequestCommand toCommand(boolean mailServer) {
+    return new ReturnRequestCommand.RequestReturns(
+        target.review().review(),
+        target.stepId(),
+        selected(),
+        newOrganisations().stream()
+            .map(
+                fields ->
+                    new ReturnRequestCommand.NewOrganisation(
+                        fields.read(), fields.contact().read()))
+            .toList(),
+        selectedContacts(),
+        newContacts(selected(), form),
+        Optional.of(form.text(MESSAGE)).filter(text -> !text.isEmpty()),
+        date(DUE),
+        date(DEADLINE).map(day -> Map.of(form.text(DEADLINE_AGENCY), day)).orElse(Map.of()),
+        FormAnswers.of(target.questions(facts), form).values(),
+        mailServer);
+  }
+
+  /** Builds the command for a review that asks agencies for nothing: it only involves them. */
+  CaseCommand toInvolvement() {
     return new AgencyCommand.AskAgencies(
-        review,
-        step,
-        agencies,
-        contacts,
-        Optional.of(said.text(WORDS)).filter(words -> !words.isEmpty()),
-        days);
+        target.review().review(), "", selected(), selectedContacts(), Optional.empty(), Map.of());
   }
 
-  /** Builds the command that reminds the selected agencies, or all that have not answered. */
-  CaseCommand remind(Set<String> missing) {
-    return new AgencyCommand.RemindAgencies(
-        review, step, said.is("everybody", "yes") ? missing : new HashSet<>(said.all(AGENCIES)));
+  /** A contact who was typed in takes the place of the one suggested in the list. */
+  private Map<String, PersonId> selectedContacts() {
+    Map<String, PersonId> contacts = new TreeMap<>();
+    selected().stream()
+        .filter(agency -> newContact(agency, form).read().isEmpty())
+        .forEach(
+            agency ->
+                form.person(CONTACT + agency).ifPresent(person -> contacts.put(agency, person)));
+    return contacts;
+  }
+
+  private Optional<LocalDate> date(String name) {
+    return DateInput.read(name, form).when().map(EventTime::day);
+  }
+
+  /** Attaches a reason for refusal to the input that it concerns. */
+  FieldError toError(Reason reason) {
+    String field = reason.field().orElse("");
+    return FieldError.of(
+        reason, contactControl(field, selected(), form).orElseGet(() -> control(field)));
+  }
+
+  private String control(String field) {
+    List<OrganisationFields> organisations = newOrganisations();
+    for (int i = 0; i < organisations.size(); i++) {
+      String prefix = ReturnRequestService.organisationField(i);
+      if (field.startsWith(prefix)) {
+        return organisations.get(i).control(field.substring(prefix.length()));
+      }
+    }
+    if (target.questions(facts).stream()
+        .anyMatch(question -> question.field().id().equals(field))) {
+      return FormAnswers.ANSWER + field;
+    }
+    if (field.equals(DEADLINE) && date(DEADLINE).isEmpty()) {
+      return DUE;
+    }
+    return Set.of(DEADLINE, REASON, MESSAGE, AGENCIES).contains(field) ? field : "";
   }
 }

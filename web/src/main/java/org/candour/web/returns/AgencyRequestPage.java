@@ -1,139 +1,126 @@
 package org.candour.web.returns;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.application.access.AccessView.AgencyRepresentatives;
 import org.candour.application.cases.CaseView;
-import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.assessment.StepStatus;
+import org.candour.domain.body.Register;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.text.NameComparator;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.Urls;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormAnswers;
 import org.candour.web.form.FormData;
 import org.candour.web.form.Question;
-import org.candour.web.form.Question.Pick;
+import org.candour.web.organisations.OrganisationFields;
 
 /**
- * View model of the page on which the business unit asks agencies and tracks their answers.
+ * View model of the form on which the business unit requests returns.
  *
- * @param steps the steps that agencies answer in this review; the first is the current one
- * @param agencies the agencies not yet asked
- * @param owing the agencies that can be given their own deadline
- * @param runs whether the user may ask and remind; other users only see the status
+ * @param step the id of the step that agencies answer; empty if the review asks them for nothing
+ * @param dueDate the policy's due date; empty if it has none
+ * @param waitsFor what has to happen before the request can go out
+ * @param asked the names of the agencies that have been asked already
+ * @param returnQuestions what the agencies will be asked
+ * @param takesDueDate whether the user sets the due date
+ * @param questions the questions of the step that the request completes
+ * @param deadlineAgencies the agencies that can be given a different deadline
+ * @param mailServer whether emails are sent
  */
 public record AgencyRequestPage(
     String caseTitle,
     String action,
-    String back,
-    List<AgencyStepView> steps,
-    List<Agency> agencies,
-    List<Pick> owing,
-    Question.Parts until,
-    String why,
-    String words,
-    boolean runs,
+    String cancelUrl,
+    String step,
+    String dueDate,
+    List<String> waitsFor,
+    List<String> asked,
+    List<String> returnQuestions,
+    List<AgencyOption.Group> groups,
+    List<OrganisationFields.Inputs> newOrganisations,
+    boolean takesDueDate,
+    Question.Parts due,
+    List<Question> questions,
+    String message,
+    List<Question.Pick> deadlineAgencies,
+    Question.Parts deadline,
+    String reason,
+    boolean reasonNeeded,
+    boolean mailServer,
     String key,
-    ErrorSummary wrong) {
-
-  /**
-   * An agency that can be asked.
-   *
-   * @param people the candidates for its contact
-   */
-  public record Agency(String value, String label, boolean picked, List<Pick> people) {}
+    ErrorSummary errors) {
 
   static AgencyRequestPage of(
       CaseView view,
-      ReviewStatus review,
-      List<AgencyStepView> steps,
-      List<AgencyRepresentatives> contacts,
-      FormData formData,
-      List<FieldError> wrong) {
-    String address = CaseHeader.url(view.caller(), view.reference());
-    Set<String> asked =
-        steps.stream()
-            .limit(1)
-            .flatMap(step -> step.rows().stream())
-            .map(AgencyStepView.Row::agency)
-            .collect(Collectors.toSet());
-    Set<String> known =
-        formData.fields().isEmpty() && asked.isEmpty()
-            ? known(view, review)
-            : Set.copyOf(formData.all(AgencyRequestForm.AGENCIES));
+      AgencyRequestForm request,
+      List<AgencyOption.Group> groups,
+      boolean mailServer,
+      List<FieldError> errors) {
+    RequestTarget target = request.target();
+    FormData form = request.form();
+    Register register = view.framework().register();
+    List<OrganisationFields> slots = request.organisationSlots();
     return new AgencyRequestPage(
         CaseHeader.name(view),
-        address + Urls.of("reviews", review.review(), "agencies"),
-        address,
-        steps,
-        view.framework().agencies().values().stream()
-            .filter(a -> !asked.contains(a.id()))
-            .map(
-                a ->
-                    new Agency(
-                        a.id(),
-                        a.name(),
-                        known.contains(a.id()),
-                        people(a.id(), contacts, formData)))
+        ReturnUrls.request(view, target.review().review()),
+        CaseHeader.url(view.caller(), view.reference()),
+        target.stepId(),
+        target.dueDate().map(LondonTime::format).orElse(""),
+        target.waitsFor(),
+        target.asked().stream().map(register::agencyName).sorted(NameComparator.UK).toList(),
+        target.step().stream()
+            .flatMap(step -> step.step().asks().stream())
+            .map(question -> question.field().label())
             .toList(),
-        view.framework().agencies().values().stream()
-            .filter(a -> steps.stream().limit(1).noneMatch(step -> answered(step, a.id())))
-            .map(
-                a ->
-                    new Pick(
-                        a.id(),
-                        a.name(),
-                        formData.is(AgencyRequestForm.OWN_DEADLINE_AGENCY, a.id())))
+        groups,
+        IntStream.range(0, slots.size())
+            .mapToObj(
+                i ->
+                    slots
+                        .get(i)
+                        .inputs(view.caller().framework(), "new organisation " + (i + 1), errors))
             .toList(),
-        Question.Parts.of(AgencyRequestForm.UNTIL, formData),
-        formData.text(AgencyRequestForm.WHY),
-        formData.text(AgencyRequestForm.WORDS),
-        view.caller().runs(),
+        target.takesDueDate(),
+        Question.Parts.of(AgencyRequestForm.DUE, form),
+        target.questions(request.facts()).stream()
+            .map(
+                question ->
+                    Question.of(
+                        FormAnswers.ANSWER + question.field().id(),
+                        question.field(),
+                        question.rule(),
+                        false,
+                        form,
+                        errors))
+            .toList(),
+        form.text(AgencyRequestForm.MESSAGE),
+        deadlineAgencies(register, target, groups, form),
+        Question.Parts.of(AgencyRequestForm.DEADLINE, form),
+        form.text(AgencyRequestForm.REASON),
+        errors.stream().anyMatch(FieldError::yields)
+            || !form.text(AgencyRequestForm.REASON).isEmpty(),
+        mailServer,
         UUID.randomUUID().toString(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 
-  private static boolean answered(AgencyStepView step, String agency) {
-    return step.rows().stream().anyMatch(row -> row.agency().equals(agency) && !row.missing());
-  }
-
-  /** Returns the agencies already linked to the case: the referrer and those asked before. */
-  private static Set<String> known(CaseView view, ReviewStatus review) {
-    return Stream.concat(
-            Stream.of(review.agency()),
-            view.assessment().reviews().stream()
-                .flatMap(other -> other.steps().stream())
-                .filter(step -> step.step().owner().code().equals("involved"))
-                .map(StepStatus::agencies)
-                .flatMap(Set::stream))
-        .collect(Collectors.toSet());
-  }
-
-  private static List<Pick> people(
-      String agency, List<AgencyRepresentatives> contacts, FormData formData) {
-    Optional<AgencyRepresentatives> agencyRepresentatives =
-        contacts.stream()
-            .filter(
-                otherAgencyRepresentatives -> otherAgencyRepresentatives.agency().equals(agency))
-            .findFirst();
-    String chosen = formData.text(AgencyRequestForm.CONTACT + agency);
-    String picked =
-        chosen.isEmpty()
-            ? agencyRepresentatives.flatMap(AgencyRepresentatives::proposed).orElse("")
-            : chosen;
-    return agencyRepresentatives.stream()
-        .filter(otherAgencyRepresentatives -> !otherAgencyRepresentatives.hasContact())
-        .flatMap(otherAgencyRepresentatives -> otherAgencyRepresentatives.others().stream())
+  private static List<Question.Pick> deadlineAgencies(
+      Register register, RequestTarget target, List<AgencyOption.Group> groups, FormData form) {
+    Stream<String> outstanding = target.outstanding().stream();
+    Stream<String> notAsked =
+        groups.stream()
+            .flatMap(
+                group -> Stream.concat(group.agency().stream(), group.organisations().stream()))
+            .map(AgencyOption::value);
+    return Stream.concat(outstanding, notAsked)
         .map(
-            representative ->
-                new Pick(
-                    representative.person(),
-                    representative.name() + ", " + representative.capacity(),
-                    representative.person().equals(picked)))
+            agency ->
+                new Question.Pick(
+                    agency,
+                    register.agencyName(agency),
+                    form.is(AgencyRequestForm.DEADLINE_AGENCY, agency)))
         .toList();
   }
 }

@@ -13,6 +13,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +51,7 @@ import org.jspecify.annotations.Nullable;
 public class ReturnController {
   private static final int CONFLICT = 409;
   private static final int REFUSED = 422;
+  private static final String NIL = "nil";
 
   @Inject Casework casework;
   @Inject AttachmentService attachments;
@@ -88,14 +90,26 @@ public class ReturnController {
             .orElse(address));
   }
 
+  /** Shows the return, or with {@code nil} the confirmation of that nil return. */
   @GET
   @Path("{agency}")
   public Response form(
       @PathParam("agency") String agency,
       @QueryParam("done") @Nullable String done,
+      @Context UriInfo uri,
       @Context SecurityContext security) {
     TenantUser who = PageCallerResolver.tenantUser(partnership, security);
-    return show(200, who, open(who, agency), FormData.empty(), List.of(), done);
+    ReturnView view = open(who, agency);
+    return new ReturnForm(view, FormData.empty())
+        .nilReturn(new FormData(uri.getQueryParameters()).text(NIL))
+        .filter(option -> view.sent().isEmpty())
+        .map(
+            option ->
+                pages.show(
+                    "returns/nil.vm",
+                    CaseHeader.subpage(view.inCase(), "Send a nil return?"),
+                    NilReturnPage.of(view, option, files(who, view.at()))))
+        .orElseGet(() -> show(200, who, view, FormData.empty(), List.of(), done));
   }
 
   /**
@@ -113,13 +127,11 @@ public class ReturnController {
     ReturnView view = open(who, agency);
     FormData formData = new FormData(form);
     ReturnForm filled = new ReturnForm(view, formData);
+    if (!formData.text(NIL).isEmpty()) {
+      return saveAndRedirect(who, filled, confirmNilUrl(view, formData.text(NIL)));
+    }
     return switch (formData.text("do")) {
-      case "answer" ->
-          execute(
-              who,
-              filled,
-              filled.answer(Optional.of(formData.text(ReturnForm.OPTION)), Map.of()),
-              FlashMessage.RETURN_SENT);
+      case "answer" -> sendNilReturn(who, filled);
       case "take-back" ->
           execute(
               who,
@@ -134,6 +146,18 @@ public class ReturnController {
       case "hand-back" -> execute(who, filled, filled.handBack(), FlashMessage.HANDED_BACK);
       default -> save(who, filled);
     };
+  }
+
+  private Response sendNilReturn(TenantUser who, ReturnForm filled) {
+    String option = filled.said().text(ReturnForm.OPTION);
+    return filled.said().is("confirm", "yes")
+        ? execute(
+            who, filled, filled.answer(Optional.of(option), Map.of()), FlashMessage.RETURN_SENT)
+        : PageResponses.redirectTo(confirmNilUrl(filled.view(), option));
+  }
+
+  private static String confirmNilUrl(ReturnView view, String option) {
+    return ReturnPage.url(view) + "?" + NIL + "=" + Urls.encode(option);
   }
 
   private Response save(TenantUser who, ReturnForm filled) {
@@ -160,11 +184,12 @@ public class ReturnController {
   /** Saves the form, then asks a manager to approve the whole return. */
   private Response requestApproval(TenantUser who, ReturnForm filled) {
     if (filled.option().isEmpty() && !filled.options().isEmpty()) {
-      FieldError choose = FieldError.input(ReturnForm.OPTION, "Choose how your agency answers");
+      FieldError choose = FieldError.input(ReturnForm.OPTION, "Select the type of return");
       return show(REFUSED, who, filled.view(), filled.said(), List.of(choose), null);
     }
     if (filled.requestApproval().isEmpty()) {
-      FieldError choose = FieldError.input(ReturnForm.MANAGER, "Choose who agrees to it");
+      FieldError choose =
+          FieldError.input(ReturnForm.MANAGER, "Select the manager who will approve it");
       return show(REFUSED, who, filled.view(), filled.said(), List.of(choose), null);
     }
     Response saved = save(who, filled);
@@ -183,20 +208,18 @@ public class ReturnController {
       FieldError unseen =
           FieldError.input(
               "",
-              "A colleague changed this while you had it open. It stands below as it is now, with"
-                  + " what you wrote. Read it and send it again");
+              "A colleague changed this return while you had it open. Their changes and yours are shown below. Check them, then send it again");
       return show(CONFLICT, who, filled.view(), filled.said(), List.of(unseen), null);
     }
     if (filled.option().isEmpty() && !filled.options().isEmpty()) {
-      FieldError choose = FieldError.input(ReturnForm.OPTION, "Choose how your agency answers");
+      FieldError choose = FieldError.input(ReturnForm.OPTION, "Select the type of return");
       return show(REFUSED, who, filled.view(), filled.said(), List.of(choose), null);
     }
     if (filled.lacksContent() && files(who, filled.view().at()).isEmpty()) {
       FieldError empty =
           FieldError.input(
               "",
-              "Nothing is written or attached yet. Write what your agency knows or attach a file,"
-                  + " or choose an answer under “Is there nothing to tell?”");
+              "Enter what your agency knows or attach a file. If you hold no information, send a nil return");
       return show(REFUSED, who, filled.view(), filled.said(), List.of(empty), null);
     }
     return execute(who, filled, filled.send(), FlashMessage.RETURN_SENT);
@@ -235,7 +258,7 @@ public class ReturnController {
     return pages.show(
         status,
         "returns/return.vm",
-        CaseHeader.subpage(view.inCase(), "Answer for " + view.agencyName())
+        CaseHeader.subpage(view.inCase(), "Your return")
             .failing(!wrong.isEmpty())
             .withBanner(FlashMessage.textFor(done)),
         ReturnPage.of(view, files(who, view.at()), formData, wrong, casework.now()));

@@ -46,29 +46,32 @@ record ReturnForm(ReturnView view, FormData said) {
    * themselves.
    */
   List<Option> options() {
-    return view.duty().answers().stream().filter(o -> !isOneClick(o)).toList();
+    return view.duty().answers().stream().filter(o -> !isNilReturn(o)).toList();
   }
 
-  /** Whether the option is sent with one click: it needs no further answers and no approval. */
-  boolean isOneClick(Option answer) {
+  /** Whether the option is a nil return: it needs no further answers and no approval. */
+  boolean isNilReturn(Option answer) {
     return !view.duty().agreedFirst() && view.duty().needsNoDetails(answer.id());
   }
 
-  /** Returns the option to send: the selected one, or the only one. */
+  /** Returns the option to send: the only one, or else the one selected now or in the draft. */
   Optional<String> option() {
-    return options().size() == 1
-        ? Optional.of(options().get(0).id())
-        : options().stream()
-            .map(Option::id)
-            .filter(
-                o ->
-                    said.is(OPTION, o)
-                        || (said.text(OPTION).isEmpty()
-                            && view.word()
-                                .flatMap(ReturnView.Approval::answer)
-                                .filter(o::equals)
-                                .isPresent()))
-            .findFirst();
+    if (options().size() == 1) {
+      return Optional.of(options().get(0).id());
+    }
+    return Optional.of(said.text(OPTION))
+        .filter(submitted -> !submitted.isEmpty())
+        .or(view::chosen)
+        .or(() -> view.word().flatMap(ReturnView.Approval::answer))
+        .filter(id -> options().stream().anyMatch(option -> option.id().equals(id)));
+  }
+
+  /** Returns the nil return with this id, if the step has one. */
+  Optional<Option> nilReturn(String id) {
+    return view.duty().answers().stream()
+        .filter(this::isNilReturn)
+        .filter(option -> option.id().equals(id))
+        .findFirst();
   }
 
   /** Returns an error for each field that a colleague changed while this form was open. */
@@ -115,6 +118,9 @@ record ReturnForm(ReturnView view, FormData said) {
   /** Builds the command that saves the changes, or returns empty if there are none. */
   Optional<ReturnCommand> save() {
     Map<String, Value> changes = changes();
+    option()
+        .filter(id -> options().size() > 1 && !view.chosen().equals(Optional.of(id)))
+        .ifPresent(id -> changes.put(ReturnView.CHOSEN, new Value.Choice(id)));
     return changes.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -133,7 +139,7 @@ record ReturnForm(ReturnView view, FormData said) {
    */
   boolean lacksContent() {
     return options().size() == 1
-        && view.duty().answers().stream().anyMatch(this::isOneClick)
+        && view.duty().answers().stream().anyMatch(this::isNilReturn)
         && !view.asks().isEmpty()
         && view.asks().stream().allMatch(ask -> ask.rule().isEmpty())
         && answersToSend().values().stream().allMatch(ReturnForm::blank);

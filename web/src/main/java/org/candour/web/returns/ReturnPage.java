@@ -20,7 +20,6 @@ import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
@@ -35,43 +34,41 @@ import org.candour.web.form.Question.Pick;
  * @param who the name and date of birth of the person that the request is about
  * @param readers who will be able to read the return
  * @param due the deadlines as text; lateness is stated but blocks nothing
- * @param words the business unit's covering message; empty if there is none
+ * @param message the business unit's covering message; empty if there is none
  * @param colleagues the URL for giving colleagues access; empty if the user may not
- * @param atOnce the one-click answers
+ * @param nilReturns the answers that need no details
  * @param options the options to choose from when sending; empty if there is only one
  * @param chronology the requested chronology and its progress; empty if none is requested
- * @param agreeing the manager approval needed before sending
+ * @param approval the manager approval needed before sending
  * @param saved who last saved it, and when; empty until it is saved
  * @param files the agency's attachments
  * @param sent what was sent; empty until then
- * @param takeBack whether it can still be withdrawn
+ * @param withdrawable whether it can still be withdrawn
  */
 public record ReturnPage(
-    String caseTitle,
+    String reference,
     String who,
     List<String> readers,
     String agency,
-    String step,
-    ReasonView rule,
     List<String> due,
-    String words,
+    String message,
     String action,
     String back,
     String colleagues,
     String history,
-    List<Pick> atOnce,
+    List<Pick> nilReturns,
     List<Pick> options,
     List<Section> sections,
     List<ChronologyLine> chronology,
     String chronologySeen,
-    ManagerApprovalPanel agreeing,
+    ManagerApprovalPanel approval,
     String shown,
     String saved,
     List<FileLine> files,
     String sent,
-    boolean takeBack,
+    boolean withdrawable,
     String key,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
 
   /**
    * A group of questions.
@@ -92,9 +89,9 @@ public record ReturnPage(
   /**
    * An attachment.
    *
-   * @param takeOut the URL at which its uploader can withdraw it; empty for other users
+   * @param removeUrl the URL at which its uploader can withdraw it; empty for other users
    */
-  public record FileLine(String name, String href, String by, String takeOut) {}
+  public record FileLine(String name, String href, String by, String removeUrl) {}
 
   static ReturnPage of(
       ReturnView view,
@@ -105,12 +102,10 @@ public record ReturnPage(
     ReturnForm form = new ReturnForm(view, formData);
     String address = CaseHeader.url(view.inCase().caller(), view.at().reference());
     return new ReturnPage(
-        CaseHeader.name(view.inCase()),
+        view.inCase().reference(),
         CaseSubject.of(view.inCase().assessment().facts()).words(),
         view.readers(),
         view.agencyName(),
-        view.duty().name(),
-        ReasonView.of(view.duty().rule()),
         view.standing().due().stream().map(due -> due(due, now)).distinct().toList(),
         view.words().orElse(""),
         url(view),
@@ -118,7 +113,7 @@ public record ReturnPage(
         view.inCase().keeping().keeps() ? address + "/access" : "",
         address + "/history",
         view.duty().answers().stream()
-            .filter(form::isOneClick)
+            .filter(form::isNilReturn)
             .map(o -> new Pick(o.id(), o.label(), false))
             .toList(),
         form.options().size() < 2
@@ -185,9 +180,13 @@ public record ReturnPage(
                 due.late(now)
                     .map(
                         late ->
-                            "It was due by " + day + ", " + late + " ago. You can still send it.")
+                            "It was due on "
+                                + day
+                                + " and is "
+                                + late
+                                + " overdue. Please send it now.")
                     .orElse("Due by " + day + "."))
-        .orElse("No day is set for it.");
+        .orElse("No due date has been set. Please send it as soon as you can.");
   }
 
   private static String saved(ReturnView view) {
@@ -206,7 +205,7 @@ public record ReturnPage(
         + sent.when().words()
         + "."
         + sent.read()
-            .map(at -> " Those who decide have read it, first on " + LondonTime.format(at) + ".")
+            .map(at -> " The decision-makers first read it on " + LondonTime.format(at) + ".")
             .orElse("");
   }
 
@@ -220,20 +219,25 @@ public record ReturnPage(
         continue;
       }
       Set<String> only = form.options().size() < 2 ? Set.of() : ask.onlyFor();
-      by.computeIfAbsent(only, none -> new ArrayList<>())
-          .add(
-              Question.of(
-                  FormAnswers.ANSWER + ask.field().id(),
-                  ask.field(),
-                  ask.rule(),
-                  false,
-                  shown,
-                  wrong));
+      by.computeIfAbsent(only, none -> new ArrayList<>()).add(question(ask, shown, wrong));
     }
     return by.entrySet().stream()
         .filter(group -> !group.getValue().isEmpty())
         .map(group -> new Section(heading(group.getKey(), form.options()), group.getValue()))
         .toList();
+  }
+
+  /** A required question is marked as such, without the rule that requires it. */
+  private static Question question(PathwayQuestion ask, FormData form, List<FieldError> errors) {
+    Question question =
+        Question.of(
+            FormAnswers.ANSWER + ask.field().id(),
+            ask.field(),
+            Optional.empty(),
+            false,
+            form,
+            errors);
+    return ask.rule().isPresent() ? question.asRequired() : question;
   }
 
   private static ChronologyLine chronology(
@@ -252,6 +256,6 @@ public record ReturnPage(
         : options.stream()
             .filter(o -> only.contains(o.id()))
             .map(o -> "“" + o.label() + "”")
-            .collect(Collectors.joining(" or ", "If you answer ", ""));
+            .collect(Collectors.joining(" or ", "If you selected ", ""));
   }
 }

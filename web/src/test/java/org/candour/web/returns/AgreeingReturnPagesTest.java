@@ -80,7 +80,7 @@ class AgreeingReturnPagesTest {
   @Test
   void lets_the_manager_approve_or_hand_it_back() throws ReflectiveOperationException {
     String html = page(new ManagerApprovalPanel("agree", "Ann asks you to agree.", "", List.of()));
-    assertTrue(html.contains("Agree and send"), html);
+    assertTrue(html.contains("Approve and send"), html);
     assertTrue(html.contains("value=\"hand-back\""), html);
     assertFalse(html.contains("value=\"ask\""), html);
   }

@@ -22,7 +22,6 @@ import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.Owner;
-import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
@@ -167,7 +166,7 @@ class ReturnPagesTest {
             "returns/return.vm",
             CaseHeader.subpage(view, "Answer"),
             ReturnPage.of(of(view), files, FormData.empty(), List.of(), CasePageFixture.NOW));
-    assertTrue(html.contains("Take it out"), html);
+    assertTrue(html.contains(">Remove<"), html);
     for (JournalEntry entry : view.history()) {
       assertEquals(
           entry.stamp().by().person().equals(view.caller().who().person()),
@@ -191,27 +190,5 @@ class ReturnPagesTest {
 
   private static boolean asks(CaseView view) {
     return of(view).asks().stream().anyMatch(ask -> ask.field().kind() == FieldKind.NARRATIVE);
-  }
-
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
-  void list_whom_to_ask_and_who_has_answered(CasePageFixture scenes) {
-    CaseView view = scenes.advance().view();
-    ReviewStatus review = view.assessment().reviews().get(0);
-    AgencyRequestPage page =
-        AgencyRequestPage.of(
-            view,
-            review,
-            AgencyStepView.of(view, review, List.of(), Map.of(), CasePageFixture.NOW),
-            List.of(),
-            FormData.empty(),
-            List.of());
-    String html =
-        TestPageRenderer.page("returns/ask.vm", CaseHeader.subpage(view, "Agencies"), page);
-    assertTrue(html.contains("name=\"agencies\""), html);
-    AgencyStepView.of(view, review, List.of(), Map.of(), CasePageFixture.NOW).stream()
-        .flatMap(step -> step.rows().stream())
-        .forEach(
-            row -> assertTrue(row.told().endsWith("There is no record of a mail."), row.told()));
   }
 }

@@ -1,0 +1,69 @@
+package org.candour.application.returns;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.organisations.Contact;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.CaseRow;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.body.appointment.WorksFor;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.validation.Authority;
+
+/** Finds who can respond for each agency in one case. */
+final class RespondentFinder {
+  private final RequestContext request;
+  private final PartnershipData.Loaded loaded;
+  private final Authority authority;
+  private final Map<String, List<Contact>> contacts;
+
+  RespondentFinder(RequestContext request, CaseRow row) {
+    this.request = request;
+    this.loaded = request.data().caseFile(row, request.now());
+    this.authority =
+        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    this.contacts = Contact.byAgency(request);
+  }
+
+  /** The business unit and the scrutineer are left out, since they cannot write a return. */
+  Respondents of(String agency) {
+    Optional<PersonId> lead = Engine.access(loaded.caseFile()).representativesOf(agency).contact();
+    List<Contact> all = contacts.getOrDefault(agency, List.of());
+    return new Respondents(
+        all.stream()
+            .filter(contact -> !contact.invited())
+            .filter(contact -> authority.partnershipWidePost(contact.person()).isEmpty())
+            .filter(contact -> hasAccess(loaded.caseFile(), contact.person()))
+            .sorted(Comparator.comparing(contact -> !lead.equals(Optional.of(contact.person()))))
+            .toList(),
+        all.stream().filter(Contact::invited).toList(),
+        request.data().directory().find(agency));
+  }
+
+  /** Returns whether an invitee would have access to the case as soon as they accepted. */
+  boolean gainsAccess(String agency, PersonId invitee) {
+    CaseFile now = loaded.caseFile();
+    List<Appointment> appointments = new ArrayList<>(now.appointments().all());
+    appointments.add(
+        new Appointment(invitee, agency, new WorksFor(agency), authority.day(), Optional.empty()));
+    return hasAccess(
+        new CaseFile(
+            now.subject(),
+            now.journal(),
+            now.frameworks(),
+            now.calendar(),
+            new Appointments(appointments)),
+        invitee);
+  }
+
+  private boolean hasAccess(CaseFile caseFile, PersonId person) {
+    return Engine.checkAccess(caseFile, loaded.assessment(), person).open();
+  }
+}

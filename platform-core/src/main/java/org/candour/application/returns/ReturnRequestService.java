@@ -1,0 +1,71 @@
+package org.candour.application.returns;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.ReturnRequestCommand;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RequestContext;
+import org.candour.domain.pathway.Owner;
+
+/**
+ * The business unit's side of agency returns: requesting them, chasing them and whom to contact.
+ */
+public record ReturnRequestService(CommandRunner runner, QueryRunner queries) {
+  /** Returns the prefix of the fields in reasons about an agency's new contact. */
+  public static String contactField(String agency) {
+    return "newContacts." + agency + ".";
+  }
+
+  /** Returns the prefix of the fields in reasons about a new organisation, counting from 0. */
+  public static String organisationField(int index) {
+    return "organisations[" + index + "].";
+  }
+
+  /** Executes the command. A repeat of an earlier request changes nothing and has no receipt. */
+  public Outcome<Optional<RequestReceipt>> execute(
+      TenantUser who, String reference, ReturnRequestCommand command, CommandOptions options) {
+    return runner.write(
+        who,
+        command,
+        options,
+        Optional.of(reference),
+        change ->
+            new CommandRunner.Written<>(
+                Optional.of(new ReturnRequestHandler(change, reference, command).execute()),
+                reference),
+        where -> new Outcome.Done<>(Optional.empty()));
+  }
+
+  /**
+   * Returns who can respond for each agency that is asked in the case, by agency id. It is empty
+   * outside the business unit.
+   */
+  public Map<String, Respondents> respondents(TenantUser who, String reference) {
+    return queries
+        .read(
+            who,
+            request ->
+                request
+                    .open(reference)
+                    .filter(opened -> request.caller().runs())
+                    .map(opened -> respondents(request, opened))
+                    .orElse(Map.of()))
+        .orElse(Map.of());
+  }
+
+  private static Map<String, Respondents> respondents(
+      RequestContext request, RequestContext.OpenedCase opened) {
+    RespondentFinder finder = new RespondentFinder(request, opened.row());
+    return opened.assessment().reviews().stream()
+        .flatMap(review -> review.steps().stream())
+        .filter(step -> step.step().owner() instanceof Owner.ByAgency)
+        .flatMap(step -> step.agencies().stream())
+        .distinct()
+        .collect(Collectors.toUnmodifiableMap(agency -> agency, finder::of));
+  }
+}

@@ -1,0 +1,50 @@
+package org.candour.config.lint;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.config.error.FrameworkError;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+
+/**
+ * Reports {@code requests} on a duty that sending a request could not complete, or that names a
+ * step which agencies do not answer.
+ */
+final class RequestStepCheck implements SemanticChecks.Check {
+  private static final String KEY = "requests";
+
+  @Override
+  public Stream<SemanticChecks.Violation> of(Framework framework) {
+    return StepTraversal.each(
+        framework,
+        (review, step) ->
+            findConflict(review, step).stream()
+                .map(
+                    conflict -> {
+                      String path = StepTraversal.path(review, step);
+                      return new SemanticChecks.Violation(
+                          List.of(path + "." + KEY, path),
+                          FrameworkError.Kind.NOT_TOGETHER,
+                          List.of(KEY, conflict));
+                    }));
+  }
+
+  private static Optional<String> findConflict(ReviewType review, Step step) {
+    if (!(step instanceof Step.Obligation duty) || duty.requests().isEmpty()) {
+      return Optional.empty();
+    }
+    if (duty.owner() instanceof Owner.ByAgency) {
+      return Optional.of("who: " + duty.owner().name());
+    }
+    if (!duty.answers().isEmpty()) {
+      return Optional.of("answers");
+    }
+    return review
+        .step(duty.requests().get())
+        .filter(returns -> !(returns.owner() instanceof Owner.ByAgency))
+        .map(returns -> "a step of " + returns.owner().name());
+  }
+}

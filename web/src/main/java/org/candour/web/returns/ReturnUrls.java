@@ -1,0 +1,31 @@
+package org.candour.web.returns;
+
+import org.candour.application.cases.CaseView;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Urls;
+
+/** URLs of the pages for requesting and tracking returns. */
+public final class ReturnUrls {
+  /** The path of the Returns tab, below the case's URL. */
+  public static final String TAB = "/returns";
+
+  private ReturnUrls() {}
+
+  static String tab(CaseView view) {
+    return CaseHeader.url(view.caller(), view.reference()) + TAB;
+  }
+
+  /** Returns the URL of the request form, to which chases are also posted. */
+  static String request(CaseView view, String review) {
+    return CaseHeader.url(view.caller(), view.reference()) + Urls.of("reviews", review, "agencies");
+  }
+
+  static String request(CaseView view, String review, String step) {
+    return request(view, review) + "?step=" + Urls.encode(step);
+  }
+
+  /** Returns the URL of the form that takes an agency's contact and chases its return. */
+  static String chase(CaseView view, String review, String step, String agency) {
+    return request(view, review, step) + "&chase=" + Urls.encode(agency);
+  }
+}
