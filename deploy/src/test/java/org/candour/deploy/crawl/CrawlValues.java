@@ -20,12 +20,12 @@ record CrawlValues(Map<String, String> byName) {
 
     MissingValueException(String where, String name) {
       super(
-          "The walk has no filler for “"
+          "The crawl has no value for “"
               + name
               + "” of "
               + where
-              + ". Say one in Belongings, and"
-              + " whether it is one partnership's own in Kind.");
+              + ". Add one to TenantTestData, and"
+              + " classify it in CrawlParameterKind.");
     }
   }
 

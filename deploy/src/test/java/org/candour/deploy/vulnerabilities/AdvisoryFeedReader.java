@@ -36,7 +36,7 @@ record AdvisoryFeedReader(long maxAdvisoryBytes, long maxTotalBytes) {
   private static final Set<String> THIS_COMPUTER = Set.of("localhost", "127.0.0.1", "[::1]");
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String WHAT_TO_DO =
-      " Name a folder of OSV files, a zip of them, or the https address of such a zip.";
+      " Give a directory of OSV files, a zip of them, or the HTTPS URL of such a zip.";
 
   /** The overhead charged per entry, so that a feed of empty entries also reaches the limit. */
   private static final int ENTRY = 512;
@@ -58,10 +58,10 @@ record AdvisoryFeedReader(long maxAdvisoryBytes, long maxTotalBytes) {
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-      throw new VulnerabilityScanException("Reading the feed " + where + " was stopped.");
+      throw new VulnerabilityScanException("Reading the feed " + where + " was interrupted.");
     } catch (IOException | UncheckedIOException | IllegalArgumentException broken) {
       throw new VulnerabilityScanException(
-          "The feed " + where + " could not be reached, or not read to its end." + WHAT_TO_DO);
+          "The feed " + where + " could not be read completely." + WHAT_TO_DO);
     }
   }
 
@@ -70,7 +70,7 @@ record AdvisoryFeedReader(long maxAdvisoryBytes, long maxTotalBytes) {
     if (!"https".equalsIgnoreCase(zip.getScheme())
         && !THIS_COMPUTER.contains(String.valueOf(zip.getHost()))) {
       throw new VulnerabilityScanException(
-          "Anybody on the way could change what " + zip + " says: use https.");
+          "The feed " + zip + " could be altered in transit: use https.");
     }
     HttpResponse<InputStream> answer =
         HttpClient.newBuilder()
@@ -82,7 +82,7 @@ record AdvisoryFeedReader(long maxAdvisoryBytes, long maxTotalBytes) {
     if (answer.statusCode() != 200) {
       answer.body().close();
       throw new VulnerabilityScanException(
-          "The feed " + zip + " answers " + answer.statusCode() + "." + WHAT_TO_DO);
+          "The feed " + zip + " returned HTTP " + answer.statusCode() + "." + WHAT_TO_DO);
     }
     return answer.body();
   }
@@ -116,7 +116,7 @@ record AdvisoryFeedReader(long maxAdvisoryBytes, long maxTotalBytes) {
       }
       if (left < 0) {
         throw new VulnerabilityScanException(
-            "The feed " + where + " is too large: it may be made to do harm.");
+            "The feed " + where + " is too large, and may be a zip bomb.");
       }
       if (isJson(entry.getName())) {
         reader.accept(read.length > maxAdvisoryBytes ? Optional.empty() : Optional.of(read));

@@ -94,7 +94,7 @@ class AdvisoryFeedReaderTest {
       Path whole = Path.of(zip("a.json", LONG, "b.json", LONG));
       byte[] bytes = Files.readAllBytes(whole);
       Files.write(whole, Arrays.copyOf(bytes, 60));
-      assertTrue(refusal(AdvisoryFeedReader.LIMITS, whole.toString()).contains("to its end"));
+      assertTrue(refusal(AdvisoryFeedReader.LIMITS, whole.toString()).contains("read completely"));
     }
 
     @Test
@@ -125,14 +125,15 @@ class AdvisoryFeedReaderTest {
           404,
           new byte[] {1},
           address ->
-              assertTrue(refusal(AdvisoryFeedReader.LIMITS, address).contains("answers 404")));
+              assertTrue(
+                  refusal(AdvisoryFeedReader.LIMITS, address).contains("returned HTTP 404")));
     }
 
     @Test
     void or_when_the_server_is_unreachable() throws Exception {
       String[] gone = new String[1];
       served(200, new byte[] {1}, address -> gone[0] = address);
-      assertTrue(refusal(AdvisoryFeedReader.LIMITS, gone[0]).contains("to its end"));
+      assertTrue(refusal(AdvisoryFeedReader.LIMITS, gone[0]).contains("read completely"));
     }
 
     private void served(int status, byte[] body, UrlAction asking) throws Exception {

@@ -28,14 +28,13 @@ record Sbom(int listed, int foreign, List<SbomComponent> parts) {
   static Sbom read(Path list) throws VulnerabilityScanException {
     if (!Files.isRegularFile(list)) {
       throw new VulnerabilityScanException(
-          "There is no list of parts " + list + ": make it with mvn verify.");
+          "There is no SBOM at " + list + ": create it with mvn verify.");
     }
     JsonNode components;
     try {
       components = new ObjectMapper().readTree(list.toFile()).path("components");
     } catch (IOException broken) {
-      throw new VulnerabilityScanException(
-          list + " is no list of parts: make it again with mvn verify.");
+      throw new VulnerabilityScanException(list + " is not an SBOM: recreate it with mvn verify.");
     }
     int foreign = 0;
     List<SbomComponent> parts = new ArrayList<>();
@@ -45,7 +44,8 @@ record Sbom(int listed, int foreign, List<SbomComponent> parts) {
       foreign += names.isEmpty() ? 1 : 0;
     }
     if (parts.isEmpty()) {
-      throw new VulnerabilityScanException(list + " names no part: make it again with mvn verify.");
+      throw new VulnerabilityScanException(
+          list + " lists no components: recreate it with mvn verify.");
     }
     return new Sbom(components.size(), foreign, parts);
   }

@@ -11,7 +11,7 @@ enum Severity {
   CRITICAL("Critical", 7),
   HIGH("High", 7),
   /** Unrated, which is treated as high. */
-  UNSAID("Severity not given", 7),
+  UNRATED("Severity not given", 7),
   MODERATE("Moderate", 30),
   LOW("Low", 30);
 
@@ -29,7 +29,7 @@ enum Severity {
       case "HIGH" -> HIGH;
       case "MODERATE", "MEDIUM" -> MODERATE;
       case "LOW" -> LOW;
-      default -> UNSAID;
+      default -> UNRATED;
     };
   }
 
