@@ -100,7 +100,7 @@ final class FrameworkRootParser {
               id.get().place(),
               Kind.BAD_VALUE,
               id.get().text(),
-              "a short id of small letters, digits and hyphens");
+              "a short id made of lower-case letters, digits and hyphens");
       return new PartnershipId(NOT_KNOWN);
     }
     id.ifPresent(this::checkPartnershipMatches);

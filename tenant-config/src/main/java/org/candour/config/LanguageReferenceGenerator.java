@@ -22,9 +22,9 @@ public final class LanguageReferenceGenerator {
   }
 
   private String page() {
-    return "# The framework language\n\n"
-        + "Every text is text: `no` and `2026-04-01` are not guessed into anything. Order is free."
-        + " Where a list is taken, a single one stands for a list of one.\n"
+    return "# The framework language\n\nEvery value is read as text: `no` and"
+        + " `2026-04-01` are not converted to other types. Keys can be in any order."
+        + " Where a list is expected, a single value counts as a list of one.\n"
         + schema.parts().values().stream().map(this::section).collect(Collectors.joining());
   }
 

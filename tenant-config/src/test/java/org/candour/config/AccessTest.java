@@ -114,9 +114,12 @@ class AccessTest {
     String words =
         PolicyMarkdownRenderer.of(
             PlainPolicy.of(withAccess(SAID).read().framework().orElseThrow()));
-    assertTrue(words.contains("They are answered by the business unit or the Director."), words);
-    assertTrue(words.contains("A case is opened on request for 2 weeks at most."), words);
-    assertTrue(words.contains("Whoever takes part declares first: “I have no conflict”."), words);
+    assertTrue(words.contains("Requests are decided by the business unit or the Director."), words);
+    assertTrue(words.contains("Access is granted for 2 weeks at most."), words);
+    assertTrue(
+        words.contains(
+            "Before seeing the papers, participants must declare: “I have no conflict”."),
+        words);
   }
 
   @Test

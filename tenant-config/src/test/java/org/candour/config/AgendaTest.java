@@ -111,7 +111,7 @@ class AgendaTest {
               """);
       assertEquals(List.of(), small.errors());
       assertEquals(
-          List.of("“A” is only for May, and “Case Panel” meets in other months."),
+          List.of("“A” is only on the agenda in May, but “Case Panel” meets in other months."),
           small.read().warnings().stream()
               .filter(d -> d.kind() == Kind.NEVER_TABLED)
               .map(FrameworkError::message)

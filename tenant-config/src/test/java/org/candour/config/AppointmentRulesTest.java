@@ -305,8 +305,8 @@ class AppointmentRulesTest {
       assertTrue(
           PolicyMarkdownRenderer.of(PlainPolicy.of(says))
               .contains(
-                  "Whoever is appointed to the seat “Voluntary sector” is appointed by the holder"
-                      + " of the post of Leader of the Council."));
+                  "Appointments to the position “Voluntary sector” are made by the Leader of"
+                      + " the Council."));
     }
   }
 

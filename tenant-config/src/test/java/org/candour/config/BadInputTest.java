@@ -66,7 +66,7 @@ class BadInputTest {
 
   @Test
   void an_empty_document_says_how_to_begin() {
-    assertEquals("Begin with “partnership”, “name” and “version”.", only("").suggestedFix());
+    assertEquals("Start with “partnership”, “name” and “version”.", only("").suggestedFix());
     assertEquals(Kind.EMPTY, only("# only a comment\n").kind());
   }
 

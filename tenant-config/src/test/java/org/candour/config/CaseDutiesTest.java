@@ -90,7 +90,7 @@ class CaseDutiesTest {
               .findFirst()
               .orElseThrow();
       assertTrue(
-          chapter.toString().contains("as soon as the case has been referred"), chapter.toString());
+          chapter.toString().contains("as soon as the case is referred"), chapter.toString());
     }
   }
 

@@ -94,7 +94,7 @@ class FrameworkReaderTest {
     void that_is_not_a_date_is_reported_with_an_example() {
       FrameworkError defect =
           SmallFramework.with("2026-04-01", "1 April 2026").onlyErrorAt("1 April 2026");
-      assertEquals("Write “2026-04-01”.", defect.suggestedFix());
+      assertEquals("Enter “2026-04-01”.", defect.suggestedFix());
     }
 
     @Test

@@ -67,7 +67,7 @@ class OtherFilesTest {
     FrameworkError unknown =
         new FrameworkReader().read(latin("MZ\u0090\0\3\0\u00ff\u00ff")).defects().get(0);
     assertTrue(
-        unknown.message().startsWith("This is a file of another program"), unknown.describe());
+        unknown.message().startsWith("This is a file from another program"), unknown.describe());
   }
 
   @Test

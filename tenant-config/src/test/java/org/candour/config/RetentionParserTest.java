@@ -59,9 +59,9 @@ class RetentionParserTest {
   void is_described_in_plain_english_including_what_is_not_set() {
     String words = PolicyMarkdownRenderer.of(plain(TEXT));
     assertTrue(words.contains("A case with “Joint Review” is kept for 25 years after it ended."));
-    assertTrue(words.contains("Not set by this framework for cases without a review and people"));
+    assertTrue(words.contains("Not set in the policy for cases without a review and people"));
     String silent = PolicyMarkdownRenderer.of(plain(SILENT));
-    assertTrue(silent.matches("(?s).*How long records are kept\\W+Not set by this framework.*"));
+    assertTrue(silent.matches("(?s).*How long records are kept\\W+Not set in the policy.*"));
   }
 
   @Test
@@ -69,7 +69,7 @@ class RetentionParserTest {
     PlainPolicy longer = plain(TEXT.replace("kept for: 6 years", "kept for: 90 months"));
     List<PolicyChanges.Changed> all = PolicyChanges.between(plain(TEXT), longer).all();
     assertEquals(1, all.size());
-    assertTrue(all.get(0).is().get(0).contains("kept for 90 months after its day"));
+    assertTrue(all.get(0).is().get(0).contains("kept for 90 months after the meeting"));
   }
 
   @Test

@@ -125,37 +125,34 @@ class SavedByPeopleTest {
 
   static Stream<Arguments> refused() {
     return Stream.of(
-        expectedMessage("name: Manager\n", "name: Manager\n\tis: x\n", "begins with a tab"),
-        expectedMessage("name: Manager", "name = Manager", "There is no colon on this line"),
+        expectedMessage("name: Manager\n", "name: Manager\n\tis: x\n", "is indented with a tab"),
+        expectedMessage("name: Manager", "name = Manager", "This line has no colon"),
         expectedMessage(
             "name: Manager\n",
             "name: A\n=======\n    name: B\n>>>>>>> theirs\n",
-            "take out the marks"),
-        expectedMessage("name: Manager", "name: *Manager*", "Put the text in quotation marks"),
+            "remove the markers"),
+        expectedMessage("name: Manager", "name: *Manager*", "Put the value in quotation marks"),
         expectedMessage(
             "one each.\"", "one each.", "The quotation mark that opens here is never closed"),
+        expectedMessage("seats, one", "seats\", one", "more text after the closing quotation mark"),
+        expectedMessage("    name: Manager\n", "     name: Manager\n", "Line it up with"),
+        expectedMessage("2026-04-01", "1 April 2026", "Enter “2026-04-01”"),
+        expectedMessage("2026-04-01", "01/04/2026", "Enter “2026-04-01”"),
         expectedMessage(
-            "seats, one", "seats\", one", "more text behind the closing quotation mark"),
-        expectedMessage("    name: Manager\n", "     name: Manager\n", "Begin it exactly below"),
-        expectedMessage("2026-04-01", "1 April 2026", "Write “2026-04-01”"),
-        expectedMessage("2026-04-01", "01/04/2026", "Write “2026-04-01”"),
-        expectedMessage(
-            "7 and 13 working days", "7–13 working days", "Write “7 and 13 working days”"),
-        expectedMessage("7 and 13", "seven to thirteen", "Write “7 and 13 working days”"),
-        expectedMessage("within: 2 weeks", "within: two weeks", "Write “2 weeks”"),
+            "7 and 13 working days", "7–13 working days", "Enter “7 and 13 working days”"),
+        expectedMessage("7 and 13", "seven to thirteen", "Enter “7 and 13 working days”"),
+        expectedMessage("within: 2 weeks", "within: two weeks", "Enter “2 weeks”"),
         expectedMessage(
             "between: 7 and 13 working days", "on: day 14", "between: day 14 and day 14"),
-        expectedMessage("who: manager", "owner: manager", "Write “who” for this"),
+        expectedMessage("who: manager", "owner: manager", "Use “who” instead"),
         expectedMessage(
-            "agency: force",
-            "agency: manager",
-            "that is a post. Name one of these: council, force"),
+            "agency: force", "agency: manager", "that is a post. Use one of these: council, force"),
         expectedMessage(
             "{ name: Nothing,",
             "{ name: Nothing, or so,",
-            "Put the whole text that has the comma in quotation marks"),
-        expectedMessage("  manager:", "  Duty manager:", "Write “duty-manager”"),
-        expectedMessage("Manager", "Man\uFFFDger", "Write the word again"));
+            "Put quotation marks around the whole value that contains the comma"),
+        expectedMessage("  manager:", "  Duty manager:", "Enter “duty-manager”"),
+        expectedMessage("Manager", "Man\uFFFDger", "Retype the word"));
   }
 
   @ParameterizedTest(name = "{1}")

@@ -50,7 +50,7 @@ class SemanticChecksTest {
           SmallFramework.with("      police: { name: Police, agency: force }\n", "")
               .onlyErrorAt("quorum:");
       assertEquals(Kind.QUORUM_OUT_OF_REACH, defect.kind());
-      assertEquals(List.of("Case Panel", "no seat is for the police"), defect.arguments());
+      assertEquals(List.of("Case Panel", "no member represents the police"), defect.arguments());
     }
 
     @Test
@@ -141,7 +141,7 @@ class SemanticChecksTest {
     @Test
     void when_no_review_that_uses_it_has_such_a_step() {
       assertEquals(
-          "There is no step of a review that uses this ladder “begn”.",
+          "There is no step in a review that uses this escalation route “begn”.",
           blocking("{ steps: [begn] }").onlyErrorAt("steps: [begn]").message());
     }
 
@@ -192,7 +192,7 @@ class SemanticChecksTest {
     void when_there_is_no_deadline() {
       SmallFramework small = SmallFramework.with("silence means: waits", "silence means: agrees");
       assertEquals(
-          "“silence means: agrees” and “no limit that ends” cannot stand together.",
+          "“silence means: agrees” and “no deadline” cannot be used together.",
           small
               .without("        by: day 14\n        of: referral\n")
               .onlyErrorAt("silence means")
@@ -259,7 +259,7 @@ class SemanticChecksTest {
     @Test
     void when_the_same_people_take_both() {
       assertEquals(
-          "“blind to: other” and “who: Manager” cannot stand together.",
+          "“blind to: other” and “who: Manager” cannot be used together.",
           SmallFramework.with(
                   "begin: {",
                   "other: { duty: Other, who: manager, rule: NS-G-01 }\n"

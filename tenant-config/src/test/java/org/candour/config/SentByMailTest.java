@@ -85,7 +85,8 @@ class SentByMailTest {
     String sent = with(LONG).replace("of them what they", "of them\nwhat they");
     assertTrue(sent.lines().anyMatch(line -> line.startsWith("what they")), sent);
     FrameworkError defect = read(sent).defects().get(0);
-    assertTrue(defect.describe().contains("a mail program may have broken it"), defect.describe());
+    assertTrue(
+        defect.describe().contains("An email program may have wrapped it"), defect.describe());
     assertTrue(sent.lines().toList().get(defect.place().line() - 1).startsWith("what they"));
   }
 

@@ -105,7 +105,7 @@ class TimeTest {
               shape(notified("at least: 7 working days\n        before: begin"), "notify");
 
       assertEquals(
-          new DeadlineAnchor.StepPlanned("begin", "the date planned for “Review begun”"),
+          new DeadlineAnchor.StepPlanned("begin", "the planned date of “Review begun”"),
           ahead.anchor());
       assertEquals("7 working days", ahead.gap().gap().words());
     }
@@ -154,7 +154,7 @@ class TimeTest {
     @Test
     void is_a_plan_only_where_it_says_so() {
       assertEquals(
-          new DeadlineAnchor.StepPlanned("meet", "the date planned for “What next”"),
+          new DeadlineAnchor.StepPlanned("meet", "the planned date of “What next”"),
           ((TimeLimitShape.Within) shape(begun("within: 1 week, of: planned meet"), "begin"))
               .anchor());
     }
@@ -241,7 +241,7 @@ class TimeTest {
 
       assertTrue(endless.errors().stream().allMatch(d -> d.kind() == Kind.UNREACHABLE));
       assertEquals(
-          "“Ministry told” comes round without end", endless.errors().get(0).arguments().get(1));
+          "“Ministry told” repeats indefinitely", endless.errors().get(0).arguments().get(1));
     }
 
     @Test

@@ -38,7 +38,7 @@ class WarningsTest {
               .anyMatch(
                   w ->
                       w.contains("13 working days from “the referral was received” and 2 working")
-                          && w.contains("does not keep 15 working days")),
+                          && w.contains("would miss 15 working days")),
           words.toString());
     }
 
@@ -189,7 +189,7 @@ class WarningsTest {
       assertEquals(List.of(), passed(id, last));
       List<String> after = passed(id, last.plusDays(1));
       assertEquals(1, after.size());
-      assertTrue(after.get(0).contains("was to be reviewed by 30 April 2021, which has passed"));
+      assertTrue(after.get(0).contains("was due for review by 30 April 2021"));
     }
 
     private static List<String> passed(PartnershipId id, LocalDate today) {

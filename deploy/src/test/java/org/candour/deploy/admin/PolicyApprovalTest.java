@@ -187,7 +187,7 @@ class PolicyApprovalTest {
                 draft.policy().text().replaceFirst("who: [a-z-]+", "who: nobody-known"),
                 draft.policy().examples()));
     String wrong = refused(office.sent(broken, TOMORROW));
-    assertTrue(wrong.contains("This names “nobody known”"), wrong);
+    assertTrue(wrong.contains("This refers to “nobody known”"), wrong);
   }
 
   @Test

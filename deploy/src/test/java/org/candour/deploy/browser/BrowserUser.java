@@ -192,7 +192,7 @@ public record BrowserUser(Page page, String partnership) {
       press("Set it aside");
       open("/policy/draft");
     }
-    press("Begin a draft");
+    press("Start a draft");
   }
 
   public void namesAgencies(String aCase, String... agencies) {

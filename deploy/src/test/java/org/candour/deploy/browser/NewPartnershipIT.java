@@ -73,7 +73,7 @@ class NewPartnershipIT extends BrowserTest {
     jos.locator("button:has-text('Jo Hartley')").click();
     BrowserUser jo = new BrowserUser(jos, "");
     jo.press("I am Jo Hartley");
-    jo.assertShows("What your policy leaves to you");
+    jo.assertShows("Finish setting up your policy");
     assertAccessible(jos);
     screenshot(jos, "new-partnership-tasks");
 
@@ -155,17 +155,17 @@ class NewPartnershipIT extends BrowserTest {
     v.open("/sandbox");
     assertAccessible(page);
     v.press(
-        page.locator("main a:has-text('Go to the sandbox')").count() > 0
-            ? "Begin again with a new one"
-            : "Open a sandbox");
-    v.assertShows("Who do you want to be?");
+        page.locator("main a:has-text('Go to the practice area')").count() > 0
+            ? "Start a new practice area"
+            : "Open a practice area");
+    v.assertShows("Choose who to act as");
     assertAccessible(page);
     v.press("Partnership Team Manager");
     String day = page.locator(".app-sandbox").innerText();
     assertTrue(day.contains("You are Partnership Team Manager"), day);
     assertAccessible(page);
     page.locator(".app-sandbox a").click();
-    v.press("A week");
+    v.press("1 week");
     assertTrue(!page.locator(".app-sandbox").innerText().equals(day), day);
     screenshot(page, "sandbox");
     Page other = page();

@@ -152,10 +152,12 @@ class PagesIT extends BrowserTest {
     enter(page, 0);
     page.locator("nav a:has-text('Policy')").first().click();
     page.waitForURL("**/policy");
-    assertTrue(page.locator(".app-clause").count() > 20, page.url());
+    page.locator(".app-policy-contents a").first().click();
     screenshot(page, "policy");
-    page.locator(".app-contents a").last().click();
-    assertTrue(page.url().contains("/policy#"), page.url());
+    page.locator("#policy-q").fill("quorum");
+    page.locator("#policy-q").press("Enter");
+    page.locator(".app-policy-list a").first().click();
+    page.locator(".app-clause__rule:target").waitFor();
     Page narrow = narrowPage();
     enter(narrow, 1);
     narrow.navigate(narrow.url().replaceAll("/work.*", "/policy"));

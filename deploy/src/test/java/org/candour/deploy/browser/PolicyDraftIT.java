@@ -33,10 +33,10 @@ class PolicyDraftIT extends BrowserTest {
     v.open("/policy");
     page.locator("a:has-text('Change this policy')").click();
     checkPage(looks, page, "draft-none");
-    v.press("Begin a draft");
-    v.assertShows("Your policy in force has not changed");
+    v.press("Start a draft");
+    v.assertShows("Your current policy has not changed");
 
-    page.locator("a:has-text('or as text')").click();
+    page.locator("a:has-text('or edit it as text')").click();
     String text = page.locator("#text").inputValue();
     page.locator("#text")
         .fill(text.replace("referral: Form A", "referral: Form " + from.getDayOfMonth()));
@@ -48,19 +48,19 @@ class PolicyDraftIT extends BrowserTest {
 
     page.locator("a:has-text('Send it for approval')").click();
     v.press("Send for approval");
-    v.assertShows("Give the day from which it is to hold");
+    v.assertShows("Enter the date it takes effect");
     v.date("from", from);
     checkPage(looks, page, "draft-send");
     v.press("Send for approval");
     v.assertShows("Awaiting approval");
-    assertFalse(page.content().contains("I approve it"), "not by whoever wrote it");
+    assertFalse(page.content().contains("Approve it,"), "not by whoever wrote it");
 
     v.signInAs("Ben Yardley");
     v.assertShows("A change of your policy waits for you");
     page.locator("a:has-text('and approve or return it')").click();
     checkPage(looks, page, "proposal");
     v.answer("answer", "approve");
-    v.press("Send your answer");
+    v.press("Confirm decision");
     v.assertShows("Approved, not yet in force");
     checkPage(looks, page, "versions");
 

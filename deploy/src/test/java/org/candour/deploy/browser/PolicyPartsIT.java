@@ -26,7 +26,7 @@ class PolicyPartsIT extends BrowserTest {
   private static void finds(Page page, BrowserUser v, String words, String sentence) {
     v.open("/policy/draft/chapters");
     page.locator("#q").fill(words);
-    page.locator("main button:has-text('Find')").click();
+    page.locator("main button:has-text('Search')").click();
     page.locator("li:has-text('" + sentence + "') a").first().click();
   }
 
@@ -44,24 +44,24 @@ class PolicyPartsIT extends BrowserTest {
     v.press("Save");
     v.assertShows("At least 4 members");
     v.assertShows("At least 5 members");
-    v.assertShows("These examples expected something else");
+    v.assertShows("These examples no longer give the expected result");
     assertAccessible(page);
     screenshot(page, "policy-saved");
-    page.locator("a:has-text('Look at what is wrong, and mend it')").click();
-    for (int n = 0; n < 60 && page.locator("text=are being played").count() > 0; n++) {
+    page.locator("a:has-text('Check the draft and fix errors')").click();
+    for (int n = 0; n < 60 && page.locator("text=examples are running").count() > 0; n++) {
       page.waitForTimeout(1000);
       page.reload();
     }
     assertAccessible(page);
     screenshot(page, "policy-checks");
-    int groups = page.locator("button:has-text('This is what we want now')").count();
+    int groups = page.locator("button:has-text('Accept the new result')").count();
     assertTrue(groups > 0);
-    v.press("This is what we want now");
-    for (int n = 0; n < 60 && page.locator("text=are being played").count() > 0; n++) {
+    v.press("Accept the new result");
+    for (int n = 0; n < 60 && page.locator("text=examples are running").count() > 0; n++) {
       page.waitForTimeout(1000);
       page.reload();
     }
-    assertEquals(groups - 1, page.locator("button:has-text('This is what we want now')").count());
+    assertEquals(groups - 1, page.locator("button:has-text('Accept the new result')").count());
   }
 
   @Test
@@ -88,7 +88,8 @@ class PolicyPartsIT extends BrowserTest {
     Page page = page();
     BrowserUser v = writes(page, "stockport", "Fiona Grant");
     page.locator("a:has-text('Case referred to the panel')").click();
-    page.locator("section:has(h2:has-text('At what level')) a:has-text('Add a question')").click();
+    page.locator("section:has(h2:has-text('level of review')) a:has-text('Add a question')")
+        .click();
     v.press("Save");
     assertTrue(page.title().startsWith("Error: "), page.title());
     assertAccessible(page);
@@ -96,7 +97,7 @@ class PolicyPartsIT extends BrowserTest {
     page.locator("input[value='takes']").check(FORCED);
     page.locator("input[type=radio][value='short text']").check(FORCED);
     v.press("Save");
-    v.assertShows("Who tells the family? (in words)");
+    v.assertShows("Who tells the family? (text)");
     screenshot(page, "policy-question");
     page.locator("a:has-text('Change it again')").click();
     v.assertShows("Change the question");
@@ -112,10 +113,10 @@ class PolicyPartsIT extends BrowserTest {
     v.answer("name", "Learning circle");
     v.press("Add");
     v.assertShows("Review: Learning circle");
-    page.locator("a:has-text('Take out')").last().click();
-    v.press("Take out");
+    page.locator("a:has-text('Remove')").last().click();
+    v.press("Remove");
     v.assertShows("Your change has been saved");
-    v.assertShows("This is gone.");
+    v.assertShows("This has been removed.");
   }
 
   @Test

@@ -47,8 +47,8 @@ class RetentionIT extends BrowserTest {
     v.press("Save");
     v.assertShows("is kept for 1 month after it ended");
     v.open("/sandbox");
-    v.press("Try your draft in a new sandbox");
-    v.assertShows("Who do you want to be?");
+    v.press("Try your draft in a new practice area");
+    v.assertShows("Choose who to act as");
     return page.url().replaceAll(".*/p/([^/]+)/.*", "$1");
   }
 
@@ -95,7 +95,7 @@ class RetentionIT extends BrowserTest {
     v.assertShows("The coroner has asked for it.");
     for (int week = 0; week < 5; week++) {
       v.open("/sandbox");
-      v.press("A week");
+      v.press("1 week");
     }
 
     v.open("/cases");
@@ -131,7 +131,7 @@ class RetentionIT extends BrowserTest {
     assertFalse(page.content().contains("Hornbeam"));
 
     real.open("/sandbox");
-    real.press("Close the sandbox");
+    real.press("Close the practice area");
     real.open("/policy/draft");
     real.press("Set it aside");
   }

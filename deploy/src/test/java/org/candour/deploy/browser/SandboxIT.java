@@ -16,29 +16,29 @@ class SandboxIT extends BrowserTest {
     BrowserUser v = new BrowserUser(page, "kent");
     v.signInAs("Diane Whitlock");
     v.beginsDraft();
-    page.locator("a:has-text('in a sandbox')").click();
+    page.locator("a:has-text('in a practice area')").click();
     assertAccessible(page);
-    v.press("Try your draft in a new sandbox");
-    v.assertShows("Who do you want to be?");
-    v.press("A day");
+    v.press("Try your draft in a new practice area");
+    v.assertShows("Choose who to act as");
+    v.press("1 day");
     String says = page.locator(".app-sandbox").innerText();
     assertTrue(says.contains("It began with your draft as saved on"), says);
-    assertTrue(!says.contains("nobody yet"), says);
+    assertTrue(!says.contains("not acting as anyone yet"), says);
 
     v.open("/policy/draft/text");
     page.locator("#text").fill(page.locator("#text").inputValue() + "\n# Tried.\n");
     v.press("Save");
     v.open("/sandbox");
-    v.assertShows("The draft was changed after that");
+    v.assertShows("The draft has changed since it was opened");
     assertAccessible(page);
     screenshot(page, "sandbox-of-a-draft");
-    v.press("Take the newest text of your draft");
-    v.assertShows("Who do you want to be?");
+    v.press("Use your latest draft");
+    v.assertShows("Choose who to act as");
     String newest = page.url();
 
     v.open("/sandbox");
-    v.press("Close the sandbox");
-    assertEquals(0, page.locator("a:has-text('Go to the sandbox')").count());
+    v.press("Close the practice area");
+    assertEquals(0, page.locator("a:has-text('Go to the practice area')").count());
     v.assertNotFound(newest);
   }
 }

@@ -468,7 +468,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   /** The first request for the page starts the examples, and a later one shows their results. */
   private static void runExamples(CrawlUser unit, String page) {
     CrawlRequest checks = new CrawlRequest("", "GET", page, "", "", Map.of());
-    Polling.until("the examples have run", () -> !unit.send(checks).contains("are being played"));
+    Polling.until(
+        "the examples have run", () -> !unit.send(checks).contains("examples are running"));
   }
 
   /**

@@ -153,7 +153,8 @@ class AttacksIT extends AbstractHttpTestCase {
                   + field
                   + "': 'dudley'}");
       assertEquals(400, answer.status(), field);
-      assertTrue(answer.body().contains("“" + field + "” is not known here"), answer::toString);
+      assertTrue(
+          answer.body().contains("“" + field + "” is not recognised here"), answer::toString);
     }
   }
 

@@ -155,7 +155,11 @@ final class ChairParser {
     if (!text.text().matches("[1-9][0-9]? (year|month)s?")) {
       known
           .defects()
-          .add(text.place(), Kind.BAD_VALUE, text.text(), "years or months such as 1 year");
+          .add(
+              text.place(),
+              Kind.BAD_VALUE,
+              text.text(),
+              "a number of years or months, such as 1 year");
       return Period.ofYears(1);
     }
     int count = Integer.parseInt(text.text().substring(0, text.text().indexOf(' ')));

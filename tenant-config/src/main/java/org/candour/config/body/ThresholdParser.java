@@ -27,7 +27,7 @@ final class ThresholdParser {
     if (more.isPresent() && least.isPresent()) {
       known
           .defects()
-          .add(least.get().place(), Kind.BAD_VALUE, "at least", "needed beside “more than”");
+          .add(least.get().place(), Kind.BAD_VALUE, "at least", "needed with “more than”");
     }
     return more.or(() -> least)
         .flatMap(text -> of(text, more.isPresent()))

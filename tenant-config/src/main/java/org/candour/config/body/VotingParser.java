@@ -68,7 +68,7 @@ final class VotingParser {
             t ->
                 known
                     .defects()
-                    .add(t.place(), Kind.BAD_VALUE, t.text(), "a way to decide, or “not set”"));
+                    .add(t.place(), Kind.BAD_VALUE, t.text(), "a way of deciding, or “not set”"));
     return new VotingNotSet(recommended, adopted);
   }
 
@@ -121,7 +121,11 @@ final class VotingParser {
     if (!way.equals(VOTING)) {
       known
           .defects()
-          .add(node.place(), Kind.BAD_VALUE, "casting vote", "for this way: “" + VOTING + "”");
+          .add(
+              node.place(),
+              Kind.BAD_VALUE,
+              "casting vote",
+              "valid for this way of deciding: “" + VOTING + "”");
     }
     return YamlSection.read(
         node,

@@ -146,7 +146,7 @@ final class RemotePolicyCommands {
           StreamSupport.stream(change.path("cases").spliterator(), false)
               .map(caseNode -> caseNode.path("reference").asText())
               .collect(Collectors.joining(", "));
-      String overdue = change.path("overdue").asBoolean() ? ", and is overdue by that" : "";
+      String overdue = change.path("overdue").asBoolean() ? ", making it overdue" : "";
       to.println("  " + change.path("says").asText() + overdue + ": " + cases);
     }
     for (JsonNode staying : tried.path("staying")) {

@@ -70,7 +70,7 @@ public sealed interface YamlEdit {
     if (!actual.map(Object::toString).equals(Optional.of(expected(layout).toString()))) {
       // Compared as strings, because key order matters too.
       throw new IllegalArgumentException(
-          affectedPath() + " cannot be changed alone: change it as text");
+          affectedPath() + " cannot be changed on its own. Edit it as text");
     }
     return changed;
   }

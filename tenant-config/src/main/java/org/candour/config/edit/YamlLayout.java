@@ -116,7 +116,7 @@ public final class YamlLayout {
 
   YamlSpan at(String path) {
     return Optional.ofNullable(all.get(path))
-        .orElseThrow(() -> new IllegalArgumentException("nothing stands at " + path));
+        .orElseThrow(() -> new IllegalArgumentException("there is nothing at " + path));
   }
 
   Optional<YamlSpan> parent(YamlSpan part) {

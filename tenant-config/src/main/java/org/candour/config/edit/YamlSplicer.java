@@ -46,7 +46,7 @@ record YamlSplicer(YamlLayout layout, String yaml) {
   String add(String path, Optional<String> key, Object value) {
     YamlSpan into = layout.at(path);
     if (into.isText()) {
-      throw new IllegalArgumentException(path + " is one text: set it to a list first");
+      throw new IllegalArgumentException(path + " is a single value. Make it a list first");
     }
     if (into.flow()) {
       return addToFlowCollection(into, key, value);
@@ -83,7 +83,8 @@ record YamlSplicer(YamlLayout layout, String yaml) {
     YamlSpan in =
         layout
             .parent(part)
-            .orElseThrow(() -> new IllegalArgumentException("the whole cannot be taken out"));
+            .orElseThrow(
+                () -> new IllegalArgumentException("the whole document cannot be removed"));
     int index = in.parts().indexOf(part);
     if (in.parts().size() == 1) {
       String nothing = in.hasKeys() ? "{}" : "[]";

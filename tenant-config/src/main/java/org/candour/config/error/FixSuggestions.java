@@ -12,85 +12,90 @@ final class FixSuggestions {
     String b = FrameworkErrorMessages.truncate(d.argument(1));
     String near = d.argument(2);
     return switch (d.kind()) {
-      case TOO_LARGE -> "Leave out what is not policy.";
+      case TOO_LARGE -> "Remove anything that is not part of the policy.";
       case OTHER_FILE -> NonTextFormat.of(d).suggestedFix();
-      case NOT_TEXT -> "Save it as UTF-8 (in Notepad: “Save as”, “Encoding”), and send it again.";
+      case NOT_TEXT -> "Save it as UTF-8 (in Notepad: “Save as”, “Encoding”) and upload it again.";
       case NOT_YAML -> SyntaxErrorKind.of(d).suggestedFix(d);
-      case CUT_BY_COMMA -> "Put the whole text that has the comma in quotation marks.";
-      case LOST_SIGN -> "Write the word again.";
+      case CUT_BY_COMMA -> "Put quotation marks around the whole value that contains the comma.";
+      case LOST_SIGN -> "Retype the word.";
       case OLD_WINDOWS ->
-          "Look whether £ signs, accents and quotation marks are right. Save it as UTF-8 next"
-              + " time.";
-      case GARBLED -> "Write it so in your document, if that is right.";
+          "Check that £ signs, accents and quotation marks are correct. Save it as"
+              + " UTF-8 next time.";
+      case GARBLED -> "If that is correct, update your document to match.";
       case COLON_TAKEN ->
-          "If so, put it in quotation marks. If not, give each key a line of its own.";
+          "If that is correct, put it in quotation marks. If not, put each key on its"
+              + " own line.";
       case BROKEN_LINES ->
-          "Look whether the texts are whole. Next time send the document as a file, not as the text"
-              + " of a mail.";
+          "Check that the text is complete. Next time, send the document as an"
+              + " attachment rather than in the body of an email.";
       case CUT_BY_NOTE ->
-          "If it belongs to the text, put all of it in quotation marks. If not, write a blank"
-              + " behind #.";
-      case EMPTY -> "Begin with “partnership”, “name” and “version”.";
-      case SEVERAL_DOCUMENTS -> "Keep one document in one file, and take out the line “---”.";
-      case TOO_DEEP -> "Write it flatter.";
-      case TOO_MANY -> "Make two of it, or leave out what is not policy.";
-      case TOO_MANY_IN_ALL -> "Leave out what is not policy.";
-      case KEY_TOO_LONG -> "Use a shorter one. If it is a text, put it in quotation marks.";
-      case BAD_SIGN -> "Write it again by hand.";
-      case ALIAS -> "Write it out where it is used. If it is a text, put it in quotation marks.";
-      case TAG -> "Leave it out. If it is a text, put it in quotation marks.";
+          "If it is part of the value, put the whole value in quotation marks. If not,"
+              + " add a space after #.";
+      case EMPTY -> "Start with “partnership”, “name” and “version”.";
+      case SEVERAL_DOCUMENTS -> "Put each document in its own file and remove the line “---”.";
+      case TOO_DEEP -> "Use fewer levels.";
+      case TOO_MANY -> "Split it in two, or remove anything that is not part of the policy.";
+      case TOO_MANY_IN_ALL -> "Remove anything that is not part of the policy.";
+      case KEY_TOO_LONG -> "Use a shorter key. If this is a value, put it in quotation marks.";
+      case BAD_SIGN -> "Retype the text.";
+      case ALIAS ->
+          "Write it out in full where it is used. If this is text, put it in quotation" + " marks.";
+      case TAG -> "Remove it. If this is text, put it in quotation marks.";
       case KEY_TWICE ->
-          "Keep one of them. If this belongs to another part, it has lost its indentation: begin it"
-              + " further in than that part.";
-      case KEY_NOT_TEXT -> "Use words as a key. If this is a text, put it in quotation marks.";
+          "Remove one of them. If this one belongs to another section, indent it under"
+              + " that section.";
+      case KEY_NOT_TEXT -> "Use words for the key. If this is a value, put it in quotation marks.";
       case UNKNOWN_KEY -> key(d);
-      case NOT_ONE_OF -> didYouMean(d, near, "Write one of these words.");
-      case NOT_AN_ANSWER -> didYouMean(d, near, "Take one of the answers of that question.");
-      case NO_ANSWER_TO_IT -> "Write an answer that it takes, or “not known”.";
+      case NOT_ONE_OF -> didYouMean(d, near, "Use one of these values.");
+      case NOT_AN_ANSWER -> didYouMean(d, near, "Use one of that question's answers.");
+      case NO_ANSWER_TO_IT -> "Enter a valid answer, or “not known”.";
       case ANSWER_NOT_SAID -> "Add “is” and the answer.";
-      case NO_SUCH_DAY -> "Write a day that the calendar has.";
-      case OWNER_NOT_SAID -> "Add “who”, and the id of a post, a body or an agency.";
-      case NEVER_HOLDS -> "Take one of the conditions out, or join them by “any of”.";
-      case OTHER_PARTNERSHIP -> "Give it to the partnership it is for, or change “partnership”.";
+      case NO_SUCH_DAY -> "Enter a real date.";
+      case OWNER_NOT_SAID -> "Add “who” with the id of a role, group or agency.";
+      case NEVER_HOLDS -> "Remove one of the conditions, or combine them with “any of”.";
+      case OTHER_PARTNERSHIP -> "Upload it to the right partnership, or change “partnership”.";
       case ONLY_TEXT ->
-          "Write “rule: "
+          "Add “rule: "
               + a
-              + "” at the step, limit or body that it is about, or give it the level “inform”.";
-      case CLOCKS_CLASH -> "Confirm which of them governs, or shorten the one that comes first.";
-      case LADDER_ENDS_OPEN -> "End it with somebody who settles every case.";
-      case RUNG_REPEATS -> "Keep one of them, or say in which cases each is meant.";
-      case NAMED_BY_WORDS -> "Write “" + d.argument(1) + "”, so that it has one name.";
-      case SAME_NAME -> "Give one of them a name of its own, or make them one.";
-      case REVIEW_DAY_PASSED -> "Review it and set the next day, or confirm that it still holds.";
-      case NOTHING_FOLLOWS -> "Add a step that comes after it, or “counts as”.";
-      case NEVER_ASKED -> "Ask for it with the referral or at a step.";
-      case NEVER_TABLED -> "Name a month in which it meets.";
+              + "” to the step, deadline or group it applies to, or change its level to"
+              + " “inform”.";
+      case CLOCKS_CLASH -> "Confirm which one applies, or shorten the earlier one.";
+      case LADDER_ENDS_OPEN -> "Add a final stage that applies to every case.";
+      case RUNG_REPEATS -> "Remove one of them, or say which cases each applies to.";
+      case NAMED_BY_WORDS ->
+          "Use “" + d.argument(1) + "” instead, so that it is named consistently.";
+      case SAME_NAME -> "Rename one of them, or merge them.";
+      case REVIEW_DAY_PASSED ->
+          "Review the policy and set the next review date, or confirm that it still" + " applies.";
+      case NOTHING_FOLLOWS -> "Add a step that follows it, or add “counts as”.";
+      case NEVER_ASKED -> "Ask for it in the referral or in a step.";
+      case NEVER_TABLED -> "Choose a month in which the group meets.";
       case MISSING -> "Add “" + a + "”.";
-      case NO_PARTS -> "Add what belongs to it, or leave it out.";
+      case NO_PARTS -> "Add its content, or remove it.";
       case WRONG_SHAPE -> shape(d);
-      case BAD_VALUE -> "Write " + (near.isEmpty() ? b : "“" + near + "”") + ".";
+      case BAD_VALUE -> "Enter " + (near.isEmpty() ? b : "“" + near + "”") + ".";
       case DANGLING ->
           didYouMean(
               d,
               near,
               d.argument(4).isEmpty()
-                  ? "Add it, or name one that is there."
-                  : "Name one of these: " + d.argument(4) + ". Or add it.");
-      case NAME_TWICE -> "Give one of them another id.";
-      case SETS_NOTHING_ASIDE -> "Give it the level “" + a + "”, or leave “set aside by” out.";
-      case RULE_TWICE -> "Say it once, and name only its id in the other place.";
-      case QUORUM_NOT_SAID -> "Write its quorum, or “quorum: not set”.";
-      case NOBODY_OWNS -> "Name a post, a body or an agency that can.";
-      case UNREACHABLE -> "Change its “after”, so that one case can come to all that stands there.";
-      case QUORUM_OUT_OF_REACH -> "Add a seat, or ask for less.";
-      case NEVER_CARRIED -> "Give more seats a vote or a weight, or ask for less.";
-      case NOBODY_MAY_SIT -> "Name a post of the agency whose seat it is.";
-      case EMPTY_WINDOW -> "Let it close on the day it opens, or later.";
-      case ANCHOR_NEVER_GIVES -> "Count it from a date, or from an earlier step.";
-      case NOT_TOGETHER -> "Take “" + a + "” out, or change “" + b + "”.";
-      case TARGET_TOO_LATE -> "Aim for the last day of the limit, or sooner.";
-      case NEVER_NEEDED -> "Let each give more than the one before.";
-      case AND_MORE -> "Mend these first.";
+                  ? "Add it, or use one that already exists."
+                  : "Use one of these: " + d.argument(4) + ". Or add it.");
+      case NAME_TWICE -> "Give one of them a different id.";
+      case SETS_NOTHING_ASIDE -> "Change the level to “" + a + "”, or remove “set aside by”.";
+      case RULE_TWICE -> "Define the rule once, and refer to it elsewhere by its id.";
+      case QUORUM_NOT_SAID -> "Add a quorum, or “quorum: not set”.";
+      case NOBODY_OWNS -> "Choose a role, group or agency that can do it.";
+      case UNREACHABLE -> "Change its “after” so that a case can meet all the conditions.";
+      case QUORUM_OUT_OF_REACH -> "Add a member, or lower the quorum.";
+      case NEVER_CARRIED -> "Give more members a vote or a weighting, or lower the threshold.";
+      case NOBODY_MAY_SIT -> "Choose a role from the agency that this member represents.";
+      case EMPTY_WINDOW -> "Make the end date the same as, or later than, the start date.";
+      case ANCHOR_NEVER_GIVES -> "Count it from a date or from an earlier step.";
+      case NOT_TOGETHER -> "Remove “" + a + "”, or change “" + b + "”.";
+      case TARGET_TOO_LATE -> "Set a target on or before the deadline.";
+      case NEVER_NEEDED -> "Allow each level to grant a longer extension than the one before.";
+      case AND_MORE -> "Fix these first.";
     };
   }
 
@@ -103,20 +108,20 @@ final class FixSuggestions {
       return didYouMean(d, d.argument(1), "");
     }
     if (!d.argument(2).isEmpty()) {
-      return "Write “" + d.argument(2) + "” for this.";
+      return "Use “" + d.argument(2) + "” instead.";
     }
     return d.argument(3).isEmpty()
-        ? "Take one of those that the reference page lists here, or leave it out."
-        : "These may stand here too: “" + d.argument(3) + "”. Or leave it out.";
+        ? "Use one of the keys in the language reference, or remove it."
+        : "You can also use these keys here: “" + d.argument(3) + "”. Otherwise, remove it.";
   }
 
   private static String shape(FrameworkError d) {
     if (d.argument(1).equals("text")) {
-      return "Write one text here.";
+      return "Enter a single value here.";
     }
     return d.argument(2).isEmpty()
-        ? "Write its parts below it, each as “key: text” on a line of its own."
-        : "Write its parts: { " + d.argument(2) + ": ... }.";
+        ? "List its settings below it, each on its own line as “key: value”."
+        : "List its settings: { " + d.argument(2) + ": ... }.";
   }
 
   /**
@@ -131,7 +136,7 @@ final class FixSuggestions {
                     !written.equals(near)
                         && written.replaceAll("\\p{Pd}|\\u2212", "-").equals(near));
     if (hyphens && !near.isEmpty()) {
-      return "Type its hyphens again: those that are there only look the same.";
+      return "Retype the hyphens. They are dashes that only look like hyphens.";
     }
     return near.isEmpty() ? otherwise : "Did you mean “" + near + "”?";
   }

@@ -11,40 +11,45 @@ final class FrameworkErrorMessages {
     String b = truncate(d.argument(1));
     String c = truncate(d.argument(2));
     return switch (d.kind()) {
-      case TOO_LARGE -> "The document has " + a + " bytes. The most is " + b + ".";
+      case TOO_LARGE -> "The document is " + a + " bytes. The maximum is " + b + ".";
       case OTHER_FILE -> "This is " + NonTextFormat.of(d).displayName() + ", not plain text.";
-      case NOT_TEXT -> "From this line on the document is no text.";
+      case NOT_TEXT -> "The document is not plain text from this line onwards.";
       case NOT_YAML -> SyntaxErrorKind.of(d).message(d);
       case CUT_BY_COMMA ->
-          "Within { } a comma ends a text, so that “" + a + "” is taken for a key without a value.";
-      case LOST_SIGN -> "A letter was lost here by an earlier save: “" + a + "”.";
+          "Inside { }, a comma ends a value, so “" + a + "” is read as a key with no value.";
+      case LOST_SIGN -> "A character was lost when this file was saved: “" + a + "”.";
       case OLD_WINDOWS ->
-          "This was saved as text of older Windows programs (“ANSI”), and read as that.";
-      case GARBLED -> "An earlier save has garbled “" + a + "”. It is read as “" + b + "”.";
-      case COLON_TAKEN -> "All of this is taken for one text, though it has a colon: “" + a + "”.";
+          "This file uses an older Windows encoding (“ANSI”), and has been read that way.";
+      case GARBLED ->
+          "These characters were corrupted when the file was saved: “"
+              + a
+              + "”. They have been read as “"
+              + b
+              + "”.";
+      case COLON_TAKEN -> "This contains a colon but has been read as a single value: “" + a + "”.";
       case BROKEN_LINES ->
-          "A mail program seems to have broken lines, from this one on. Each is read as more of the"
-              + " text above.";
+          "An email program seems to have wrapped the lines from here onwards. Each has"
+              + " been joined to the line above.";
       case CUT_BY_NOTE ->
-          "The text ends with “"
+          "The value ends at “"
               + a
               + "”. “"
               + b
-              + "” is taken for a note, since a blank and # begin one.";
+              + "” is read as a comment, because it starts with a space and #.";
       case EMPTY -> "The document is empty.";
-      case SEVERAL_DOCUMENTS -> "There is a second document after this one.";
+      case SEVERAL_DOCUMENTS -> "The file contains more than one document.";
       case TOO_DEEP -> "This is nested more than " + a + " levels deep.";
-      case TOO_MANY -> "There are more than " + a + " parts in one place.";
-      case TOO_MANY_IN_ALL -> "The document has more than " + a + " parts in all.";
-      case KEY_TOO_LONG -> "A key is longer than " + a + " letters.";
-      case BAD_SIGN -> "There is a sign in this text that cannot be shown or kept.";
-      case ALIAS -> "This refers to an anchor.";
-      case TAG -> "“" + a + "” is a YAML tag.";
-      case KEY_TWICE -> "“" + a + "” is here twice. It is already on line " + b + ".";
+      case TOO_MANY -> "There are more than " + a + " items in one section.";
+      case TOO_MANY_IN_ALL -> "The document has more than " + a + " items in total.";
+      case KEY_TOO_LONG -> "A key is longer than " + a + " characters.";
+      case BAD_SIGN -> "This text contains a character that cannot be displayed or stored.";
+      case ALIAS -> "YAML anchors and aliases are not supported.";
+      case TAG -> "“" + a + "” is a YAML tag, which is not supported.";
+      case KEY_TWICE -> "“" + a + "” appears twice. It is also on line " + b + ".";
       case KEY_NOT_TEXT -> "A key is not plain text.";
-      case UNKNOWN_KEY -> "“" + a + "” is not known here.";
+      case UNKNOWN_KEY -> "“" + a + "” is not recognised here.";
       case MISSING -> "“" + a + "” is missing.";
-      case NO_PARTS -> "“" + a + "” has nothing in it.";
+      case NO_PARTS -> "“" + a + "” is empty.";
       case WRONG_SHAPE -> "This is " + a + ", not " + b + ".";
       case BAD_VALUE -> "“" + a + "” is not " + b + ".";
       case NOT_ONE_OF -> "“" + a + "” is not one of: " + b + ".";
@@ -55,53 +60,59 @@ final class FrameworkErrorMessages {
               + b
               + "”"
               + (d.argument(3).isEmpty() ? "." : ": that is " + d.argument(3) + ".");
-      case NAME_TWICE -> "“" + a + "” names both " + b + " and " + c + ".";
+      case NAME_TWICE -> "“" + a + "” is the id of both " + b + " and " + c + ".";
       case SETS_NOTHING_ASIDE ->
-          "It is said who may set this rule aside, and it does not give way to a reason.";
-      case RULE_TWICE -> "Rule " + a + " says something else on line " + b + ".";
-      case QUORUM_NOT_SAID -> "Nothing is said about the quorum of “" + a + "”.";
-      case OWNER_NOT_SAID -> "Nobody owns this: it does not say who.";
-      case NO_SUCH_DAY -> "There is no such day as “" + a + "”.";
+          "This rule says who can set it aside, but its level does not allow it to be"
+              + " set aside.";
+      case RULE_TWICE -> "Rule " + a + " has different wording on line " + b + ".";
+      case QUORUM_NOT_SAID -> "No quorum is given for “" + a + "”.";
+      case OWNER_NOT_SAID -> "This step does not say who is responsible.";
+      case NO_SUCH_DAY -> "This is not a real date: “" + a + "”.";
       case NOT_AN_ANSWER -> "“" + a + "” is not one of: " + b + ".";
-      case NO_ANSWER_TO_IT -> "“" + a + "” is no answer to “" + b + "”.";
+      case NO_ANSWER_TO_IT -> "“" + a + "” is not a valid answer to “" + b + "”.";
       case ANSWER_NOT_SAID ->
-          "“" + a + "” takes other answers than yes or no, and this does not say which is meant.";
-      case NEVER_HOLDS -> "No case can be like this: " + a + ".";
+          "“" + a + "” is not a yes or no question, and this does not say which answer is needed.";
+      case NEVER_HOLDS -> "No case can meet this condition: " + a + ".";
       case OTHER_PARTNERSHIP ->
-          "This is the framework of “" + a + "”, and it is given for “" + b + "”.";
+          "This framework is for “" + a + "”, but it was uploaded to “" + b + "”.";
       case ONLY_TEXT ->
-          "Rule "
-              + a
-              + " is to refuse or to warn, and nothing here is bound to it: nobody is held to it.";
-      case CLOCKS_CLASH -> "Two clocks of “" + a + "” do not fit: " + b + ".";
+          "Rule " + a + " is set to refuse or warn, but nothing uses it, so it is not enforced.";
+      case CLOCKS_CLASH -> "Two deadlines in “" + a + "” conflict: " + b + ".";
       case LADDER_ENDS_OPEN ->
-          "“" + a + "” may end with nobody to settle the disagreement: " + b + ".";
-      case RUNG_REPEATS -> "“" + a + "” comes to " + b + " twice.";
-      case SAME_NAME -> "“" + a + "” is what both " + b + " and " + c + " are called.";
+          "“" + a + "” may end without anyone to resolve the disagreement: " + b + ".";
+      case RUNG_REPEATS -> "“" + a + "” is escalated to " + b + " twice.";
+      case SAME_NAME -> "“" + a + "” is the name of both " + b + " and " + c + ".";
       case NAMED_BY_WORDS ->
-          "“" + a + "” is named by its words here, and is “" + b + "” in this framework.";
-      case REVIEW_DAY_PASSED -> "The framework was to be reviewed by " + a + ", which has passed.";
+          "“" + a + "” is entered as free text here, but it is “" + b + "” in this framework.";
+      case REVIEW_DAY_PASSED ->
+          "The framework was due for review by " + a + ". That date has passed.";
       case NOTHING_FOLLOWS ->
-          "Nothing follows from “"
+          "No step follows “"
               + a
-              + "” and it does not say what it counts as, though other options of “"
+              + "” and it does not say what it counts as, unlike other options of “"
               + b
-              + "” do.";
-      case NEVER_ASKED -> "Nothing asks for “" + a + "”, yet " + b + " turns on it.";
+              + "”.";
+      case NEVER_ASKED -> "No question asks for “" + a + "”, but " + b + " depends on it.";
       case NEVER_TABLED ->
-          "“" + a + "” is only for " + b + ", and “" + c + "” meets in other months.";
-      case NOBODY_OWNS -> "Nobody can own this: " + a + ".";
-      case UNREACHABLE -> "“" + a + "” can never begin: " + b + ".";
-      case QUORUM_OUT_OF_REACH -> "No seats of “" + a + "” can meet this quorum: " + b + ".";
-      case NEVER_CARRIED -> "No votes of “" + a + "” can carry anything: " + b + ".";
+          "“" + a + "” is only on the agenda in " + b + ", but “" + c + "” meets in other months.";
+      case NOBODY_OWNS -> "No one can be responsible for this: " + a + ".";
+      case UNREACHABLE -> "“" + a + "” can never start: " + b + ".";
+      case QUORUM_OUT_OF_REACH ->
+          "The members of “" + a + "” can never meet this quorum: " + b + ".";
+      case NEVER_CARRIED -> "A vote of “" + a + "” can never be carried: " + b + ".";
       case NOBODY_MAY_SIT ->
-          "Nobody may take the seat “" + a + "” of “" + b + "”: its posts are other agencies'.";
-      case EMPTY_WINDOW -> "The window closes before it opens: " + a + ".";
-      case ANCHOR_NEVER_GIVES -> "This can never be counted: " + a + ".";
-      case NOT_TOGETHER -> "“" + a + "” and “" + b + "” cannot stand together.";
-      case TARGET_TOO_LATE -> "The target (" + a + ") comes after the limit (" + b + ").";
-      case NEVER_NEEDED -> "Nobody ever has to ask " + a + ": those before may give as much.";
-      case AND_MORE -> "There are more defects than the " + a + " listed.";
+          "No one can be appointed as “"
+              + a
+              + "” in “"
+              + b
+              + "”, because the roles listed belong to other agencies.";
+      case EMPTY_WINDOW -> "The period ends before it starts: " + a + ".";
+      case ANCHOR_NEVER_GIVES -> "This deadline can never be calculated: " + a + ".";
+      case NOT_TOGETHER -> "“" + a + "” and “" + b + "” cannot be used together.";
+      case TARGET_TOO_LATE -> "The target (" + a + ") is later than the deadline (" + b + ").";
+      case NEVER_NEEDED ->
+          "An extension from " + a + " is never needed, because earlier levels can grant as much.";
+      case AND_MORE -> "There are more errors than the " + a + " listed.";
     };
   }
 

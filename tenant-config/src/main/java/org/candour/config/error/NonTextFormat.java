@@ -6,30 +6,30 @@ import java.util.Arrays;
 public enum NonTextFormat {
   PDF(
       "a PDF",
-      "Save the document that it was made from as plain text. If you only have this one, copy its"
+      "Save the original document as plain text. If you only have the PDF, copy its"
           + " text into a text file."),
   WORD("a Word document", NonTextFormat.BY_WORD),
   EXCEL("an Excel workbook", NonTextFormat.BY_COPY),
   POWERPOINT("a PowerPoint presentation", NonTextFormat.BY_COPY),
   OPEN_DOCUMENT(
       "an OpenDocument file", "Save it as plain text. In LibreOffice: “Save as”, “Text (*.txt)”."),
-  OLD_OFFICE("a file of an older Office program", NonTextFormat.BY_WORD),
-  LOCKED("a file with a password", "Open it with its password, and save it as plain text."),
+  OLD_OFFICE("a file from an older version of Office", NonTextFormat.BY_WORD),
+  LOCKED("a password-protected file", "Open it with its password, and save it as plain text."),
   RICH_TEXT(
       "formatted text (RTF)",
       NonTextFormat.BY_WORD + " In TextEdit on a Mac: “Format”, “Make Plain Text”."),
   WEB_PAGE(
       "a web page",
-      "Save the text itself, not the page that shows it. A page that Word made: open it there,"
-          + " “Save as”, “Plain text (*.txt)”."),
-  PICTURE("a picture", "Choose the text itself, saved as plain text."),
-  MAIL("an e-mail", "Save the file that came with it, or copy its text into a text file."),
-  ZIP("a zip file", "Unpack it, and choose the text file that is in it."),
-  OTHER("a file of another program", "Open it in that program, and save it there as plain text.");
+      "Save the text itself, not the web page. If the page was created in Word,"
+          + " open it in Word and choose “Save as”, “Plain text (*.txt)”."),
+  PICTURE("an image", "Choose the policy itself, saved as plain text."),
+  MAIL("an email", "Save the attachment, or copy the email's text into a text file."),
+  ZIP("a zip file", "Extract it and choose the text file inside."),
+  OTHER("a file from another program", "Open it in that program and save it as plain text.");
 
   private static final String BY_WORD =
       "Save it as plain text. In Word: “Save as”, “Plain text (*.txt)”.";
-  private static final String BY_COPY = "Copy its text into a text file, and choose that.";
+  private static final String BY_COPY = "Copy its text into a text file and choose that file.";
 
   private final String called;
   private final String mend;

@@ -8,57 +8,59 @@ import java.util.Arrays;
  */
 public enum SyntaxErrorKind {
   TWO_COLONS(
-      "Two colons stand on this line. The first ends the key, and a second one cannot be read",
-      "Put the text behind the first colon in quotation marks, or give the second key a line of its"
-          + " own"),
+      "This line has two colons. The first ends the key, so the second cannot be read",
+      "Put the text after the first colon in quotation marks, or move the second"
+          + " key to its own line"),
   COLON_IN_BRACES(
-      "Within { } a colon ends a key, and this one stands in a text",
-      "Put the text that has the colon in quotation marks, or a comma before the next key"),
+      "Inside { }, a colon ends a key, but this one is inside a value",
+      "Put the value in quotation marks, or add a comma before the next key"),
   TOO_FAR_IN(
-      "“%1” begins further in than the line above, which has its text already",
-      "Begin both lines at one place. If this is more of the same text, put all of it in quotation"
-          + " marks"),
-  NO_BLANK("There is no blank behind the colon of “%1”", "Write “%1: ” and then the text"),
+      "“%1” is indented under a line that already has a value",
+      "Give both lines the same indentation. If this continues the value above, put"
+          + " the whole value in quotation marks"),
+  NO_BLANK("There is no space after the colon in “%1”", "Enter “%1: ” followed by the value"),
   TAB(
-      "This line begins with a tab, and other lines begin with blanks",
-      "Begin it with as many blanks as the lines that it belongs to"),
-  FIRST_SIGN("A text cannot begin with “%1”", "Put the text in quotation marks"),
+      "This line is indented with a tab, but other lines use spaces",
+      "Indent it with the same number of spaces as the lines it belongs with"),
+  FIRST_SIGN("A value cannot start with “%1”", "Put the value in quotation marks"),
   OPEN_QUOTE(
-      "The quotation mark that opens here is never closed", "Write another at the end of the text"),
+      "The quotation mark that opens here is never closed",
+      "Add a closing quotation mark at the end of the value"),
   BEHIND_QUOTE(
-      "There is more text behind the closing quotation mark",
-      "Put the whole text in quotation marks, and use others within it"),
+      "There is more text after the closing quotation mark",
+      "Put the whole value in quotation marks, and use a different type of"
+          + " quotation mark inside it"),
   OPEN_BRACE(
-      "What opens here with “%1” is not closed before line %2",
-      "Close it where it ends, and put a comma between its parts"),
+      "The “%1” that opens here is not closed before line %2",
+      "Add the closing bracket, and put commas between the items"),
   BETWEEN_LEVELS(
-      "This line begins at a place where no line above it does",
-      "Begin it exactly below the first of those that it belongs to"),
+      "This line's indentation does not match any line above it",
+      "Line it up with the other lines it belongs with"),
   ITEM_AMONG_KEYS(
-      "Keys and items of a list (“- ”) begin at one place here",
-      "Put the items further in than the key that they belong to"),
+      "Keys and list items (“- ”) have the same indentation here",
+      "Indent the items under the key they belong to"),
   NO_COLON(
-      "There is no colon on this line, so that it is no key with its text",
-      "Write “key: text”. If it is more of the text above, begin it further in than its key"),
+      "This line has no colon, so it is not a key and value",
+      "Use the form “key: value”. If it continues the value above, indent it under" + " its key"),
   UNFINISHED_MERGE(
-      "This line is a mark that git leaves where two people changed one part",
-      "Keep one of the two texts between the marks, or write both as one, and take out the marks"),
+      "This line is a git conflict marker, left where two people changed the same" + " section",
+      "Keep one of the two versions or combine them, then remove the markers"),
   BROKEN_OFF(
-      "This line seems to belong to the one above: a mail program may have broken it",
-      "Put both on one line, or begin this one further in than the key above it"),
+      "This line seems to belong to the one above. An email program may have" + " wrapped it",
+      "Join the two lines, or indent this one under the key above"),
   LOST_INDENTATION(
-      "The lines have lost their indentation, so that it cannot be told what belongs to “%1”",
-      "Take the document from where it was written, and send it as a file: mails and web pages take"
-          + " out the blanks at the beginning of lines"),
+      "The lines have lost their indentation, so it is not clear what belongs to “%1”",
+      "Upload the original file. Emails and web pages remove the spaces at the"
+          + " start of lines"),
   BELONGS_NOWHERE(
-      "The document is complete above this line, which belongs to nothing",
-      "Begin the document with “partnership: ”, and every key of the first level at the first place"
-          + " of its line"),
+      "This line comes after the end of the document",
+      "Start the document with “partnership: ”, and do not indent top-level keys"),
   BACKSLASH(
-      "Between these quotation marks a backslash stands for a sign that cannot be typed",
-      "Write the text between single quotation marks"),
-  BAD_SIGN("There is a sign here that cannot be read (%1)", "Take it out, or write the line again"),
-  OTHER("It cannot be read from here on: %1", "Look at this line and the one above it");
+      "Inside double quotation marks, a backslash starts an escape sequence",
+      "Use single quotation marks instead"),
+  BAD_SIGN(
+      "This line contains a character that cannot be read (%1)", "Remove it, or retype the line"),
+  OTHER("The document cannot be read from this point: %1", "Check this line and the one above it");
 
   private final String says;
   private final String mend;

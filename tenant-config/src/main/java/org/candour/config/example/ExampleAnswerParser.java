@@ -39,7 +39,7 @@ record ExampleAnswerParser(ExampleParseContext readers, YamlSection section) {
 
   private Optional<Value> rows(YamlNode node, Field field) {
     if (field.parts().isEmpty()) {
-      return reportInvalid(node, "several things", field);
+      return reportInvalid(node, "several values", field);
     }
     List<YamlNode> items = node instanceof YamlNode.Items list ? list.items() : List.of(node);
     List<Map<String, Value>> rows = new ArrayList<>();

@@ -107,7 +107,7 @@ record ExampleParseContext(Framework framework, ErrorCollector defects) {
           text.get().place(),
           Kind.BAD_VALUE,
           text.get().text(),
-          "a day such as 2026-03-02, or a time such as 2026-03-02 09:15");
+          "a date such as 2026-03-02, or a time such as 2026-03-02 09:15");
     }
     return time;
   }

@@ -66,6 +66,6 @@ public record ExampleResult(
         + place.line()
         + ": "
         + name
-        + (passed() ? ": holds." : ": " + String.join(" ", differences));
+        + (passed() ? ": passed." : ": " + String.join(" ", differences));
   }
 }

@@ -90,7 +90,7 @@ public final class ExampleRunner {
 
   private static ExampleResult refused(Example example, EngineReply reply, ExampleAction deed) {
     StringBuilder why =
-        new StringBuilder("What is given on line " + deed.place().line() + " was refused:");
+        new StringBuilder("The setup on line " + deed.place().line() + " was refused:");
     reply.refused().stream().map(Reason::says).forEach(says -> why.append(' ').append(says));
     return new ExampleResult(
         example,

@@ -93,7 +93,9 @@ public final class ExampleSuite {
   private static ExampleResult notRun(Example example) {
     return new ExampleResult(
         example,
-        List.of("It was not played, since the others took too long. Try fewer at a time."));
+        List.of(
+            "This example was not run because the others took too long. Run fewer at a"
+                + " time."));
   }
 
   /**
@@ -110,7 +112,7 @@ public final class ExampleSuite {
             .orElseThrow(
                 () ->
                     new InvalidExampleException(
-                        "It begins where an example of several rows ends."));
+                        "It continues from an example that has several rows."));
     Example before = withInheritedActions(first, visited);
     List<ExampleAction> given = new ArrayList<>(before.given());
     given.add(before.when());

@@ -231,10 +231,10 @@ final class ExpectationComparison {
   private void compareAccess(ExampleExpectations then) {
     then.opensFor().stream()
         .filter(who -> !run.hasAccess(who))
-        .forEach(who -> addDifference("The case does not open for " + who + "."));
+        .forEach(who -> addDifference("The case cannot be seen by " + who + "."));
     then.closedTo().stream()
         .filter(run::hasAccess)
-        .forEach(who -> addDifference("The case opens for " + who + "."));
+        .forEach(who -> addDifference("The case can be seen by " + who + "."));
   }
 
   /** Records a difference that has no single path. */
@@ -265,7 +265,7 @@ final class ExpectationComparison {
     Chair chair =
         reply
             .chair()
-            .orElseThrow(() -> new InvalidExampleException("No body meets in this example."));
+            .orElseThrow(() -> new InvalidExampleException("No group meets in this example."));
     Set<String> who = new LinkedHashSet<>(chair.posts());
     chair.agency().ifPresent(who::add);
     if (chair.state() != Chair.State.SET) {

@@ -146,7 +146,7 @@ record PrerequisiteRunner(
             .collect(Collectors.toCollection(TreeSet::new));
     if (asked.isEmpty()) {
       throw new InvalidExampleException(
-          "No agency answered so that “" + duty.name() + "” is asked of it.");
+          "No agency gave a response that requires “" + duty.name() + "”.");
     }
     return asked;
   }
@@ -170,7 +170,7 @@ record PrerequisiteRunner(
     return Optional.ofNullable(goal.taking().get(step.id()))
         .or(() -> all.stream().filter(wanted::contains).findFirst())
         .or(() -> all.stream().findFirst())
-        .orElseThrow(() -> new InvalidExampleException("“" + step.name() + "” comes to nothing."));
+        .orElseThrow(() -> new InvalidExampleException("“" + step.name() + "” has no outcome."));
   }
 
   private void submit(ExampleCommand act) {
@@ -186,7 +186,7 @@ record PrerequisiteRunner(
                 act));
     if (!reply.refused().isEmpty()) {
       String why = reply.refused().stream().map(Reason::says).collect(Collectors.joining(" "));
-      throw new InvalidExampleException("On the way there something was refused: " + why);
+      throw new InvalidExampleException("An earlier step was refused: " + why);
     }
   }
 }

@@ -41,7 +41,7 @@ public final class DeadlinePreview {
             last ->
                 "Counted from "
                     + LondonTime.format(from)
-                    + ", the last day is "
+                    + ", the due date is "
                     + LondonTime.format(LondonTime.dayOf(last))
                     + ".");
   }

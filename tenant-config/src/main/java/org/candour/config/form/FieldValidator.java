@@ -27,7 +27,7 @@ import org.candour.config.yaml.BoundedYamlParser;
  */
 record FieldValidator(String field, boolean typed, FrameworkError defect) {
   /** The error message for a value that was not among the options. */
-  static final String CHOOSE = "Choose one of the answers";
+  static final String CHOOSE = "Select an answer";
 
   /** The form field for each key of a rule. */
   private static final Map<String, String> RULE_FIELDS =

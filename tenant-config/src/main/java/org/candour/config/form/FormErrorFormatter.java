@@ -16,26 +16,25 @@ public final class FormErrorFormatter {
   /** The fixes that are worded differently for form users. */
   private static final Map<Kind, String> FORM_FIXES =
       Map.ofEntries(
-          Map.entry(Kind.DANGLING, "Choose another, or add it."),
-          Map.entry(Kind.OWNER_NOT_SAID, "Choose who does it."),
-          Map.entry(Kind.NAME_TWICE, "Take one of them out, and add it again."),
+          Map.entry(Kind.DANGLING, "Select another, or add it."),
+          Map.entry(Kind.OWNER_NOT_SAID, "Select who is responsible."),
+          Map.entry(Kind.NAME_TWICE, "Remove one of them and add it again."),
           Map.entry(
               Kind.RULE_TWICE,
-              "If that is another rule, give one of them a number of its own. If it is the same,"
-                  + " word it the same in both places."),
+              "If they are different rules, give one of them a new number. If they are the"
+                  + " same rule, use the same wording in both places."),
           Map.entry(
               Kind.ONLY_TEXT,
-              "Let it only inform, or choose it at the step, time limit or group that it is"
-                  + " about."),
+              "Make it for information only, or link it to the step, deadline or group it"
+                  + " applies to."),
           Map.entry(
-              Kind.QUORUM_NOT_SAID, "Set its quorum, or say that your documents do not set one."),
-          Map.entry(Kind.NAMED_BY_WORDS, "Choose it from the list there."),
-          Map.entry(Kind.UNREACHABLE, "Change what it comes after, so that a case can come to it."),
-          Map.entry(
-              Kind.NOTHING_FOLLOWS, "Add a step that comes after it, or say what it counts as."),
-          Map.entry(Kind.NOT_ONE_OF, "Choose one of these."),
-          Map.entry(Kind.NOT_AN_ANSWER, "Choose one of the answers of that question."),
-          Map.entry(Kind.ANSWER_NOT_SAID, "Choose which answer is meant."));
+              Kind.QUORUM_NOT_SAID, "Set a quorum, or confirm that your documents do not set one."),
+          Map.entry(Kind.NAMED_BY_WORDS, "Select it from the list."),
+          Map.entry(Kind.UNREACHABLE, "Change the steps it follows, so that a case can reach it."),
+          Map.entry(Kind.NOTHING_FOLLOWS, "Add a step that follows it, or say what it counts as."),
+          Map.entry(Kind.NOT_ONE_OF, "Select one of these."),
+          Map.entry(Kind.NOT_AN_ANSWER, "Select one of that question's answers."),
+          Map.entry(Kind.ANSWER_NOT_SAID, "Select the answer that is needed."));
 
   private final DisplayNameSubstitutor names;
 
@@ -74,11 +73,14 @@ public final class FormErrorFormatter {
   public String message(FrameworkError defect) {
     return switch (defect.kind()) {
       case DANGLING ->
-          "This names “" + formatArgument(defect, 1) + "”, which your policy does not have.";
-      case MISSING, NO_PARTS -> "“" + fieldLabel(defect) + "” is not answered.";
+          "This refers to “" + formatArgument(defect, 1) + "”, which is not in your policy.";
+      case MISSING, NO_PARTS -> "“" + fieldLabel(defect) + "” has not been completed.";
       case RULE_TWICE ->
-          "“" + formatArgument(defect, 0) + "” has the number of a rule that says something else.";
-      case NAMED_BY_WORDS -> "“" + defect.arguments().get(0) + "” is written here, not chosen.";
+          "“"
+              + formatArgument(defect, 0)
+              + "” has the same number as a rule with different wording.";
+      case NAMED_BY_WORDS ->
+          "“" + defect.arguments().get(0) + "” has been typed in rather than selected.";
       default -> Sentence.capitalise(names.substitute(defect.message()));
     };
   }
@@ -86,7 +88,7 @@ public final class FormErrorFormatter {
   /** Returns the suggested fix. */
   public String suggestedFix(FrameworkError defect) {
     return switch (defect.kind()) {
-      case MISSING, NO_PARTS -> "Answer it there.";
+      case MISSING, NO_PARTS -> "Complete it in the form.";
       default ->
           Optional.ofNullable(FORM_FIXES.get(defect.kind()))
               .orElseGet(() -> names.substitute(defect.suggestedFix()));

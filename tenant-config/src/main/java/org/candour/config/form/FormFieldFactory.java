@@ -133,7 +133,7 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
             .forEach(formField -> into.putIfAbsent(formField.key(), formField));
         return;
       }
-      String label = SchemaNavigator.text(schema, "x-asks").orElse("What kind is it?");
+      String label = SchemaNavigator.text(schema, "x-asks").orElse("What type is it?");
       String name = name(prefix, "which-" + first.get());
       into.put(
           name,

@@ -44,14 +44,14 @@ public record NamedTextForm(EditablePolicy text, String at, boolean adding)
   public List<PolicyFieldError> validate(PolicyFormSubmission sent) {
     List<PolicyFieldError> wrong = new ArrayList<>();
     if (sent.text(WORD).isEmpty()) {
-      wrong.add(new PolicyFieldError(WORD, "Enter some words"));
+      wrong.add(new PolicyFieldError(WORD, "Enter some text"));
     } else if (SectionFormValidator.isInvalidName(sent.text(WORD))) {
       wrong.add(new PolicyFieldError(WORD, SectionFormValidator.NO_NAME));
     }
     if (asksForKey() && sent.text(KEY).isEmpty()) {
-      wrong.add(new PolicyFieldError(KEY, "Enter what it stands for"));
+      wrong.add(new PolicyFieldError(KEY, "Enter what it means"));
     } else if (asksForKey() && text.keys(at).containsKey(sent.text(KEY))) {
-      wrong.add(new PolicyFieldError(KEY, "This is there already"));
+      wrong.add(new PolicyFieldError(KEY, "This already exists"));
     }
     return wrong;
   }

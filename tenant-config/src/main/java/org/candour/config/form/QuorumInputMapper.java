@@ -67,8 +67,8 @@ final class QuorumInputMapper {
         ? List.of(
             new PolicyFieldError(
                 OF,
-                "A share is taken of the seats that are filled. Choose those of one kind, or"
-                    + " nothing for all seats"))
+                "A proportion is calculated from the positions that are filled. Select one"
+                    + " type of member, or none to include all members"))
         : List.of();
   }
 

@@ -23,15 +23,15 @@ public record ReferenceOptions(Map<?, ?> root) {
   private static final Map<String, String> GROUP_LABELS =
       Map.of(
           "agencies", "Organisations",
-          "posts", "Posts",
+          "posts", "Roles",
           "bodies", "Boards, panels and groups",
           "tags", "Shared names",
-          "outside", "Others outside the service",
+          "outside", "External organisations",
           "reviews", "Types of review",
-          "ladders", "Where disagreements go",
-          "occasions", "What may happen",
-          "facts", "Facts of a case",
-          "appointment asks", "What may be declared");
+          "ladders", "Escalation routes",
+          "occasions", "Events",
+          "facts", "Case details",
+          "appointment asks", "Declarations");
 
   /** Returns the options of the given kinds that the section at this path may refer to. */
   public List<PolicyFormOption> options(List<String> kinds, String at, Map<?, ?> part) {
@@ -40,19 +40,18 @@ public record ReferenceOptions(Map<?, ?> root) {
 
   private Stream<PolicyFormOption> options(String kind, String at, Map<?, ?> part) {
     return switch (kind) {
-      case "chairs" ->
-          all("bodies", "chair of ", name -> "The chair of the " + name, "Those who chair");
+      case "chairs" -> all("bodies", "chair of ", name -> "The chair of the " + name, "Chairs");
       case "each" ->
           Stream.of(new PolicyFormOption("each involved agency", "Each involved organisation", ""));
       case "every" ->
           Stream.concat(
               Stream.of(new PolicyFormOption("every agency", "Every organisation", "")),
-              all("tags", "every ", name -> "Every one of " + name, "Each for itself"));
+              all("tags", "every ", name -> "Each of " + name, "Each organisation separately"));
       case REFERRAL -> Stream.of(new PolicyFormOption(REFERRAL, "The referral", ""));
       case "dates" -> facts("date");
       case "numbers" -> facts("number");
       case "steps" -> steps(at, part, "", "Steps");
-      case "planned" -> steps(at, part, "planned ", "Steps as they are planned");
+      case "planned" -> steps(at, part, "planned ", "Planned dates of steps");
       case "meetings" ->
           Stream.concat(
               all(
@@ -63,8 +62,8 @@ public record ReferenceOptions(Map<?, ?> root) {
               all(
                   "bodies",
                   "next meeting in the calendar of ",
-                  name -> "Any next meeting of the " + name,
-                  "Meetings, whether or not they take the case"));
+                  name -> "The next scheduled meeting of the " + name,
+                  "Meetings, whether or not the case is on the agenda"));
       case "answers" -> answers(at, part);
       case "its answers" -> ownAnswers(at, part);
       case "other questions" -> otherQuestions(at);
@@ -72,7 +71,7 @@ public record ReferenceOptions(Map<?, ?> root) {
       case "business" -> business(at);
       case "rules" -> rules();
       case "different agencies" ->
-          Stream.of(new PolicyFormOption(kind, "Of different organisations", ""));
+          Stream.of(new PolicyFormOption(kind, "From different organisations", ""));
       case "not set" ->
           Stream.of(new PolicyFormOption("not set", "Your documents do not set this", ""));
       default -> all(kind, "", name -> name, GROUP_LABELS.getOrDefault(kind, ""));
@@ -89,7 +88,7 @@ public record ReferenceOptions(Map<?, ?> root) {
   private Stream<PolicyFormOption> facts(String takes) {
     return keys(root, "facts").entrySet().stream()
         .filter(e -> e.getValue() instanceof Map<?, ?> fact && takes(fact).startsWith(takes))
-        .map(e -> new PolicyFormOption((String) e.getKey(), name(e), "Facts of a case"));
+        .map(e -> new PolicyFormOption((String) e.getKey(), name(e), "Case details"));
   }
 
   private static String takes(Map<?, ?> fact) {
@@ -133,7 +132,7 @@ public record ReferenceOptions(Map<?, ?> root) {
             (id, step) -> {
               String name = name(Map.entry(id, step));
               if (!at.endsWith("." + id)) {
-                all.add(new PolicyFormOption((String) id, name + ", whatever came of it", name));
+                all.add(new PolicyFormOption((String) id, name + ", with any outcome", name));
                 outcomes(step)
                     .forEach(
                         e ->

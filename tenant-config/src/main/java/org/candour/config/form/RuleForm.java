@@ -141,13 +141,13 @@ public record RuleForm(
     }
     List<PolicyFieldError> wrong = new ArrayList<>();
     if (says.isEmpty()) {
-      wrong.add(new PolicyFieldError(SAYS, "Enter what your document says, in a sentence"));
+      wrong.add(new PolicyFieldError(SAYS, "Enter what your document says, in one sentence"));
     }
     if (document.isEmpty()) {
-      wrong.add(new PolicyFieldError(DOCUMENT, "Choose the document that says so"));
+      wrong.add(new PolicyFieldError(DOCUMENT, "Select the source document"));
     }
     if (level.isEmpty()) {
-      wrong.add(new PolicyFieldError(LEVEL, "Choose what happens when it is not kept"));
+      wrong.add(new PolicyFieldError(LEVEL, "Select what happens if the rule is not followed"));
     }
     return List.copyOf(wrong);
   }

@@ -10,7 +10,7 @@ import org.candour.config.form.FormField.Kind;
 
 /** Validates a submission of a policy section's form. */
 record SectionFormValidator(PolicySectionForm form, PolicyFormSubmission sent) {
-  static final String NO_NAME = "Enter a name with letters in it";
+  static final String NO_NAME = "Enter a name that contains letters";
 
   /**
    * Returns errors for missing values and options that were not offered and, on the other fields,
@@ -54,13 +54,13 @@ record SectionFormValidator(PolicySectionForm form, PolicyFormSubmission sent) {
                   if (blank.first()
                       || blank.needed()) { // The other choices are collapsed under "More" and are
                     // optional.
-                    wrong.add(new PolicyFieldError(blank.name(), "Choose one: " + blank.label()));
+                    wrong.add(new PolicyFieldError(blank.name(), "Select one: " + blank.label()));
                   }
                 });
       } else if (blank.needed()
           && !blank.kind().isOnSeparatePage()
           && FieldValueMapper.read(blank, sent, Optional.empty()).isEmpty()) {
-        wrong.add(new PolicyFieldError(blank.name(), "Answer this: " + blank.label()));
+        wrong.add(new PolicyFieldError(blank.name(), "Answer this question: " + blank.label()));
       } else if (blank.key().equals("name") && isInvalidName(sent.text(blank.name()))) {
         wrong.add(new PolicyFieldError(blank.name(), NO_NAME));
       } else if (hasUnknownReference(blank)) {

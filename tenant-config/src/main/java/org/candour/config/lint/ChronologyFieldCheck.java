@@ -46,6 +46,6 @@ final class ChronologyFieldCheck implements SemanticChecks.Check {
                 new Violation(
                     List.of(path + field.id()),
                     Kind.NOT_TOGETHER,
-                    List.of("takes: chronology", "a question that is put to no agency")));
+                    List.of("takes: chronology", "a question that is not sent to agencies")));
   }
 }

@@ -52,15 +52,16 @@ final class DeadlineAnchorCheck implements SemanticChecks.Check {
     if (anchor instanceof DeadlineAnchor.FactDate date) {
       return Optional.ofNullable(framework.facts().get(date.fact()))
           .filter(fact -> fact.kind() != FieldKind.DAY && fact.kind() != FieldKind.MOMENT)
-          .map(fact -> "“" + fact.label() + "” is no date");
+          .map(fact -> "“" + fact.label() + "” is not a date");
     }
     if (anchor instanceof DeadlineAnchor.NextMeeting next
         && !next.anyOfIts()
         && !canReachMeeting(framework, review, next.body())) {
       return Optional.of(
-          "a meeting counts once the case is on its agenda, and no step here is for “"
+          "a meeting only counts once the case is on its agenda, and no step here"
+              + " belongs to “"
               + next.body()
-              + "”. If any of its meetings is meant, write “next meeting in the calendar of "
+              + "”. To count any of its meetings, use “next meeting in the calendar of "
               + next.body()
               + "”");
     }

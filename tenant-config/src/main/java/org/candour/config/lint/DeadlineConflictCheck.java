@@ -90,9 +90,9 @@ final class DeadlineConflictCheck implements SemanticChecks.Check {
                       .filter(other -> tooLate(deadline, other.getKey(), other.getValue().day()))
                       .map(
                           other ->
-                              "whoever takes all of "
+                              "using the full "
                                   + other.getValue().words()
-                                  + " does not keep "
+                                  + " would miss "
                                   + deadline.getValue().words()));
     }
 
@@ -117,7 +117,7 @@ final class DeadlineConflictCheck implements SemanticChecks.Check {
                               window.window().words()
                                   + " from “"
                                   + window.anchor().name()
-                                  + "” opens only after "
+                                  + "” only opens after "
                                   + deadline.getValue().words()));
     }
 

@@ -53,7 +53,7 @@ final class DuplicateNameCheck implements SemanticChecks.Check {
         .flatMap(
             body ->
                 Stream.concat(Stream.of(body.name()), body.aliases().stream())
-                    .map(name -> new Named(name, "bodies", body.id(), "the body")));
+                    .map(name -> new Named(name, "bodies", body.id(), "the group")));
   }
 
   private static Stream<Named> agencies(Framework framework) {
@@ -63,7 +63,7 @@ final class DuplicateNameCheck implements SemanticChecks.Check {
 
   private static Stream<Named> posts(Framework framework) {
     return framework.posts().values().stream()
-        .map(post -> new Named(post.name(), "posts", post.id(), "the post"));
+        .map(post -> new Named(post.name(), "posts", post.id(), "the role"));
   }
 
   private static Stream<Named> reviews(Framework framework) {
@@ -73,6 +73,6 @@ final class DuplicateNameCheck implements SemanticChecks.Check {
 
   private static Stream<Named> facts(Framework framework) {
     return framework.facts().values().stream()
-        .map(fact -> new Named(fact.label(), "facts", fact.id(), "the fact"));
+        .map(fact -> new Named(fact.label(), "facts", fact.id(), "the case detail"));
   }
 }

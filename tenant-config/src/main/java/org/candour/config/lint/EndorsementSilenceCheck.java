@@ -36,7 +36,10 @@ final class EndorsementSilenceCheck implements SemanticChecks.Check {
     boolean agrees = endorsement.silence() == NoResponseRule.AGREES;
     String says = "silence means: " + (agrees ? "agrees" : "refuses");
     if (endorsement.silent().isEmpty()) {
-      String none = agrees ? "no outcome that goes on" : "no outcome that goes back";
+      String none =
+          agrees
+              ? "no outcome that lets the review continue"
+              : "no outcome that sends the decision back";
       return Stream.of(found(review, endorsement, "silence means", says, none));
     }
     if (endorsement.silent().flatMap(EndorsementOutcome::instead).isPresent()) {
@@ -44,7 +47,7 @@ final class EndorsementSilenceCheck implements SemanticChecks.Check {
     }
     return StepTraversal.deadlines(endorsement).findAny().isPresent()
         ? Stream.empty()
-        : Stream.of(found(review, endorsement, "silence means", says, "no limit that ends"));
+        : Stream.of(found(review, endorsement, "silence means", says, "no deadline"));
   }
 
   private static Stream<Violation> returns(ReviewType review, Step.Endorsement endorsement) {
@@ -55,7 +58,10 @@ final class EndorsementSilenceCheck implements SemanticChecks.Check {
     if (back > 0 && back < endorsement.outcomes().size()) {
       return Stream.empty();
     }
-    String none = back == 0 ? "no outcome that goes back" : "no outcome that goes on";
+    String none =
+        back == 0
+            ? "no outcome that sends the decision back"
+            : "no outcome that lets the review continue";
     return Stream.of(found(review, endorsement, "returns", "returns", none));
   }
 

@@ -26,6 +26,6 @@ final class EndorsementTargetCheck implements SemanticChecks.Check {
                                 StepTraversal.path(review, step) + ".on",
                                 StepTraversal.path(review, step)),
                             Kind.UNREACHABLE,
-                            List.of(step.name(), "“" + of.name() + "” decides nothing"))));
+                            List.of(step.name(), "“" + of.name() + "” is not a decision"))));
   }
 }

@@ -68,13 +68,13 @@ final class EscalationBlockCheck implements SemanticChecks.Check {
                         number,
                         "opened by",
                         Kind.DANGLING,
-                        List.of("rung of this ladder for", by.name())));
+                        List.of("stage of this escalation route for", by.name())));
     return Stream.concat(steps, unknownOpeners);
   }
 
   private static List<String> danglingStepArguments(StepMatcher move) {
     return List.of(
-        "step of a review that uses this ladder",
+        "step in a review that uses this escalation route",
         move.outcomes().isEmpty()
             ? move.step()
             : move.step() + ": " + String.join(", ", move.outcomes()));

@@ -25,7 +25,7 @@ final class EscalationLevelsCheck implements SemanticChecks.Check {
   private static Stream<Violation> openEnded(EscalationPath ladder) {
     List<EscalationPath.EscalationLevel> rungs = ladder.rungs();
     if (rungs.isEmpty()) {
-      return Stream.of(found(ladder, "", Kind.LADDER_ENDS_OPEN, "it has no rungs"));
+      return Stream.of(found(ladder, "", Kind.LADDER_ENDS_OPEN, "it has no stages"));
     }
     int last = rungs.size() - 1;
     return rungs.get(last).routes().stream().anyMatch(route -> route.onlyWhen().isEmpty())
@@ -35,7 +35,7 @@ final class EscalationLevelsCheck implements SemanticChecks.Check {
                 ladder,
                 "[" + last + "]",
                 Kind.LADDER_ENDS_OPEN,
-                "its last rung is for some cases only"));
+                "its last stage only applies to some cases"));
   }
 
   private static Stream<Violation> repeatedLevels(EscalationPath ladder) {

@@ -35,7 +35,7 @@ final class PaperEntriesCheck implements SemanticChecks.Check {
       return Optional.of(
           found(
               path + ".entries of",
-              "question with entries among what “" + paper.name() + "” is drawn from, called",
+              "question with entries in the sources of “" + paper.name() + "” called",
               merge.question()));
     }
     return asked.get().parts().stream()

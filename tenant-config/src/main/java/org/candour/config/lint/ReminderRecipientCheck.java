@@ -51,10 +51,10 @@ final class ReminderRecipientCheck implements SemanticChecks.Check {
 
   private static Optional<String> findProblem(Framework framework, Owner who) {
     if (who instanceof Owner.Outside) {
-      return Optional.of("“" + who.name() + "” is outside the service, and gets no reminder");
+      return Optional.of("“" + who.name() + "” does not use this service, so cannot be reminded");
     }
     return who instanceof Owner.ByAgency
-        ? Optional.of("whoever owes it is reminded anyway")
+        ? Optional.of("the person responsible is always reminded")
         : UnfillableOwnerCheck.unfillableReason(framework, who);
   }
 }

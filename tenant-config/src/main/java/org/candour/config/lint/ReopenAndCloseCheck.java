@@ -90,8 +90,8 @@ final class ReopenAndCloseCheck implements SemanticChecks.Check {
                         Kind.UNREACHABLE,
                         List.of(
                             step.name(),
-                            "it comes only after what ends the review, and is not done even when"
-                                + " closed")));
+                            "it only follows an outcome that ends the review, and is not marked “even"
+                                + " when closed”")));
   }
 
   private static boolean ends(ReviewType review, StepGuard.After after) {

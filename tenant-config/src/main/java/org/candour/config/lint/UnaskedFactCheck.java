@@ -31,7 +31,7 @@ final class UnaskedFactCheck implements SemanticChecks.Check {
             itself ->
                 factsRead(itself)
                     .filter(fact -> !asked.contains(fact))
-                    .forEach(fact -> never.putIfAbsent(fact, "the duties of the case")));
+                    .forEach(fact -> never.putIfAbsent(fact, "the case duties")));
     framework
         .reviews()
         .values()

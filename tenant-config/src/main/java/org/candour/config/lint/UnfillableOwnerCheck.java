@@ -40,7 +40,7 @@ final class UnfillableOwnerCheck implements SemanticChecks.Check {
     String path = StepTraversal.path(review, step);
     Optional<String> each =
         review.isOfCase() && step.owner() instanceof Owner.EachInvolvedAgency
-            ? Optional.of("agencies are involved in a review, not in the case itself")
+            ? Optional.of("agencies are involved in a review, not in the case as a whole")
             : Optional.empty();
     Stream<String> who =
         each
@@ -90,7 +90,7 @@ final class UnfillableOwnerCheck implements SemanticChecks.Check {
         .flatMap(
             by ->
                 (by instanceof Owner.ByAgency
-                        ? Optional.of(by.name() + " would answer its own requests")
+                        ? Optional.of(by.name() + " would decide its own requests")
                         : unfillableReason(framework, by))
                     .stream())
         .map(why -> found("access.answered by", "access", why));
@@ -111,7 +111,7 @@ final class UnfillableOwnerCheck implements SemanticChecks.Check {
         .forEach(body -> paths.add("bodies." + body + ".duties." + duty.id() + ".who"));
     Optional<String> why =
         duty.owner() instanceof Owner.ByAgency
-            ? Optional.of("outside a review nothing is answered agency by agency")
+            ? Optional.of("tasks outside a review cannot be assigned to each agency")
             : unfillableReason(framework, duty.owner());
     return why.stream().map(reason -> new Violation(paths, Kind.NOBODY_OWNS, List.of(reason)));
   }
@@ -124,7 +124,7 @@ final class UnfillableOwnerCheck implements SemanticChecks.Check {
     return step instanceof Step.Decision && step.owner() instanceof Owner.OfBody ofBody
         ? body(framework, ofBody.body())
             .filter(b -> b.seats().stream().noneMatch(Seat::votes))
-            .map(b -> "no seat of “" + b.name() + "” votes")
+            .map(b -> "no member of “" + b.name() + "” has a vote")
         : Optional.empty();
   }
 
@@ -138,12 +138,12 @@ final class UnfillableOwnerCheck implements SemanticChecks.Check {
     if (owner instanceof Owner.OfBody ofBody) {
       return body(framework, ofBody.body())
           .filter(b -> b.seats().isEmpty())
-          .map(b -> "“" + b.name() + "” has no seats");
+          .map(b -> "“" + b.name() + "” has no members");
     }
     if (owner instanceof Owner.ChairOf chairOf) {
       return body(framework, chairOf.body())
           .filter(b -> b.chair() instanceof ChairNotSet)
-          .map(b -> "who chairs “" + b.name() + "” is not set");
+          .map(b -> "the chair of “" + b.name() + "” is not set");
     }
     return owner instanceof Owner.ByAgency each
             && each.asked(framework.agencies().keySet(), framework.register()).isEmpty()

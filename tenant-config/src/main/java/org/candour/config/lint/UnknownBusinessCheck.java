@@ -24,7 +24,7 @@ final class UnknownBusinessCheck implements SemanticChecks.Check {
                             new Violation(
                                 List.of(StepTraversal.path(review, step) + ".business"),
                                 Kind.DANGLING,
-                                List.of("kind of business of " + decision.owner().name(), kind)))
+                                List.of("type of business of " + decision.owner().name(), kind)))
                 : Stream.empty());
   }
 

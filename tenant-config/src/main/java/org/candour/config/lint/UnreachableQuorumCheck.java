@@ -70,7 +70,7 @@ final class UnreachableQuorumCheck implements SemanticChecks.Check {
     if (quorum instanceof EachOf each) {
       return each.parties().stream()
           .filter(party -> places(framework, constitution, Optional.of(party)) == 0)
-          .map(party -> "no seat is for " + party.label());
+          .map(party -> "no member represents " + party.label());
     }
     if (quorum instanceof AtLeast least) {
       return tooFew(least.count(), places(framework, constitution, least.of()))
@@ -107,9 +107,9 @@ final class UnreachableQuorumCheck implements SemanticChecks.Check {
     int open = seats.stream().filter(seat -> seat.agency().isEmpty()).mapToInt(Seat::places).sum();
     return needed > named + open
         ? Stream.of(
-            "it asks for "
+            "it needs "
                 + needed
-                + " different agencies, and its seats are for "
+                + " different agencies, but its members represent "
                 + (named + open))
         : Stream.empty();
   }
@@ -129,7 +129,7 @@ final class UnreachableQuorumCheck implements SemanticChecks.Check {
                 + capped.othersNeeded()
                 + " other than "
                 + capped.capped().label()
-                + ", and there are "
+                + ", but there are "
                 + others
                 + " places for them")
         : Stream.empty();
@@ -145,7 +145,7 @@ final class UnreachableQuorumCheck implements SemanticChecks.Check {
 
   private static Stream<String> tooFew(int needed, int places) {
     return needed > places
-        ? Stream.of("it asks for " + needed + ", and there are " + places + " places")
+        ? Stream.of("it needs " + needed + ", but there are " + places + " places")
         : Stream.empty();
   }
 
@@ -170,7 +170,8 @@ final class UnreachableQuorumCheck implements SemanticChecks.Check {
         .filter(party -> party.kind() == QuorumParty.Kind.AGENCY_TAG)
         .map(party -> QuorumParty.seat(party.id(), party.label()))
         .filter(seats -> places(framework, constitution, Optional.of(seats)) >= least.count())
-        .map(seats -> ". Seats that are that are asked for by “of seats: " + seats.id() + "”")
+        .map(
+            seats -> ". To count members with that shared name, use “of seats: " + seats.id() + "”")
         .orElse("");
   }
 

@@ -46,16 +46,16 @@ final class UnreachableStepCheck implements SemanticChecks.Check {
     Set<String> later = review.from(step.id());
     List<After> either = step.guard().either();
     if (!either.isEmpty() && either.stream().allMatch(after -> later.contains(after.step()))) {
-      return Optional.of("each step that it may come after comes after it");
+      return Optional.of("every step that it can follow comes after it");
     }
     if (step.guard().answered().stream().anyMatch(how -> later.contains(how.step()))) {
-      return Optional.of("it is for those who answered a step that comes after it");
+      return Optional.of("it depends on responses to a later step");
     }
     return step.guard().onlyWhen().stream()
         .flatMap(Criterion::steps)
         .filter(later::contains)
         .findFirst()
-        .map(id -> "it turns on what “" + id + "” came to, which comes after it");
+        .map(id -> "it depends on the outcome of “" + id + "”, which comes after it");
   }
 
   private static Violation found(ReviewType review, Step step, String why) {
@@ -68,7 +68,7 @@ final class UnreachableStepCheck implements SemanticChecks.Check {
   /** Computes the outcomes that each step requires of earlier steps, memoised per step. */
   private static final class RequiredOutcomes {
     private static final String WAITS_FOR_ITSELF =
-        "it waits, in the end, for a step that waits for itself";
+        "it depends on a loop of steps that wait for each other";
 
     private final Map<String, Step> steps;
     private final Map<String, Map<String, Set<String>>> read = new HashMap<>();
@@ -125,7 +125,7 @@ final class UnreachableStepCheck implements SemanticChecks.Check {
     private boolean ends(Step step, Step again, Map<String, Set<String>> all) {
       Optional<String> until = again.again().flatMap(TimeLimitShape.Again::until);
       if (until.isEmpty()) {
-        never.put(step.id(), "“" + again.name() + "” comes round without end");
+        never.put(step.id(), "“" + again.name() + "” repeats indefinitely");
         return false;
       }
       addPrerequisite(step, new After(until.get(), Set.of()), all);
@@ -139,7 +139,7 @@ final class UnreachableStepCheck implements SemanticChecks.Check {
       Set<String> both = new HashSet<>(all.getOrDefault(of, outcomes));
       both.retainAll(outcomes);
       if (both.isEmpty()) {
-        never.put(step.id(), "it needs two answers of “" + of + "” that cannot both be");
+        never.put(step.id(), "it needs two incompatible outcomes of “" + of + "”");
       } else {
         all.put(of, both);
       }

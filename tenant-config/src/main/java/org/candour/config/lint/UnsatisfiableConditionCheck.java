@@ -37,7 +37,7 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
                                             + constitution.body().id()
                                             + ".seats."
                                             + seat.id(),
-                                        "the seat of “" + seat.name() + "”"))),
+                                        "the membership of “" + seat.name() + "”"))),
             framework.bodies().values().stream()
                 .flatMap(constitution -> casting(possible, constitution)),
             framework.ladders().values().stream().flatMap(ladder -> of(possible, ladder)))
@@ -70,7 +70,7 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
                                     possible,
                                     route.onlyWhen(),
                                     path + ".rungs[" + i + "]",
-                                    "a rung of “" + ladder.name() + "”")));
+                                    "a stage of “" + ladder.name() + "”")));
     return Stream.concat(
         rungs,
         ladder.blocks().stream()
@@ -80,7 +80,7 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
                     found(
                         path + ".blocks",
                         path,
-                        "what “" + ladder.name() + "” blocks is let on in none")));
+                        "the exception to “" + ladder.name() + "” never applies")));
   }
 
   private static Stream<Violation> of(SatisfiabilityChecker possible, ReviewType review) {
@@ -90,9 +90,12 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
             .filter(t -> !possible.isSatisfiable(t.criterion()))
             .map(
                 t ->
-                    found(path + ".tests", path, "the test “" + t.name() + "” contradicts itself"));
+                    found(
+                        path + ".tests",
+                        path,
+                        "the criterion “" + t.name() + "” contradicts itself"));
     return review.onlyWhen().map(c -> !possible.isSatisfiable(c)).orElse(false)
-        ? Stream.of(found(path + ".for", path, "the review “" + review.name() + "” is for none"))
+        ? Stream.of(found(path + ".for", path, "the review “" + review.name() + "” never applies"))
         : Stream.of(
                 tests,
                 prohibited(possible, review, path),
@@ -109,9 +112,7 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
         .map(
             prohibition ->
                 found(
-                    path + ".prohibits",
-                    path,
-                    "“" + prohibition.name() + "” is forbidden in none"));
+                    path + ".prohibits", path, "“" + prohibition.name() + "” is never restricted"));
   }
 
   private static Stream<Violation> of(
@@ -123,7 +124,7 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
           new Violation(
               List.of(path + ".when", path + ".after", path),
               Kind.UNREACHABLE,
-              List.of(step.name(), "no case meets what it is for")));
+              List.of(step.name(), "no case meets its conditions")));
     }
     Stream<Violation> asks =
         step.asks().stream()
@@ -135,7 +136,7 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
                     found(
                         path + ".asks." + ask.field().id() + ".when",
                         path,
-                        "“" + ask.field().label() + "” is asked in none"));
+                        "“" + ask.field().label() + "” is never asked"));
     Stream<Violation> parts =
         Stream.of(asks, limits(possible, review, step, whole), reasons(possible, step, path, whole))
             .flatMap(found -> found);
@@ -163,7 +164,7 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
                                 path + ".limits[" + (number - 1) + "].when",
                                 path),
                             Kind.NEVER_HOLDS,
-                            List.of("a time limit of “" + step.name() + "” is for none"))));
+                            List.of("a deadline of “" + step.name() + "” never applies"))));
   }
 
   private static Stream<Violation> reasons(
@@ -175,9 +176,7 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
         .map(
             reason ->
                 found(
-                    path + ".takes a reason",
-                    path,
-                    "“" + step.name() + "” takes a reason in none"));
+                    path + ".takes a reason", path, "“" + step.name() + "” never needs a reason"));
   }
 
   private static Stream<Violation> business(
@@ -188,7 +187,7 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
                 found(
                     path + ".business when",
                     path,
-                    "“" + decision.name() + "” is business of that kind in none"));
+                    "“" + decision.name() + "” never counts as that type of business"));
   }
 
   private static Stream<Violation> options(
@@ -200,7 +199,7 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
                 found(
                     path + ".options." + o.id() + ".when",
                     path,
-                    "“" + o.label() + "” may be chosen in none"));
+                    "“" + o.label() + "” can never be chosen"));
   }
 
   /** Returns the conditions of the review, of the step and of the options that lead to the step. */
@@ -234,7 +233,7 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
       SatisfiabilityChecker possible, Optional<Criterion> when, String path, String what) {
     return when
         .filter(c -> !possible.isSatisfiable(c))
-        .map(c -> found(path + ".when", path, what + " is for none"))
+        .map(c -> found(path + ".when", path, what + " never applies"))
         .stream();
   }
 

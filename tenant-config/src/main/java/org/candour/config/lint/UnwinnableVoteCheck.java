@@ -60,7 +60,7 @@ final class UnwinnableVoteCheck implements SemanticChecks.Check {
     Stream<String> noVoters =
         electorate(voting).stream()
             .filter(voters -> voters.of(seats).isEmpty())
-            .map(voters -> "no seat of " + voters.label() + " has a vote");
+            .map(voters -> "no member from " + voters.label() + " has a vote");
     return voting instanceof Hurdles hurdles && !hurdles.electorate().of(seats).isEmpty()
         ? hurdles.hurdles().stream().flatMap(hurdle -> reasons(hurdles, hurdle, seats))
         : noVoters;
@@ -70,7 +70,7 @@ final class UnwinnableVoteCheck implements SemanticChecks.Check {
     int most = hurdles.most(seats, hurdle);
     return hurdle.bar().isReachableBy(most)
         ? Stream.empty()
-        : Stream.of("it needs " + hurdle.words() + ", and all together come to " + most);
+        : Stream.of("it needs " + hurdle.words() + ", but all the votes total " + most);
   }
 
   private static Optional<Electorate> electorate(Voting voting) {

@@ -99,7 +99,7 @@ final class AnchorParser {
   private DeadlineAnchor planned(YamlNode.Text step) {
     String id = steps.check(step);
     return new DeadlineAnchor.StepPlanned(
-        id, "the day planned for “" + steps.displayName(id) + "”");
+        id, "the planned date of “" + steps.displayName(id) + "”");
   }
 
   private DeadlineAnchor meeting(YamlNode.Text of, Matcher meeting) {

@@ -122,7 +122,7 @@ public final class CriterionParser {
     if (steps.isEmpty()) {
       step.ifPresent(
           text ->
-              known.names().reportUnresolved("step that can be asked about here", text, Set.of()));
+              known.names().reportUnresolved("step that can be referred to here", text, Set.of()));
     }
     steps.ifPresent(stepSymbolTable -> step.ifPresent(stepSymbolTable::check));
     Set<String> oneOf = new LinkedHashSet<>();
@@ -134,9 +134,9 @@ public final class CriterionParser {
         "“" + steps.map(stepSymbolTable -> stepSymbolTable.displayName(id)).orElse(id) + "”";
     String came =
         oneOf.isEmpty()
-            ? called + " was done"
+            ? called + " was completed"
             : called
-                + " came to: "
+                + " had the outcome: "
                 + oneOf.stream()
                     .map(
                         outcome ->

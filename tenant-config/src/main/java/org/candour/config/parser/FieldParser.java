@@ -60,7 +60,7 @@ final class FieldParser {
           columns.isEmpty() ? Chronology.defaultColumns() : columns);
     }
     if (!columns.isEmpty()) {
-      section.reportError(Kind.NOT_TOGETHER, "columns", "an answer that is no chronology");
+      section.reportError(Kind.NOT_TOGETHER, "columns", "an answer that is not a chronology");
     }
     return field;
   }
@@ -112,7 +112,7 @@ final class FieldParser {
     Optional<String> none = none(section);
     boolean text = kind == FieldKind.TEXT || kind == FieldKind.NARRATIVE;
     if (open && !text) {
-      section.reportError(Kind.NOT_TOGETHER, "more than yes or no", "an answer that is no text");
+      section.reportError(Kind.NOT_TOGETHER, "more than yes or no", "an answer that is not text");
     }
     if (none.isPresent() && kind == FieldKind.YES_NO) {
       section.reportError(Kind.NOT_TOGETHER, "or none", "takes: yes or no");
@@ -181,7 +181,9 @@ final class FieldParser {
               answer.place(),
               Kind.NOT_AN_ANSWER,
               answer.text(),
-              answers.isEmpty() ? "nothing: it has no coded answers" : String.join(", ", answers),
+              answers.isEmpty()
+                  ? "allowed here, because the question has no list of answers"
+                  : String.join(", ", answers),
               known.defects().nearest(answer.text(), answers));
     }
   }

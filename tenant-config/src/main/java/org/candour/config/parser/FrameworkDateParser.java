@@ -18,7 +18,7 @@ public final class FrameworkDateParser {
           text.place(),
           Kind.BAD_VALUE,
           text.text(),
-          "a day such as 2026-04-01",
+          "a date such as 2026-04-01",
           InformalInputNormaliser.normaliseDate(text.text()).orElse(""));
       return LocalDate.EPOCH;
     }

@@ -87,8 +87,7 @@ public final class FrameworkParseContext {
     Field later = facts.get(fact);
     Field earlier = facts.get(before.text());
     if (later != null && earlier != null && !(isDay(later) && isDay(earlier))) {
-      defects.add(
-          before.place(), Kind.NOT_TOGETHER, "not before", "a fact that does not take a date");
+      defects.add(before.place(), Kind.NOT_TOGETHER, "not before", "a fact that is not a date");
     }
   }
 

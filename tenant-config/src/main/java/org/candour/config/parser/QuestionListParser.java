@@ -92,7 +92,7 @@ final class QuestionListParser {
     if (known.fact(section.id()).isPresent()) {
       known
           .defects()
-          .add(section.place(), Kind.NAME_TWICE, section.id(), "a fact", "a question of its own");
+          .add(section.place(), Kind.NAME_TWICE, section.id(), "a fact", "a separate question");
     }
     if (FieldParser.KEYS.stream().noneMatch(section::peek)) {
       known.names().check(SymbolKind.FACT, new YamlNode.Text(section.place(), section.id()));

@@ -37,7 +37,7 @@ record RequiredContentParser(FrameworkParseContext known, Rule rule) {
     Field field =
         new Field(
             section.id(),
-            "Does it contain this? " + section.text("name"),
+            "Does it include this? " + section.text("name"),
             Optional.empty(),
             FieldKind.YES_NO,
             List.of(),

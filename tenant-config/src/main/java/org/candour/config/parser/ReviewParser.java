@@ -82,7 +82,7 @@ public final class ReviewParser {
             key -> {
               section.elsewhere(
                   key,
-                  "Write a duty below “steps” with “done by referral: yes”, and the time limit"
+                  "Add a duty under “steps” with “done by referral: yes”, and set the deadline"
                       + " there.");
               List.of("of", "target", "extension").stream()
                   .filter(section::peek)

@@ -45,7 +45,7 @@ final class StepSymbolTable {
     if (step instanceof YamlNode.Keys keys && keys.at("decision").isPresent()) {
       decisions.add(id);
     }
-    events.put(id, text(step, "event", "“" + name + "” was done"));
+    events.put(id, text(step, "event", "“" + name + "” was completed"));
     Map<String, String> labels = new LinkedHashMap<>();
     for (String key : new String[] {"options", "outcomes", "answers"}) {
       below(step, key)

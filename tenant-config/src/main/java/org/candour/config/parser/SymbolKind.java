@@ -7,7 +7,7 @@ public enum SymbolKind {
   AGENCY("agencies", "agency"),
   POST("posts", "post"),
   BODY("bodies", "body"),
-  OUTSIDE("outside", "party outside the service"),
+  OUTSIDE("outside", "external organisation"),
   FACT("facts", "fact"),
   APPOINTMENT_ASK("appointment asks", "question asked on an appointment"),
   LADDER("ladders", "ladder"),

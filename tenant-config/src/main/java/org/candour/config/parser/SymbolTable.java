@@ -72,7 +72,7 @@ public final class SymbolTable {
           id.place(),
           Kind.BAD_VALUE,
           id.text(),
-          "an id of small letters, digits and hyphens",
+          "an id made of lower-case letters, digits and hyphens",
           SLUG.matcher(meant).matches() && meant.length() <= MAX_ID_LENGTH ? meant : "");
     }
   }
@@ -110,7 +110,7 @@ public final class SymbolTable {
               .filter(SymbolKind::canBeOwner)
               .flatMap(k -> ids(k).keySet().stream())
               .collect(Collectors.toSet());
-      reportUnresolved("post, body, agency, tag or party outside the service", id, known);
+      reportUnresolved("role, group, agency, tag or external organisation", id, known);
     }
     return kind;
   }

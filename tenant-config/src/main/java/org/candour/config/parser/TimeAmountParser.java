@@ -39,7 +39,7 @@ final class TimeAmountParser {
       Pattern.compile("(\\d{1,4})(\\.5)? (hour|working day|day|week|month)s?");
   private static final Pattern DAY = Pattern.compile("day (\\d{1,4})");
   private static final Pattern WINDOW = Pattern.compile("(.+) and (.+)");
-  private static final String AN_AMOUNT = "an amount such as 5 working days, 24 hours or 6 months";
+  private static final String AN_AMOUNT = "a period such as 5 working days, 24 hours or 6 months";
   private static final String MONTHS =
       "(January|February|March|April|May|June|July|August|September|October|November|December)";
   private static final Pattern LEAVING_OUT =
@@ -66,9 +66,9 @@ final class TimeAmountParser {
           "half year", new Months(6, false),
           "year", new Months(12, false));
   private static final String AN_INTERVAL =
-      "how often, such as month, quarter, half year, year, 2 weeks or 18 months";
-  private static final String A_TARGET = "yes, no or an amount such as 6 weeks";
-  private static final String DAYS_ONLY = "an amount of days, weeks or months, not hours";
+      "a frequency such as month, quarter, half year, year, 2 weeks or 18 months";
+  private static final String A_TARGET = "yes, no or a period such as 6 weeks";
+  private static final String DAYS_ONLY = "a number of days, weeks or months, not hours";
   private static final String DAYS_OF_YEAR =
       "two days of the year, such as 20 December and 2 January";
   private static final String A_DAY = "a day such as day 15";

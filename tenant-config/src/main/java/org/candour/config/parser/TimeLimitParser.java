@@ -117,7 +117,7 @@ final class TimeLimitParser {
       return text.text().equals("yes");
     }
     if (!(limit.shape() instanceof TimeLimitShape.Within within)) {
-      section.reportError(Kind.NOT_TOGETHER, "target: " + text.text(), "such a limit");
+      section.reportError(Kind.NOT_TOGETHER, "target: " + text.text(), "this type of deadline");
       return false;
     }
     try {

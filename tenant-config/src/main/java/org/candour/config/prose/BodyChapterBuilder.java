@@ -23,9 +23,9 @@ import org.candour.domain.rule.Sentence;
 
 /** Builds the plain-English chapter for a body: its seats, chair, quorum and voting method. */
 final class BodyChapterBuilder {
-  private static final String BINDS = " It binds only once you adopt it.";
+  private static final String BINDS = " It only applies if you adopt it.";
   private static final String ADOPTED =
-      "Your documents set none; you adopted this recommendation. ";
+      "Your documents do not set this, so you adopted the recommendation. ";
 
   private final FrameworkDisplayNames naming;
   private final Constitution constitution;
@@ -46,7 +46,7 @@ final class BodyChapterBuilder {
     quorum(clauses.forKey("quorum"), "Quorum", constitution.quorum(), constitution.quorumRule());
     voting(
         clauses.forKey("decides by"),
-        "How it decides",
+        "Decision making",
         constitution.voting(),
         constitution.votingRule());
     constitution.business().forEach(this::business);
@@ -61,7 +61,7 @@ final class BodyChapterBuilder {
         .forKey("meetings")
         .addStatement(
             programme.rule(),
-            "When it meets",
+            "Meetings",
             "It meets "
                 + programme.words()
                 + GeneralChaptersBuilder.since(programme.since())
@@ -78,7 +78,7 @@ final class BodyChapterBuilder {
         .forKey("agenda." + item.id())
         .addStatement(
             item.rule(),
-            "What stands on its agenda",
+            "Standing agenda items",
             item.words()
                 + (months.isEmpty() ? ", at every meeting" : ", in " + Sentence.and(months)));
   }
@@ -91,7 +91,8 @@ final class BodyChapterBuilder {
     if (!body.aliases().isEmpty()) {
       clauses
           .forKey("also called")
-          .addStatement(rule(), "Names", "It is also called " + Sentence.and(body.aliases()) + ".");
+          .addStatement(
+              rule(), "Other names", "It is also called " + Sentence.and(body.aliases()) + ".");
     }
   }
 
@@ -102,22 +103,22 @@ final class BodyChapterBuilder {
           .forKey("seats")
           .addStatement(
               rule(),
-              "Who sits",
+              "Membership",
               "It has "
                   + seats(plain.size())
-                  + (plain.size() < body.seats().size() ? " of this kind" : "")
-                  + ". Unless more is said, a seat "
+                  + (plain.size() < body.seats().size() ? " of this type" : "")
+                  + ". Unless stated otherwise, each position "
                   + SeatDescriber.USUAL
                   + ":",
               plain.stream().map(seat -> new SeatDescriber(naming, seat).describe()).toList());
     }
     body.seats().forEach(this::seat);
-    new EligibilityDescriber(naming, body.eligibility(), "to any seat of it")
+    new EligibilityDescriber(naming, body.eligibility(), "to any position in this group")
         .addTo(clauses, rule());
   }
 
   private static String seats(int count) {
-    return count == 1 ? "one seat" : count + " seats";
+    return count == 1 ? "one membership position" : count + " membership positions";
   }
 
   private void seat(Seat seat) {
@@ -128,22 +129,24 @@ final class BodyChapterBuilder {
                     .forKey("seats." + seat.id())
                     .addStatement(
                         rule,
-                        "Who sits",
-                        "This seat, unless more is said, " + SeatDescriber.USUAL + ":",
+                        "Membership",
+                        "Unless stated otherwise, this position " + SeatDescriber.USUAL + ":",
                         List.of(new SeatDescriber(naming, seat).describe())));
     new EligibilityDescriber(
-            naming, seat.eligibility(), "to the seat " + FrameworkDisplayNames.quoted(seat.name()))
+            naming,
+            seat.eligibility(),
+            "to the position " + FrameworkDisplayNames.quoted(seat.name()))
         .addTo(clauses.forKey("seats." + seat.id()), seat.rule().orElseGet(this::rule));
   }
 
   private void describeChair() {
     RuleDescription saying = body.chair().describe(naming.register(), naming.facts());
     if (body.chair() instanceof ChairNotSet) {
-      clauses.forKey("chair").addNotSet(rule(), "Who chairs", saying.says());
+      clauses.forKey("chair").addNotSet(rule(), "Chair", saying.says());
     } else {
       clauses
           .forKey("chair")
-          .addStatement(constitution.chairRule().orElseGet(this::rule), "Who chairs", saying);
+          .addStatement(constitution.chairRule().orElseGet(this::rule), "Chair", saying);
     }
   }
 
@@ -177,7 +180,7 @@ final class BodyChapterBuilder {
   /** Describes a quorum. A compound quorum becomes a list. */
   private static RuleDescription describeRequirements(Quorum quorum) {
     String who =
-        " Only members and their deputies count, each person once."
+        " Only members and their deputies count, and each person counts once."
             + FrameworkDisplayNames.online(quorum);
     return quorum.parts().isEmpty()
         ? RuleDescription.of(quorum.words() + who)
@@ -206,7 +209,7 @@ final class BodyChapterBuilder {
                     .onlyWhen()
                     .get()
                     .describe(naming.facts())
-                    .after("The chair has a casting vote only where"));
+                    .after("The chair only has a casting vote where"));
       }
     }
   }
@@ -235,7 +238,7 @@ final class BodyChapterBuilder {
         .map(
             seat ->
                 RuleDescription.of(
-                    seat.name() + ": the vote weighs " + voting.weights().get(seat.id())))
+                    seat.name() + ": the vote is weighted " + voting.weights().get(seat.id())))
         .toList();
   }
 
@@ -254,12 +257,14 @@ final class BodyChapterBuilder {
                 voting(businessClauses.forKey("decides by"), topic, voting, business.votingRule()));
     Rule rule = business.quorumRule().or(business::votingRule).orElseGet(this::rule);
     if (business.quorum().isEmpty()) {
-      businessClauses.forKey("quorum").addStatement(rule, topic, "The quorum is that of the body.");
+      businessClauses
+          .forKey("quorum")
+          .addStatement(rule, topic, "The group's usual quorum applies.");
     }
     if (business.voting().isEmpty()) {
       businessClauses
           .forKey("decides by")
-          .addStatement(rule, topic, "It is decided as the body decides.");
+          .addStatement(rule, topic, "The group's usual way of deciding applies.");
     }
   }
 }

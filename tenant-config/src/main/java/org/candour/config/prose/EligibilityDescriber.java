@@ -15,7 +15,7 @@ import org.candour.domain.rule.Sentence;
  * @param what the position, as a phrase such as "to the post of Reviewer"
  */
 record EligibilityDescriber(FrameworkDisplayNames naming, Eligibility eligibility, String what) {
-  private static final String TOPIC = "Who may be appointed";
+  private static final String TOPIC = "Eligibility";
 
   /** Adds each condition under its own rule, falling back to the rule of the post, seat or body. */
   void addTo(ClauseCollector clauses, Rule rule) {
@@ -51,14 +51,14 @@ record EligibilityDescriber(FrameworkDisplayNames naming, Eligibility eligibilit
   private RuleDescription excluded(Exclusion exclusion) {
     return exclusion
         .describe(naming.declared())
-        .after("Nobody may be appointed " + what + " of whom");
+        .after("No one can be appointed " + what + " where");
   }
 
   private RuleDescription appointedBy() {
     return RuleDescription.of(
-        "Whoever is appointed "
+        "Appointments "
             + what
-            + " is appointed by the holder of the post of "
+            + " are made by the "
             + Sentence.or(eligibility.by().stream().map(naming.register()::postName).toList())
             + ".");
   }
@@ -69,6 +69,6 @@ record EligibilityDescriber(FrameworkDisplayNames naming, Eligibility eligibilit
             .map(id -> RuleDescription.of(naming.declared().nameOf(id)))
             .toList();
     return new RuleDescription(
-        "Before somebody is appointed " + what + ", this must be answered:", questions);
+        "Before a person is appointed " + what + ", these questions must be answered:", questions);
   }
 }

@@ -28,15 +28,15 @@ record EscalationChapterBuilder(FrameworkDisplayNames naming) {
                   .forEach(block -> block(ladder, block, clauseCollector.forKey("blocks")));
             });
     return new PolicyChapter(
-        "ladders", "Where disagreements go", clauses.at(), clauses.all(), List.of());
+        "ladders", "Escalation routes", clauses.at(), clauses.all(), List.of());
   }
 
   /** Returns the sentence that introduces the list of levels. */
   static String introduction(EscalationPath ladder) {
     return ladder.rungs().size() == 1
-        ? "It is settled by:"
-        : "The first of these that is for the case settles it, or lets it go up to the next. None"
-            + " is skipped:";
+        ? "The disagreement is resolved by:"
+        : "The disagreement goes through each stage that applies to the case, in this"
+            + " order, until it is resolved:";
   }
 
   static List<RuleDescription> rungs(FrameworkDisplayNames naming, EscalationPath ladder) {
@@ -45,7 +45,7 @@ record EscalationChapterBuilder(FrameworkDisplayNames naming) {
     if (ladder.rungs().stream()
         .flatMap(rung -> rung.routes().stream())
         .allMatch(route -> route.onlyWhen().isPresent())) {
-      rungs.add(RuleDescription.of("in any other case, nobody: that is not set by this framework"));
+      rungs.add(RuleDescription.of("in any other case, this is not set in the policy"));
     }
     return rungs;
   }
@@ -61,7 +61,7 @@ record EscalationChapterBuilder(FrameworkDisplayNames naming) {
             .toList();
     return routes.size() == 1
         ? routes.get(0)
-        : new RuleDescription("by kind of case, the first of these:", routes);
+        : new RuleDescription("the first of these that applies to the case:", routes);
   }
 
   /** Names who settles a level. A body does so at a meeting, as for any decision. */
@@ -80,9 +80,9 @@ record EscalationChapterBuilder(FrameworkDisplayNames naming) {
                   clauses.addStatement(
                       rule,
                       ladder.name(),
-                      "From when it comes to " + who + ", they have " + limit.words() + "."));
+                      "Once it is escalated to " + who + ", they have " + limit.words() + "."));
       if (rung.within().isEmpty() && rung.rule().isPresent()) {
-        clauses.addStatement(rule, ladder.name(), "It comes to " + who + ".");
+        clauses.addStatement(rule, ladder.name(), "It is escalated to " + who + ".");
       }
     }
   }
@@ -92,19 +92,19 @@ record EscalationChapterBuilder(FrameworkDisplayNames naming) {
     block.moves().stream().map(naming::stepOutcome).map(RuleDescription::of).forEach(what::add);
     block.reviews().stream()
         .sorted()
-        .map(id -> RuleDescription.of("a review of this type begins: " + naming.review(id)))
+        .map(id -> RuleDescription.of("starting this type of review: " + naming.review(id)))
         .forEach(what::add);
     clauses.addStatement(
         block.rule(),
-        "What waits meanwhile",
-        "While a disagreement of “" + ladder.name() + "” is open, none of this may be done:",
+        "While it is unresolved",
+        "While “" + ladder.name() + "” is unresolved, these are not allowed:",
         what);
     if (!block.openedBy().isEmpty()) {
       List<String> who = block.openedBy().stream().map(Owner::said).toList();
       clauses.addStatement(
           block.rule(),
-          "What waits meanwhile",
-          "Only a settlement by " + Sentence.or(who) + " lets it go on.");
+          "While it is unresolved",
+          "They can only go ahead once it is resolved by " + Sentence.or(who) + ".");
     }
     block
         .unless()
@@ -112,7 +112,7 @@ record EscalationChapterBuilder(FrameworkDisplayNames naming) {
             criterion ->
                 clauses.addStatement(
                     block.rule(),
-                    "What waits meanwhile",
-                    criterion.describe(naming.facts()).after("It may be done all the same where")));
+                    "While it is unresolved",
+                    criterion.describe(naming.facts()).after("They can still go ahead where")));
   }
 }

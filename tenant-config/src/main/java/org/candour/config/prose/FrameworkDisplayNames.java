@@ -114,7 +114,7 @@ record FrameworkDisplayNames(Framework framework) {
             .filter(option -> move.outcomes().contains(option.id()))
             .map(option -> quoted(option.label()))
             .toList();
-    return outcomes.isEmpty() ? name : name + " comes to " + Sentence.or(outcomes);
+    return outcomes.isEmpty() ? name : name + " with the outcome " + Sentence.or(outcomes);
   }
 
   /** Returns the names of the agencies with a tag. */

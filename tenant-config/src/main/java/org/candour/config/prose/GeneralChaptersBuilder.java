@@ -44,11 +44,10 @@ record GeneralChaptersBuilder(FrameworkDisplayNames naming) {
                 clauseCollector.addStatement(
                     duty.rule(),
                     duty.name(),
-                    "What comes of it goes to " + Sentence.and(duty.tells()) + ".");
+                    "The result is reported to " + Sentence.and(duty.tells()) + ".");
               }
             });
-    return new PolicyChapter(
-        "duties", "What comes round outside a review", clauses.at(), clauses.all(), List.of());
+    return new PolicyChapter("duties", "Recurring tasks", clauses.at(), clauses.all(), List.of());
   }
 
   /**
@@ -61,7 +60,7 @@ record GeneralChaptersBuilder(FrameworkDisplayNames naming) {
 
   PolicyChapter reminders() {
     ClauseCollector clauses = new ClauseCollector(naming, "reminders");
-    reminders("Whoever has something to do", naming.framework().reminders(), clauses);
+    reminders("Anyone with a task", naming.framework().reminders(), clauses);
     return new PolicyChapter("reminders", "Reminders", clauses.at(), clauses.all(), List.of());
   }
 
@@ -72,14 +71,14 @@ record GeneralChaptersBuilder(FrameworkDisplayNames naming) {
         .ifPresent(
             rule ->
                 clauses.addStatement(
-                    rule, "Reminders", who + " is reminded of it by mail:", ladder.descriptions()));
+                    rule, "Reminders", who + " is reminded by email:", ladder.descriptions()));
   }
 
   PolicyChapter papers() {
     ClauseCollector clauses = new ClauseCollector(naming, "papers");
     naming.framework().papers().values().forEach(paper -> paper(paper, clauses.forKey(paper.id())));
     return new PolicyChapter(
-        "papers", "Papers, and who may see them", clauses.at(), clauses.all(), List.of());
+        "papers", "Papers and who can see them", clauses.at(), clauses.all(), List.of());
   }
 
   PolicyChapter access() {
@@ -92,8 +91,8 @@ record GeneralChaptersBuilder(FrameworkDisplayNames naming) {
               if (!access.answeredBy().isEmpty()) {
                 clauses.addStatement(
                     rule,
-                    "Requests to open a case",
-                    "They are answered by the business unit or "
+                    "Requests for access to a case",
+                    "Requests are decided by the business unit or "
                         + Sentence.or(access.answeredBy().stream().map(Owner::said).toList())
                         + ".");
               }
@@ -103,8 +102,8 @@ record GeneralChaptersBuilder(FrameworkDisplayNames naming) {
                       most ->
                           clauses.addStatement(
                               rule,
-                              "Requests to open a case",
-                              "A case is opened on request for " + most.words() + " at most."));
+                              "Requests for access to a case",
+                              "Access is granted for " + most.words() + " at most."));
             });
     access
         .declarations()
@@ -114,16 +113,16 @@ record GeneralChaptersBuilder(FrameworkDisplayNames naming) {
                     .forKey("declare first." + id)
                     .addStatement(
                         declaration.rule(),
-                        "Before papers are shown",
-                        "Whoever takes part declares first: “"
+                        "Declarations",
+                        "Before seeing the papers, participants must declare: “"
                             + declaration.name()
                             + "”."
                             + (declaration.orDealtWith()
-                                ? " A conflict of interest that was recorded and dealt with stands"
-                                    + " in its place."
+                                ? " Alternatively, they can declare a conflict of interest and have it recorded"
+                                    + " and managed."
                                 : "")));
     return new PolicyChapter(
-        "access", "Who may open a case", clauses.at(), clauses.all(), List.of());
+        "access", "Who can see a case", clauses.at(), clauses.all(), List.of());
   }
 
   private void paper(Paper paper, ClauseCollector clauses) {
@@ -133,7 +132,7 @@ record GeneralChaptersBuilder(FrameworkDisplayNames naming) {
       clauses.addStatement(
           paper.rule(),
           paper.name(),
-          "In “" + naming.review(paper.review()) + "” it puts together what was answered in:",
+          "In “" + naming.review(paper.review()) + "”, this brings together the information from:",
           from);
     }
     paper
@@ -151,21 +150,22 @@ record GeneralChaptersBuilder(FrameworkDisplayNames naming) {
                 clauses.addStatement(
                     paper.rule(),
                     paper.name(),
-                    "It is a draft, and marked as one, until " + step(paper, id) + " is done."));
+                    "It is marked as a draft until " + step(paper, id) + " is completed."));
     if (paper.seenBy().isEmpty()) {
       clauses
           .forKey("seen by")
           .addNotSet(
               paper.rule(),
               paper.name(),
-              "Who may see it is not set by this framework, so it is only for those who carry out the review.");
+              "Who can see it is not set in the policy, so only those carrying out the"
+                  + " review can.");
     } else {
       clauses
           .forKey("seen by")
           .addStatement(
               paper.rule(),
               paper.name(),
-              "These may see it, and nobody else:",
+              "It can only be seen by:",
               paper.seenBy().stream()
                   .map(access -> RuleDescription.of(access.words(id -> step(paper, id))))
                   .toList());

@@ -19,11 +19,11 @@ import org.candour.domain.time.LondonTime;
 record GlossaryBuilder(FrameworkDisplayNames naming) {
   List<Glossary> all() {
     return List.of(
-            new Glossary("version", "This version", version()),
-            new Glossary("own-words", "Your words", ownWords()),
-            new Glossary("groups", "Who is meant by a shared name", groups()),
+            new Glossary("version", "About this version", version()),
+            new Glossary("own-words", "Local terms", ownWords()),
+            new Glossary("groups", "Shared names", groups()),
             new Glossary("organisations", "Organisations", organisations()),
-            new Glossary("posts", "Posts", posts()))
+            new Glossary("posts", "Roles", posts()))
         .stream()
         .filter(glossary -> !glossary.terms().isEmpty())
         .toList();
@@ -47,16 +47,16 @@ record GlossaryBuilder(FrameworkDisplayNames naming) {
             RetentionChapterBuilder.TITLE,
             new RetentionChapterBuilder(naming).notSet(),
             RetentionChapterBuilder.AT));
-    terms.add(Term.of("Taken from", Sentence.and(documents), "documents"));
+    terms.add(Term.of("Source documents", Sentence.and(documents), "documents"));
     terms.add(
         Term.of(
             "Working days",
-            "Monday to Friday without the bank holidays of " + region(),
+            "Monday to Friday, excluding the bank holidays of " + region(),
             "calendar"));
     terms.add(
         new Term(
             "Numbered days",
-            "Where a rule numbers its days, " + f.counting().words() + ".",
+            "Where a rule refers to a numbered day, " + f.counting().words() + ".",
             f.assumedCounting(),
             "calendar"));
     return terms;
@@ -64,11 +64,11 @@ record GlossaryBuilder(FrameworkDisplayNames naming) {
 
   private String approving() {
     return framework().approving().isEmpty()
-        ? "Not set: somebody else of the business unit than those who wrote them"
+        ? "Not set, so any member of the business unit who did not write the changes"
         : "The "
             + Sentence.or(
                 framework().approving().stream().map(naming.register()::postName).toList())
-            + ", but nobody who wrote in them";
+            + ", provided that they did not write the changes";
   }
 
   private String region() {
@@ -102,9 +102,9 @@ record GlossaryBuilder(FrameworkDisplayNames naming) {
   }
 
   private String agency(Agency agency) {
-    List<String> parts = new ArrayList<>(tags(agency.tags(), "Counts among: "));
-    agency.follows().ifPresent(former -> parts.add("Took over from " + former));
-    return parts.isEmpty() ? "An organisation of the partnership" : String.join(". ", parts);
+    List<String> parts = new ArrayList<>(tags(agency.tags(), "Included in: "));
+    agency.follows().ifPresent(former -> parts.add("Replaced " + former));
+    return parts.isEmpty() ? "A partner organisation" : String.join(". ", parts);
   }
 
   private List<String> tags(Set<String> tags, String before) {
@@ -119,13 +119,13 @@ record GlossaryBuilder(FrameworkDisplayNames naming) {
   }
 
   private static String otherwise(Post post) {
-    return post.inEvery() ? "One in every organisation" : "Of no one organisation";
+    return post.inEvery() ? "One in every organisation" : "Not tied to one organisation";
   }
 
   private String post(Post post) {
     List<String> parts = new ArrayList<>();
     post.agency().ifPresent(agency -> parts.add(naming.register().agencyName(agency)));
-    parts.addAll(tags(post.tags(), "Counts among: "));
+    parts.addAll(tags(post.tags(), "Included in: "));
     EligibilityDescriber eligible = PostChapterBuilder.eligible(naming, post);
     if (post.rule().isEmpty() && eligible.rule().isEmpty()) {
       eligible.all().map(RuleDescription::line).forEach(parts::add);

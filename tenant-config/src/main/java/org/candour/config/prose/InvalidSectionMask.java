@@ -15,7 +15,8 @@ import org.candour.config.error.FrameworkError;
 public final class InvalidSectionMask {
   /** The placeholder text. */
   public static final String PLACEHOLDER =
-      "Something is wrong here, so nothing holds yet. The checks of the draft say what.";
+      "This section contains an error and cannot be shown. See the draft's checks"
+          + " for details.";
 
   private final Set<String> maskedPaths = new HashSet<>();
 

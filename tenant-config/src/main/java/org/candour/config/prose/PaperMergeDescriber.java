@@ -21,10 +21,10 @@ record PaperMergeDescriber(FrameworkDisplayNames naming, Paper paper) {
             .orElse(merge.by());
     return "In “"
         + naming.review(paper.review())
-        + "” the entries of “"
+        + "”, the entries for “"
         + asked.map(Field::label).orElse(merge.question())
-        + "” stand in one order, by “"
+        + "” are merged and sorted by “"
         + by
-        + "”, each with the agency that gave it.";
+        + "”. Each shows the agency that provided it.";
   }
 }

@@ -38,7 +38,7 @@ public record PlainPolicy(
             type ->
                 PolicyChapter.of(
                     "case",
-                    "The case itself, whatever review follows",
+                    "Duties in every case",
                     "case duties",
                     type.steps().stream()
                         .map(step -> new StepChapterBuilder(naming, type, step).chapter())

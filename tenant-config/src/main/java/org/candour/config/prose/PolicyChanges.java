@@ -237,7 +237,7 @@ public record PolicyChanges(List<Changed> all) {
 
   private static void addUnchangedCount(int same, List<String> told) {
     if (same > 0) {
-      told.add(same == 1 ? "one that has not changed" : same + " that have not changed");
+      told.add(same == 1 ? "1 unchanged item" : same + " unchanged items");
     }
   }
 
@@ -315,7 +315,7 @@ public record PolicyChanges(List<Changed> all) {
             Stream.of(
                 "“" + rule.says() + "” " + rule.cites().words(),
                 PolicyClause.describeEnforcement(rule)),
-            rule.assumed().map(reading -> "Our reading: " + reading).stream())
+            rule.assumed().map(reading -> "Assumption: " + reading).stream())
         .flatMap(lines -> lines)
         .toList();
   }

@@ -24,13 +24,13 @@ public record PolicyClause(Rule rule, List<Rule> beside, List<PolicyStatement> s
   /** Describes, for the reader of the policy, what the engine does when the rule is broken. */
   public static String describeEnforcement(Rule rule) {
     return switch (rule.level()) {
-      case REFUSE -> "Refused if not kept";
+      case REFUSE -> "Required";
       case REFUSE_UNLESS_REASON ->
-          "Refused if not kept, unless a reason is given"
+          "Required, unless a reason is given"
               + rule.setAside().map(who -> " by the " + who.words()).orElse("");
-      case WARN -> "Let through if not kept, and marked";
-      case REMIND -> "People are reminded; nothing is refused";
-      case INFORM -> "For information; nothing is enforced";
+      case WARN -> "Flagged if not followed";
+      case REMIND -> "Reminders only";
+      case INFORM -> "For information";
     };
   }
 }

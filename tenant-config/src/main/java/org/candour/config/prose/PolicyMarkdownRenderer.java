@@ -17,7 +17,7 @@ public final class PolicyMarkdownRenderer {
 
   public static String of(PlainPolicy policy) {
     PolicyMarkdownRenderer page = new PolicyMarkdownRenderer();
-    page.line("# The policy of " + escape(policy.partnership()) + " in plain words");
+    page.line("# The policy of " + escape(policy.partnership()) + " in plain English");
     policy.glossaries().forEach(page::glossary);
     policy.chapters().forEach(chapter -> page.chapter(chapter, 2));
     return page.out.toString();
@@ -38,7 +38,7 @@ public final class PolicyMarkdownRenderer {
                         + "**: "
                         + escape(term.means())
                         + term.reading()
-                            .map(r -> " *Our reading, to confirm: " + escape(r) + "*")
+                            .map(r -> " *Assumption to confirm: " + escape(r) + "*")
                             .orElse(""))
             .collect(Collectors.joining("\n")));
   }
@@ -89,9 +89,7 @@ public final class PolicyMarkdownRenderer {
             + " *"
             + escape(rule.cites().words())
             + "*"
-            + rule.assumed()
-                .map(r -> " **Our reading, for you to confirm:** " + escape(r))
-                .orElse(""));
+            + rule.assumed().map(r -> " **Assumption to confirm:** " + escape(r)).orElse(""));
   }
 
   /** Escapes Markdown syntax, so that a framework's text is never treated as markup. */

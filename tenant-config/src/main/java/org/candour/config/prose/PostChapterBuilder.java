@@ -11,7 +11,7 @@ record PostChapterBuilder(FrameworkDisplayNames naming) {
     ClauseCollector clauses = new ClauseCollector(naming, "posts");
     naming.framework().posts().values().forEach(post -> post(post, clauses.forKey(post.id())));
     return new PolicyChapter(
-        "appointments", "Appointments to posts", clauses.at(), clauses.all(), List.of());
+        "appointments", "Appointments to roles", clauses.at(), clauses.all(), List.of());
   }
 
   private void post(Post post, ClauseCollector clauses) {
@@ -22,23 +22,27 @@ record PostChapterBuilder(FrameworkDisplayNames naming) {
         .filter(
             otherRule ->
                 post.inEvery() || post.agency().isPresent() || eligible.all().findAny().isEmpty())
-        .ifPresent(otherRule -> clauses.addStatement(otherRule, "Who may be appointed", who(post)));
+        .ifPresent(otherRule -> clauses.addStatement(otherRule, "Eligibility", who(post)));
   }
 
   static EligibilityDescriber eligible(FrameworkDisplayNames naming, Post post) {
-    return new EligibilityDescriber(naming, post.eligibility(), "to the post of " + post.name());
+    return new EligibilityDescriber(naming, post.eligibility(), "to the role of " + post.name());
   }
 
   private String who(Post post) {
     if (post.inEvery()) {
-      return "Every agency is to have its own "
+      return "Every agency should have its own "
           + post.name()
-          + ". One that has none is pointed out.";
+          + ". Agencies without one are flagged.";
     }
     return post.agency()
         .map(
             agency ->
-                "The " + post.name() + " comes from " + naming.register().agencyName(agency) + ".")
-        .orElse("The " + post.name() + " may come from anywhere.");
+                "The "
+                    + post.name()
+                    + " must be from "
+                    + naming.register().agencyName(agency)
+                    + ".")
+        .orElse("The " + post.name() + " can be from any organisation.");
   }
 }

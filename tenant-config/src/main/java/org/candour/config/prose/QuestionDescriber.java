@@ -21,7 +21,7 @@ import org.candour.domain.rule.Sentence;
  */
 record QuestionDescriber(
     FrameworkDisplayNames naming, List<PathwayQuestion> asks, List<Option> options) {
-  private static final String TOPIC = "What is asked";
+  private static final String TOPIC = "Questions";
 
   void addTo(ClauseCollector clauses, Rule otherwise) {
     Map<Optional<Rule>, List<PathwayQuestion>> byRule =
@@ -36,12 +36,12 @@ record QuestionDescriber(
                 .addStatement(
                     rule.orElse(otherwise),
                     TOPIC,
-                    rule.isPresent() ? "This must be answered:" : "This may be left open:",
+                    rule.isPresent() ? "Required:" : "Optional:",
                     pathwayQuestions.stream().map(this::describeQuestion).toList()));
   }
 
   private RuleDescription describeQuestion(PathwayQuestion ask) {
-    String only = ask.onlyFor().isEmpty() ? "" : "; asked only with " + labels(ask.onlyFor());
+    String only = ask.onlyFor().isEmpty() ? "" : "; only asked with " + labels(ask.onlyFor());
     String must =
         ask.mustBe().isEmpty()
             ? ""
@@ -79,7 +79,7 @@ record QuestionDescriber(
         + " ("
         + answerType(field)
         + field.none().map(none -> ", or “" + none + "”").orElse("")
-        + (field.ahead() ? "; the day may still be to come" : "")
+        + (field.ahead() ? "; the date can be in the future" : "")
         + ")";
   }
 
@@ -92,7 +92,7 @@ record QuestionDescriber(
       case DAY -> "a date";
       case MOMENT -> "a date, with the time if known";
       case NUMBER -> "a number";
-      case TEXT, NARRATIVE -> field.open() ? "in words, more than yes or no" : "in words";
+      case TEXT, NARRATIVE -> field.open() ? "text, which must be more than yes or no" : "text";
       case CHRONOLOGY ->
           "a chronology, with these columns: "
               + Sentence.and(
@@ -100,11 +100,12 @@ record QuestionDescriber(
                       .map(part -> FrameworkDisplayNames.quoted(part.field().label()))
                       .toList());
       case GROUP ->
-          "of each: " + Sentence.and(field.parts().stream().map(QuestionDescriber::part).toList());
+          "for each entry: "
+              + Sentence.and(field.parts().stream().map(QuestionDescriber::part).toList());
     };
   }
 
   private static String part(GroupSubfield part) {
-    return describeField(part.field()) + (part.needed() ? "" : ", if there is one");
+    return describeField(part.field()) + (part.needed() ? "" : ", if known");
   }
 }

@@ -11,8 +11,7 @@ record RetentionChapterBuilder(FrameworkDisplayNames naming) {
   static final String AT = "retention";
   static final String TITLE = "How long records are kept";
 
-  private static final String THEN =
-      ". Only after that can the business unit erase what is personal in it.";
+  private static final String THEN = ". After that, the business unit can erase its personal data.";
 
   private RetentionRules retention() {
     return naming.framework().retention();
@@ -37,7 +36,7 @@ record RetentionChapterBuilder(FrameworkDisplayNames naming) {
                     clauses.forKey("cases without a review"),
                     retentionPeriod,
                     "Cases without a review",
-                    "A case that was opened by mistake, or in which no review began,",
+                    "A case that was opened by mistake, or in which no review started,",
                     "it ended"));
     retention()
         .meetings()
@@ -48,7 +47,7 @@ record RetentionChapterBuilder(FrameworkDisplayNames naming) {
                     retentionPeriod,
                     "Meetings",
                     "The record of a meeting",
-                    "its day"));
+                    "the meeting"));
     retention()
         .people()
         .ifPresent(
@@ -57,7 +56,7 @@ record RetentionChapterBuilder(FrameworkDisplayNames naming) {
                     clauses.forKey("people"),
                     retentionPeriod,
                     "People",
-                    "What is known of somebody who has left",
+                    "Information about a person who has left",
                     "their last day"));
     return new PolicyChapter(AT, TITLE, clauses.at(), clauses.all(), List.of());
   }
@@ -94,7 +93,7 @@ record RetentionChapterBuilder(FrameworkDisplayNames naming) {
    */
   String notSet() {
     if (retention().equals(RetentionRules.notSet())) {
-      return "Not set by this framework";
+      return "Not set in the policy";
     }
     List<String> silent = new ArrayList<>();
     naming.framework().reviews().keySet().stream()
@@ -111,6 +110,6 @@ record RetentionChapterBuilder(FrameworkDisplayNames naming) {
     }
     return silent.isEmpty()
         ? "Set for all cases, for meetings and for people"
-        : "Not set by this framework for " + Sentence.and(silent);
+        : "Not set in the policy for " + Sentence.and(silent);
   }
 }

@@ -23,7 +23,7 @@ record ReviewChapterBuilder(FrameworkDisplayNames naming, ReviewType type) {
     type.steps().forEach(step -> below.add(new StepChapterBuilder(naming, type, step).chapter()));
     type.report()
         .ifPresent(report -> below.add(new ReportChapterBuilder(naming, type, report).chapter()));
-    return new PolicyChapter(id(), "Review: " + type.name(), path(), ownClauses(), below);
+    return new PolicyChapter(id(), PolicyChapter.REVIEW + type.name(), path(), ownClauses(), below);
   }
 
   private String id() {
@@ -47,15 +47,17 @@ record ReviewChapterBuilder(FrameworkDisplayNames naming, ReviewType type) {
         .forKey("for")
         .addStatement(
             rule,
-            "When it applies",
-            new ConditionDescriber(naming, type.onlyWhen()).asSentence("It is for every case."));
+            "Scope",
+            new ConditionDescriber(naming, type.onlyWhen())
+                .asSentence("This applies to every case."));
     type.otherwise()
-        .ifPresent(
-            where -> clauses.forKey("otherwise").addStatement(rule, "Where other cases go", where));
+        .ifPresent(where -> clauses.forKey("otherwise").addStatement(rule, "Other cases", where));
     clauses
         .forKey("concept")
         .addStatement(
-            rule, "Kind", "In terms that all partnerships share, it is: " + type.concept() + ".");
+            rule,
+            "Category",
+            "For comparison with other partnerships, this counts as: " + type.concept() + ".");
     type.until()
         .ifPresent(
             day ->
@@ -63,15 +65,13 @@ record ReviewChapterBuilder(FrameworkDisplayNames naming, ReviewType type) {
                     .forKey("until")
                     .addStatement(
                         rule,
-                        "Until",
-                        "The last day for a referral is "
+                        "End date",
+                        "The last date for a referral is "
                             + LondonTime.format(day)
-                            + ". A review that began by then goes on."));
+                            + ". Reviews started by then will continue."));
     type.prohibits().forEach(prohibition -> prohibited(prohibition, clauses.forKey("prohibits")));
     if (type.tests().isEmpty()) {
-      clauses
-          .forKey("tests")
-          .addNotSet(rule, "Tests", "No test of its own is set by this framework.");
+      clauses.forKey("tests").addNotSet(rule, "Criteria", "Criteria are not set in the policy.");
     }
     return clauses.all();
   }
@@ -79,13 +79,13 @@ record ReviewChapterBuilder(FrameworkDisplayNames naming, ReviewType type) {
   private void prohibited(Prohibition prohibition, ClauseCollector clauses) {
     clauses.addStatement(
         prohibition.rule(),
-        "What is forbidden",
+        "Restrictions",
         new ConditionDescriber(naming, prohibition.onlyWhen()).appendTo(prohibition.name()));
     if (!prohibition.moves().isEmpty()) {
       clauses.addStatement(
           prohibition.rule(),
-          "What is forbidden",
-          "So this is refused, whoever asks:",
+          "Restrictions",
+          "These are not allowed for anyone:",
           prohibition.moves().stream().map(naming::stepOutcome).map(RuleDescription::of).toList());
     }
   }
@@ -93,7 +93,7 @@ record ReviewChapterBuilder(FrameworkDisplayNames naming, ReviewType type) {
   private PolicyChapter tests() {
     ClauseCollector clauses = new ClauseCollector(naming, path() + ".tests");
     type.tests().forEach(test -> test(test, clauses));
-    return new PolicyChapter(id() + "-tests", "Tests", clauses.at(), clauses.all(), List.of());
+    return new PolicyChapter(id() + "-tests", "Criteria", clauses.at(), clauses.all(), List.of());
   }
 
   private void test(WeightedCriterion test, ClauseCollector clauses) {
@@ -111,12 +111,12 @@ record ReviewChapterBuilder(FrameworkDisplayNames naming, ReviewType type) {
    */
   private static String describeStrength(WeightedCriterion.Strength strength) {
     return switch (strength) {
-      case MUST_MEET -> "This has to be met.";
-      case MUST_WEIGH -> "This has to be weighed.";
-      case HAVE_REGARD -> "Regard is to be had to this.";
-      case EXAMPLE -> "These are examples. A case that is none of them may count as well.";
-      case EXCLUDES -> "This rules the review out when it is met.";
-      case MANDATORY -> "This makes it mandatory when it is met.";
+      case MUST_MEET -> "This must be met.";
+      case MUST_WEIGH -> "This must be taken into account.";
+      case HAVE_REGARD -> "This should be considered.";
+      case EXAMPLE -> "These are examples. Other cases may also qualify.";
+      case EXCLUDES -> "If this is met, the review cannot be held.";
+      case MANDATORY -> "If this is met, the review is mandatory.";
     };
   }
 
@@ -127,11 +127,11 @@ record ReviewChapterBuilder(FrameworkDisplayNames naming, ReviewType type) {
         .forKey("by")
         .addStatement(
             referral.rule(),
-            "Who may refer",
+            "Who can refer",
             referral.by().isEmpty()
-                ? "Anybody who works for an organisation of the partnership may refer, and the"
-                    + " business unit."
-                : "These may refer, and the business unit: "
+                ? "The business unit and anyone who works for a partner organisation can make a"
+                    + " referral."
+                : "Referrals can be made by the business unit or "
                     + FrameworkDisplayNames.anyOf(referral.by())
                     + ".");
     List<RuleDescription> facts =
@@ -143,7 +143,7 @@ record ReviewChapterBuilder(FrameworkDisplayNames naming, ReviewType type) {
       clauses
           .forKey("facts")
           .addStatement(
-              referral.rule(), "What is asked", "These facts of the case are asked:", facts);
+              referral.rule(), "Questions", "The referral asks for these case details:", facts);
     }
     referral
         .reasonRule()
@@ -151,7 +151,7 @@ record ReviewChapterBuilder(FrameworkDisplayNames naming, ReviewType type) {
             rule ->
                 clauses
                     .forKey("reason")
-                    .addStatement(rule, "What is asked", "A referral says why it is made."));
+                    .addStatement(rule, "Questions", "The referral must give a reason."));
     new QuestionDescriber(naming, referral.asks(), List.of()).addTo(clauses, referral.rule());
     return new PolicyChapter(
         id() + "-referral", "Referral", clauses.at(), clauses.all(), List.of());

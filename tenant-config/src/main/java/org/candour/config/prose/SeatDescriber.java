@@ -15,7 +15,7 @@ import org.candour.domain.rule.Sentence;
 record SeatDescriber(FrameworkDisplayNames naming, Seat seat) {
   /** The description of a seat's default properties. */
   static final String USUAL =
-      "has one place, takes no deputy, counts towards a quorum and has a vote";
+      "is held by one person, has no deputy, counts towards the quorum and has a vote";
 
   RuleDescription describe() {
     return new ConditionDescriber(naming, seat.onlyWhen())
@@ -29,20 +29,20 @@ record SeatDescriber(FrameworkDisplayNames naming, Seat seat) {
       parts.add(seat.places() + " places");
     }
     if (seat.deputyAllowed()) {
-      parts.add("a deputy may sit");
+      parts.add("can send a deputy");
     }
     if (seat.deputyNamed()) {
-      parts.add("a deputy must be named");
+      parts.add("must have a named deputy");
     }
     if (!seat.counts()) {
-      parts.add("does not count towards a quorum");
+      parts.add("does not count towards the quorum");
     }
     if (!seat.votes()) {
       parts.add("has no vote");
     }
     if (!seat.tags().isEmpty()) {
       parts.add(
-          "counts among: " + Sentence.and(seat.tags().stream().map(naming::tag).sorted().toList()));
+          "included in: " + Sentence.and(seat.tags().stream().map(naming::tag).sorted().toList()));
     }
     return parts;
   }
@@ -52,9 +52,7 @@ record SeatDescriber(FrameworkDisplayNames naming, Seat seat) {
         seat.posts().stream().map(post -> "the " + naming.register().postName(post)).toList();
     Optional<String> agency = seat.agency().map(naming.register()::agencyName);
     if (posts.isEmpty()) {
-      return agency
-          .map(agencyName -> "somebody whom " + agencyName + " names")
-          .orElse("somebody named for it");
+      return agency.map(agencyName -> "nominated by " + agencyName).orElse("a named person");
     }
     return Sentence.or(posts)
         + agency

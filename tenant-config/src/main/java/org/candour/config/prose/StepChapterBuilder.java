@@ -55,13 +55,13 @@ final class StepChapterBuilder {
         .ifPresent(
             ladder ->
                 GeneralChaptersBuilder.reminders(
-                    "Whoever has to do this", ladder, clauses.forKey("reminders")));
+                    "The person responsible", ladder, clauses.forKey("reminders")));
     new StepOutcomeDescriber(naming, type, step, clauses).addStatements();
     new QuestionDescriber(naming, step.asks(), StepOutcomeDescriber.of(step)).addTo(clauses, rule);
     presentation();
     return new PolicyChapter(
         type.isOfCase() ? "case-" + step.id() : "review-" + type.id() + "-" + step.id(),
-        (type.isOfCase() ? "Duty of the case: " : "Step: ") + step.name(),
+        (type.isOfCase() ? PolicyChapter.CASE_DUTY : PolicyChapter.STEP) + step.name(),
         clauses.at(),
         clauses.all(),
         List.of());
@@ -79,22 +79,22 @@ final class StepChapterBuilder {
               rule,
               "When",
               type.isOfCase()
-                  ? "It is asked for even when every review of the case has ended."
-                  : "It is asked for even when the review has ended.");
+                  ? "This is still required after all the case's reviews have ended."
+                  : "This is still required after the review has ended.");
     }
     for (StepGuard.Separation apart : step.guard().apart()) {
       clauses
           .forKey(apart.agency() ? "other agency than" : "other person than")
           .addStatement(
               rule,
-              "Who",
-              "It is for somebody "
-                  + (apart.agency() ? "of another agency" : "else")
-                  + " than whoever "
+              "Responsibility",
+              "This must be done by someone "
+                  + (apart.agency() ? "from a different agency to" : "other than")
+                  + " the person who "
                   + apart
                       .step()
-                      .map(id -> "did " + FrameworkDisplayNames.quoted(stepName(id)))
-                      .orElse("referred")
+                      .map(id -> "completed " + FrameworkDisplayNames.quoted(stepName(id)))
+                      .orElse("made the referral")
                   + ".");
     }
     if (!step.guard().answered().isEmpty()) {
@@ -102,8 +102,8 @@ final class StepChapterBuilder {
           .forKey("only who answered")
           .addStatement(
               rule,
-              "Who",
-              "It is asked only of those of them who answered this:",
+              "Responsibility",
+              "This only applies to those who gave this response:",
               step.guard().answered().stream().map(this::describePrerequisite).toList());
     }
     step.guard().reasons().forEach(this::reason);
@@ -113,8 +113,8 @@ final class StepChapterBuilder {
           .forKey("blind to")
           .addStatement(
               rule,
-              "Who",
-              "Until both are done, whoever does this sees nothing of "
+              "Responsibility",
+              "Until both are completed, the person doing this cannot see "
                   + Sentence.or(
                       blind.stream()
                           .sorted()
@@ -168,16 +168,16 @@ final class StepChapterBuilder {
             .map(
                 mode ->
                     mode == MeetingMode.REMOTE
-                        ? " when nobody with a seat is in the room"
-                        : " when the body meets in person")
+                        ? " if no member attends in person"
+                        : " if the group meets in person")
             .orElse("");
     clauses
         .forKey("takes a reason")
         .addStatement(
             reasonRequirement.rule(),
-            "When a reason is owed",
+            "Reason required",
             new ConditionDescriber(naming, reasonRequirement.onlyWhen())
-                .appendTo("It takes a reason" + held));
+                .appendTo("A reason must be given" + held));
   }
 
   private String stepName(String id) {
@@ -187,11 +187,11 @@ final class StepChapterBuilder {
   private void who() {
     String who = step.owner().said();
     if (step instanceof Step.Obligation duty) {
-      clauses.forKey("who").addStatement(rule, "Who", duty(who));
+      clauses.forKey("who").addStatement(rule, "Responsibility", duty(who));
       if (duty.byReferral()) {
         clauses
             .forKey("done by referral")
-            .addStatement(rule, "When", "The referral is this. Nothing more has to be recorded.");
+            .addStatement(rule, "When", "Making the referral completes this step.");
       }
       duty.completedBy(MeetingTask.Kind.BOOKING)
           .ifPresent(
@@ -223,7 +223,8 @@ final class StepChapterBuilder {
       if (!duty.tells().isEmpty()) {
         clauses
             .forKey("tells")
-            .addStatement(rule, "Who is told", "This tells: " + Sentence.and(duty.told()) + ".");
+            .addStatement(
+                rule, "Notifications", "This notifies " + Sentence.and(duty.told()) + ".");
       }
       type.mails(step.id())
           .notice()
@@ -233,41 +234,41 @@ final class StepChapterBuilder {
                       .forKey("notice says")
                       .addStatement(
                           rule,
-                          "Who is told",
-                          "By mail it says: " + FrameworkDisplayNames.quoted(says) + "."));
+                          "Notifications",
+                          "The email says: " + FrameworkDisplayNames.quoted(says) + "."));
     } else if (step instanceof Step.Decision decision) {
       clauses
           .forKey("who")
           .addStatement(
-              rule, "Who", "It is for " + who + " to decide this" + business(decision) + ".");
+              rule, "Responsibility", "This is decided by " + who + business(decision) + ".");
       if (decision.businessWhen().isPresent()) {
         clauses
             .forKey("business when")
             .addStatement(
                 rule,
-                "Who",
+                "Responsibility",
                 decision
                     .businessWhen()
                     .get()
                     .describe(naming.facts())
-                    .after("It is business of that kind only where"));
+                    .after("It only counts as that type of business where"));
       }
       if (decision.recommends()) {
         clauses
             .forKey("recommends")
-            .addStatement(rule, "Who", "It is a recommendation to whoever decides next.");
+            .addStatement(
+                rule, "Responsibility", "This is a recommendation to the next decision maker.");
       }
     } else if (step instanceof Step.Endorsement endorsement) {
       clauses
           .forKey("who")
           .addStatement(
               rule,
-              "Who",
-              "It is for "
-                  + who
-                  + " to answer the decision "
+              "Responsibility",
+              Sentence.capitalise(who)
+                  + " must respond to "
                   + FrameworkDisplayNames.quoted(stepName(endorsement.of()))
-                  + ", which stays that of whoever made it.");
+                  + ". Responsibility for the decision stays with those who made it.");
     } else {
       throw new IllegalStateException("nothing is said of " + step.getClass());
     }
@@ -275,7 +276,7 @@ final class StepChapterBuilder {
 
   private String duty(String who) {
     return step.owner() instanceof Owner.ByAgency each
-        ? Sentence.capitalise(each.name()) + " must do this, for itself."
+        ? Sentence.capitalise(each.name()) + " must do this separately."
         : Sentence.capitalise(who) + " must do this.";
   }
 
@@ -291,7 +292,7 @@ final class StepChapterBuilder {
                             .map(BusinessRules::name))
                 .or(decision::business)
             : decision.business();
-    return kind.map(name -> ", as business of this kind: " + name).orElse("");
+    return kind.map(name -> ", as this type of business: " + name).orElse("");
   }
 
   private void after() {
@@ -301,17 +302,18 @@ final class StepChapterBuilder {
           .forKey("after")
           .addStatement(
               rule,
-              "Comes after",
-              "It can begin once that decision has been made. It falls away with that decision.");
+              "Order",
+              "This can start once that decision is made. If the decision is withdrawn, it"
+                  + " is no longer needed.");
     } else if (step.guard().prerequisites().findAny().isEmpty()) {
       clauses
           .forKey("after")
           .addStatement(
               rule,
-              "Comes after",
+              "Order",
               type.isOfCase()
-                  ? "It can begin as soon as the case has been referred, whatever review follows."
-                  : "It can begin as soon as the review has.");
+                  ? "This can start as soon as the case is referred, whichever review follows."
+                  : "This can start as soon as the review starts.");
     }
     if (!ways.isEmpty()) {
       addPrerequisites(ways);
@@ -321,9 +323,9 @@ final class StepChapterBuilder {
           .forKey("after one of")
           .addStatement(
               rule,
-              "Comes after",
-              "It can begin as soon as one of these is so, and falls away when none of them can"
-                  + " be:",
+              "Order",
+              "This can start after any one of these, and is no longer needed if none of"
+                  + " them can happen:",
               step.guard().either().stream().map(this::describePrerequisite).toList());
     }
   }
@@ -333,15 +335,13 @@ final class StepChapterBuilder {
         .forKey("after")
         .addStatement(
             rule,
-            "Comes after",
-            ways.size() == 1
-                ? "It can begin once this is done:"
-                : "It can begin once these are done:",
+            "Order",
+            ways.size() == 1 ? "This can start after:" : "This can start after all of these:",
             ways.stream().map(this::describePrerequisite).toList());
     if (ways.stream().anyMatch(way -> !way.outcomes().isEmpty())) {
       clauses
           .forKey("after")
-          .addStatement(rule, "Comes after", "It falls away when another answer was given there.");
+          .addStatement(rule, "Order", "It is not needed if the outcome is different.");
     }
   }
 
@@ -349,8 +349,8 @@ final class StepChapterBuilder {
     String name = FrameworkDisplayNames.quoted(stepName(way.step()));
     return RuleDescription.of(
         way.outcomes().isEmpty()
-            ? name + ", whatever came of it"
-            : name + ", with this answer: " + outcomes(way));
+            ? name + ", with any outcome"
+            : name + ", with the outcome " + outcomes(way));
   }
 
   private String outcomes(StepGuard.After way) {

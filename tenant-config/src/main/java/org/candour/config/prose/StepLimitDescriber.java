@@ -16,12 +16,12 @@ import org.candour.domain.rule.Sentence;
  * @param stepName maps a step id to its display name
  */
 record StepLimitDescriber(FrameworkDisplayNames naming, Step step, UnaryOperator<String> stepName) {
-  private static final String TOPIC = "By when";
+  private static final String TOPIC = "Deadline";
 
   void addTo(ClauseCollector step) {
     ClauseCollector clauses = step.forKey("limits");
     if (this.step.limits().isEmpty()) {
-      clauses.addNotSet(this.step.rule(), TOPIC, "No day is set by this framework.");
+      clauses.addNotSet(this.step.rule(), TOPIC, "A deadline is not set in the policy.");
     }
     this.step.limits().forEach(limit -> addTo(clauses, limit));
   }
@@ -32,7 +32,7 @@ record StepLimitDescriber(FrameworkDisplayNames naming, Step step, UnaryOperator
         new RuleDescription(
             of.says()
                 + (limit.target()
-                    ? " This is a target: passing it is shown, not called late."
+                    ? " This is a target, so missing it is shown but does not count as overdue."
                     : ""),
             of.parts());
     RuleDescription only = new ConditionDescriber(naming, limit.onlyWhen()).asSentence("");
@@ -62,14 +62,11 @@ record StepLimitDescriber(FrameworkDisplayNames naming, Step step, UnaryOperator
         extension.rule(),
         TOPIC,
         (sets
-                ? "It is for " + who + " to set the day"
+                ? "The deadline is set by " + who
                 : who(extension.by()) + " may extend it" + (first ? "" : " further"))
             + extension.times().map(StepLimitDescriber::times).orElse("")
-            + extension
-                .upTo()
-                .map(most -> ", by " + most.words() + " in all at the most")
-                .orElse("")
-            + (sets ? ", with a reason." : ", with a new day and a reason."));
+            + extension.upTo().map(most -> ", by up to " + most.words() + " in total").orElse("")
+            + (sets ? ", giving a reason." : ", giving a new date and a reason."));
   }
 
   private static String times(int most) {
@@ -86,7 +83,8 @@ record StepLimitDescriber(FrameworkDisplayNames naming, Step step, UnaryOperator
       clauses.addStatement(
           limit.rule(),
           TOPIC,
-          "What is done late is marked and never refused. A plan for a later day takes a reason.");
+          "Late work is accepted and flagged. A reason must be given to plan it for a"
+              + " later date.");
     }
   }
 
@@ -100,7 +98,7 @@ record StepLimitDescriber(FrameworkDisplayNames naming, Step step, UnaryOperator
    */
   private static void addNoExtension(ClauseCollector clauses, TimeLimit limit) {
     if (isDeadline(limit)) {
-      clauses.addStatement(limit.rule(), TOPIC, "Nobody may extend it.");
+      clauses.addStatement(limit.rule(), TOPIC, "This deadline cannot be extended.");
     }
   }
 }

@@ -16,7 +16,7 @@ import org.candour.domain.rule.Sentence;
 /** Describes a step's outcomes and their effects, including silence and disagreement. */
 record StepOutcomeDescriber(
     FrameworkDisplayNames naming, ReviewType type, Step step, ClauseCollector clauses) {
-  private static final String OUTCOMES = "What can come of it";
+  private static final String OUTCOMES = "Outcomes";
 
   /** Returns a step's options, outcomes or answers. */
   static List<Option> of(Step step) {
@@ -35,7 +35,8 @@ record StepOutcomeDescriber(
           .addStatement(
               step.rule(),
               OUTCOMES,
-              "It goes only once a manager of the agency, who did not write it, has agreed.");
+              "Before it is sent, it must be approved by a manager in the agency who did"
+                  + " not write it.");
     }
     if (step instanceof Step.Decision decision) {
       decision(decision);
@@ -45,7 +46,7 @@ record StepOutcomeDescriber(
           .addStatement(
               step.rule(),
               OUTCOMES,
-              "The answer is one of these:",
+              "The possible responses are:",
               endorsement.outcomes().stream()
                   .map(endorsementOutcome -> outcome(endorsement, endorsementOutcome))
                   .toList());
@@ -56,7 +57,7 @@ record StepOutcomeDescriber(
           .addStatement(
               step.rule(),
               OUTCOMES,
-              "It is answered with one of these; silence is none of them:",
+              "One of these responses is required:",
               of(step).stream().map(option -> RuleDescription.of(option.label())).toList());
       involves((Step.Obligation) step);
     }
@@ -74,9 +75,9 @@ record StepOutcomeDescriber(
           .addStatement(
               step.rule(),
               OUTCOMES,
-              "An agency that answers "
+              "An agency that responds "
                   + Sentence.or(involving)
-                  + " is an involved agency from then on.");
+                  + " is then treated as involved in the case.");
     }
   }
 
@@ -85,24 +86,28 @@ record StepOutcomeDescriber(
       case WAITS ->
           clauses
               .forKey("silence means")
-              .addStatement(step.rule(), "No answer", "The answer is waited for, however long.");
+              .addStatement(
+                  step.rule(),
+                  "No response",
+                  "The review waits for a response, with no time limit.");
       case AGREES ->
           clauses
               .forKey("silence means")
               .addStatement(
-                  step.rule(), "No answer", "Whoever has not answered in time has agreed.");
+                  step.rule(), "No response", "No response by the deadline counts as agreement.");
       case REFUSES ->
           clauses
               .forKey("silence means")
               .addStatement(
-                  step.rule(), "No answer", "Whoever has not answered in time has refused.");
+                  step.rule(), "No response", "No response by the deadline counts as a refusal.");
       case NOT_SET ->
           clauses
               .forKey("silence means")
               .addNotSet(
                   step.rule(),
-                  "No answer",
-                  "What silence means is not set by this framework. The answer is waited for.");
+                  "No response",
+                  "The effect of no response is not set in the policy, so the review waits for"
+                      + " one.");
     }
     endorsement
         .returns()
@@ -113,23 +118,21 @@ record StepOutcomeDescriber(
                     .addStatement(
                         step.rule(),
                         OUTCOMES,
-                        "It can send the decision back "
+                        "The decision can be sent back "
                             + (times == 1 ? "once" : times + " times")
-                            + ". After that only another answer is open."));
+                            + ". After that, a different response must be given."));
   }
 
   private RuleDescription outcome(Step.Endorsement endorsement, EndorsementOutcome outcome) {
     return RuleDescription.of(
         FrameworkDisplayNames.quoted(outcome.label())
             + switch (outcome.effect()) {
-              case PASSES -> ": the decision stands and the review goes on";
-              case RETURNS -> ": it goes back, and whoever decided must decide again";
+              case PASSES -> ": the decision stands and the review continues";
+              case RETURNS -> ": the decision is sent back to be made again";
             }
             + ruledOut(endorsement, outcome)
             + instead(endorsement, outcome)
-            + (outcome.restStands()
-                ? "; only that decision and this answer are taken anew, and the rest stands"
-                : "")
+            + (outcome.restStands() ? "; only that decision and this response are repeated" : "")
             + sequel(outcome.sequel()));
   }
 
@@ -144,9 +147,7 @@ record StepOutcomeDescriber(
                     .map(otherOption -> FrameworkDisplayNames.quoted(otherOption.label()))
                     .findFirst()
                     .orElse(option))
-        .map(
-            option ->
-                "; " + option + " takes the place of what was decided, and counts from that day")
+        .map(option -> "; " + option + " replaces the original decision from that date")
         .orElse("");
   }
 
@@ -157,7 +158,7 @@ record StepOutcomeDescriber(
             .filter(option -> outcome.rulesOut().contains(option.id()))
             .map(option -> FrameworkDisplayNames.quoted(option.label()))
             .toList();
-    return options.isEmpty() ? "" : "; it may not be decided again as " + Sentence.or(options);
+    return options.isEmpty() ? "" : "; the new decision cannot be " + Sentence.or(options);
   }
 
   /** Describes the steps that an outcome reopens and whether it closes the review. */
@@ -169,8 +170,10 @@ record StepOutcomeDescriber(
                 .map(id -> FrameworkDisplayNames.step(type, id))
                 .map(FrameworkDisplayNames::quoted)
                 .toList());
-    return (sequel.reopens().isEmpty() ? "" : "; taken anew, with all that follows: " + again)
-        + (sequel.closes() ? "; it ends the review" : "");
+    return (sequel.reopens().isEmpty()
+            ? ""
+            : "; these steps and all that follow them are repeated: " + again)
+        + (sequel.closes() ? "; this ends the review" : "");
   }
 
   private void decision(Step.Decision decision) {
@@ -184,16 +187,14 @@ record StepOutcomeDescriber(
             .addStatement(
                 choice.rule().get(),
                 OUTCOMES,
-                "This may be chosen: " + description.says(),
+                "This option is available: " + description.says(),
                 description.parts());
       } else {
         plain.add(description);
       }
     }
     if (!plain.isEmpty()) {
-      clauses
-          .forKey("options")
-          .addStatement(step.rule(), OUTCOMES, "One of these is chosen:", plain);
+      clauses.forKey("options").addStatement(step.rule(), OUTCOMES, "The options are:", plain);
     }
     disagreement(decision);
   }
@@ -213,10 +214,7 @@ record StepOutcomeDescriber(
     if (ladder.isEmpty()) {
       clauses
           .forKey("if they disagree")
-          .addNotSet(
-              step.rule(),
-              "If they disagree",
-              "Where a disagreement goes is not set by this framework.");
+          .addNotSet(step.rule(), "Disagreements", "An escalation route is not set in the policy.");
       return;
     }
     EscalationPath escalationPath = ladder.get();
@@ -224,8 +222,8 @@ record StepOutcomeDescriber(
         .forKey("if they disagree")
         .addStatement(
             escalationPath.rule(),
-            "If they disagree",
-            "It goes the way of "
+            "Disagreements",
+            "The escalation route is "
                 + FrameworkDisplayNames.quoted(escalationPath.name())
                 + ". "
                 + EscalationChapterBuilder.introduction(escalationPath),

@@ -23,13 +23,12 @@ final class UnattachedRulesChapterBuilder {
     naming.framework().rules().values().stream()
         .filter(rule -> !already.contains(rule))
         .forEach(rule -> clauses.addStatement(rule, "", words(rule)));
-    return new PolicyChapter(
-        ID, "Rules that no step or body carries", clauses.at(), clauses.all(), List.of());
+    return new PolicyChapter(ID, "Other rules", clauses.at(), clauses.all(), List.of());
   }
 
   private static String words(Rule rule) {
     return rule.level() == Enforcement.INFORM
-        ? "This is kept for the reader. Nothing is worked out from it."
-        : "The framework states this and binds it to nothing, so nothing is worked out from it.";
+        ? "This rule is for information only."
+        : "This rule is not linked to a step or group, so it is not enforced.";
   }
 }

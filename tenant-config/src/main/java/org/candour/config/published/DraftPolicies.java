@@ -159,9 +159,9 @@ public final class DraftPolicies {
             "examples",
             "The example “"
                 + result.name()
-                + "” expects something else. "
+                + "” does not give the expected result. "
                 + plain.withDisplayNames(String.join(" ", result.differences())))
-        .withRemedy("Change the policy, or say in the example what you want now.");
+        .withRemedy("Change the policy, or update the example.");
   }
 
   /** Returns the text for publication, with its version, effective date and summary of changes. */

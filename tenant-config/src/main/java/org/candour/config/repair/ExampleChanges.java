@@ -20,13 +20,13 @@ public final class ExampleChanges {
           if (!before.containsKey(id)) {
             changes.add(title(example) + " is new.");
           } else if (!before.get(id).equals(example)) {
-            changes.add(title(example) + " is not what it was.");
+            changes.add(title(example) + " has changed.");
           }
         });
     before.forEach(
         (id, example) -> {
           if (!now.containsKey(id)) {
-            changes.add(title(example) + " was taken out.");
+            changes.add(title(example) + " was removed.");
           }
         });
     return List.copyOf(changes);
@@ -46,6 +46,6 @@ public final class ExampleChanges {
   private static String title(Object example) {
     return example instanceof Map<?, ?> keys && keys.get("name") instanceof String name
         ? "“" + name + "”"
-        : "An example without a title";
+        : "An untitled example";
   }
 }

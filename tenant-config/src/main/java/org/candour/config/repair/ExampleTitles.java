@@ -73,7 +73,7 @@ public final class ExampleTitles {
         .map(day -> "due by " + LondonTime.format(LocalDate.parse(day.group(1))))
         .sorted()
         .findFirst()
-        .orElse("another outcome");
+        .orElse("a different outcome");
   }
 
   /** Returns the edit that updates the title; empty if it is unchanged. */

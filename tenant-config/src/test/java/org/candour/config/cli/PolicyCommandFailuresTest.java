@@ -118,7 +118,7 @@ class PolicyCommandFailuresTest {
           {"says": "It is due earlier", "overdue": false, "cases": [{"reference": "FE-2"}]}]}
         """;
     assertEquals(PolicyCommand.FINE, tried(here(), "a.b.c"), said);
-    assertTrue(said.contains("It is due earlier, and is overdue by that: FE-1"), said);
+    assertTrue(said.contains("It is due earlier, making it overdue: FE-1"), said);
     assertTrue(said.contains("It is due earlier: FE-2"), said);
   }
 

@@ -48,7 +48,7 @@ class PolicyCommandTest {
     assertEquals(PolicyCommand.FINE, run("check", file("sound.yaml", text)), said);
     String wrong = file("wrong.yaml", text.replaceFirst("\nname: ", "\nnmae: "));
     assertEquals(PolicyCommand.AGAINST, run("check", wrong), said);
-    assertTrue(said.contains(wrong + ":5:1: “nmae” is not known"), said);
+    assertTrue(said.contains(wrong + ":5:1: “nmae” is not recognised"), said);
   }
 
   @Test

@@ -80,8 +80,8 @@ class FieldValidatorTest {
     assertEquals(List.of(), read.defects());
     assertEquals(
         List.of(
-            "More than half of the filled seats. Only members and their deputies count, each person"
-                + " once."),
+            "More than half of the filled seats. Only members and their deputies count,"
+                + " and each person counts once."),
         sentences(read.policy().orElseThrow(), FORUM));
     PolicySectionForm again =
         PolicySectionForm.of(EditablePolicy.of(changed).orElseThrow(), FORUM, "quorum");
@@ -108,7 +108,7 @@ class FieldValidatorTest {
     assertEquals(
         List.of(
             new PolicyFieldError(
-                field, "Enter an amount such as 5 working days, 24 hours or 6 months")),
+                field, "Enter a period such as 5 working days, 24 hours or 6 months")),
         limit.validate(limit.normalise(sent)));
   }
 

@@ -100,8 +100,8 @@ class FormErrorFormatterTest {
     FormErrorFormatter plain =
         FormErrorFormatter.of(draft, ParsedDraft.of(text.yaml(), UploadContext.unknown()));
     assertEquals(
-        "This names “Fenmoor Integrated Care Board”, which your policy does not have. Choose"
-            + " another, or add it.",
+        "This refers to “Fenmoor Integrated Care Board”, which is not in your policy."
+            + " Select another, or add it.",
         plain.line(draft.defects().get(0)));
     assertEquals(
         "Seats of Practice Panel: expected Fenmoor Police, but it is none.",

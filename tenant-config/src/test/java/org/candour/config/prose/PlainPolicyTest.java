@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@DisplayName("A policy in plain words")
+@DisplayName("A policy in plain English")
 class PlainPolicyTest {
   static Stream<Framework> frameworks() throws IOException {
     try (var in = PlainPolicyTest.class.getResourceAsStream("/every-key.yaml")) {
@@ -170,16 +170,15 @@ class PlainPolicyTest {
       assertStates(
           "kent",
           "body-rapid-review-group",
-          "KE-A-01. Who sits. It has 4 seats. Unless more is said, a seat has one place, takes no"
-              + " deputy, counts towards a quorum and has a vote:"
-              + " / Local authority: the Director of Integrated Children's Services (social work"
-              + " lead) (Kent County Council)"
-              + " / Police: the Detective Superintendent, Protecting Vulnerable People or the"
-              + " Detective Chief Inspector, Protecting Vulnerable People (Kent Police)"
-              + " / Health: the Designated Doctor or the Designated Nurse (NHS Kent and Medway"
-              + " Integrated Care Board)"
-              + " / Partnership Team Manager: the Partnership Team Manager; does not count towards"
-              + " a quorum; has no vote");
+          "KE-A-01. Membership. It has 4 membership positions. Unless stated otherwise, each position is"
+              + " held by one person, has no deputy, counts towards the quorum and has a"
+              + " vote: / Local authority: the Director of Integrated Children's Services"
+              + " (social work lead) (Kent County Council) / Police: the Detective"
+              + " Superintendent, Protecting Vulnerable People or the Detective Chief"
+              + " Inspector, Protecting Vulnerable People (Kent Police) / Health: the"
+              + " Designated Doctor or the Designated Nurse (NHS Kent and Medway Integrated"
+              + " Care Board) / Partnership Team Manager: the Partnership Team Manager; does"
+              + " not count towards the quorum; has no vote");
     }
 
     @Test
@@ -187,7 +186,7 @@ class PlainPolicyTest {
       assertStates(
           "stockport",
           "body-learning-and-improvement-panel",
-          "ST-B-01. Who chairs. The chair depends on the case. The first of these that"
+          "ST-B-01. Chair. The chair depends on the case. The first of these that"
               + " applies is used: / The Service Director, Children's Safeguarding and"
               + " Prevention chairs when this applies: The criteria for a Serious Case Review"
               + " are likely to be met / Otherwise the Head of Safeguarding chairs.");
@@ -202,7 +201,7 @@ class PlainPolicyTest {
       assertStates(
           "stockport",
           "review-case-referral-panel-decision",
-          "ST-I-01. If they disagree. Where a disagreement goes is not set by this framework.");
+          "ST-I-01. Disagreements. An escalation route is not set in the policy.");
     }
 
     @Test
@@ -210,12 +209,12 @@ class PlainPolicyTest {
       assertStates(
           "mk-together",
           "review-child-rapid-review-recommendation",
-          "MK-H-06. By when. It is due no later than 15 working days after the referral was"
+          "MK-H-06. Deadline. It is due no later than 15 working days after the referral was"
               + " received (counting days on which the office is closed).");
       assertStates(
           "mk-together",
           "review-child-rapid-review-recommendation",
-          "MK-H-06. By when. Nobody may extend it.");
+          "MK-H-06. Deadline. This deadline cannot be extended.");
     }
 
     @Test
@@ -223,8 +222,8 @@ class PlainPolicyTest {
       assertStates(
           "mk-together",
           "review-adult-rapid-review-recommendation",
-          "MK-H-09. By when. The Local Case Review Panel may extend it, with a new day and a"
-              + " reason.");
+          "MK-H-09. Deadline. The Local Case Review Panel may extend it, giving a new"
+              + " date and a reason.");
     }
 
     @Test
@@ -232,7 +231,7 @@ class PlainPolicyTest {
       assertStates(
           "kent",
           "review-rapid-review-agency-summaries",
-          "KE-H-03. By when. It is due no later than working day 10, where day 1 is: the"
+          "KE-H-03. Deadline. It is due no later than working day 10, where day 1 is: the"
               + " notification was received.");
     }
 
@@ -241,10 +240,10 @@ class PlainPolicyTest {
       assertStates(
           "mk-together",
           "review-adult-rapid-review-recommendation",
-          "MK-E-06. What can come of it. This may be chosen: “No further action” (counts"
-              + " as: no further action), only where none of these apply: / all of these (The"
-              + " person died; The person was known to be sleeping rough; Where it happened: “In"
-              + " Milton Keynes”)");
+          "MK-E-06. Outcomes. This option is available: “No further action” (counts as:"
+              + " no further action), only where none of these apply: / all of these (The"
+              + " person died; The person was known to be sleeping rough; Where it happened:"
+              + " “In Milton Keynes”)");
     }
 
     @Test
@@ -252,13 +251,13 @@ class PlainPolicyTest {
       assertStates(
           "mk-together",
           "review-child-rapid-review-scrutineer",
-          "MK-I-07. What can come of it. The answer is one of these: / “Agrees”: the decision"
-              + " stands and the review goes on / “Challenges”: it goes back, and whoever decided"
-              + " must decide again");
+          "MK-I-07. Outcomes. The possible responses are: / “Agrees”: the decision"
+              + " stands and the review continues / “Challenges”: the decision is sent back"
+              + " to be made again");
       assertStates(
           "mk-together",
           "review-child-rapid-review-scrutineer",
-          "MK-I-07. No answer. The answer is waited for, however long.");
+          "MK-I-07. No response. The review waits for a response, with no time limit.");
     }
 
     @Test
@@ -266,8 +265,8 @@ class PlainPolicyTest {
       assertStates(
           "mk-together",
           "review-child-rapid-review-scrutineer",
-          "MK-I-07. Comes after. It can begin once that decision has been made. It falls away with"
-              + " that decision.");
+          "MK-I-07. Order. This can start once that decision is made. If the decision"
+              + " is withdrawn, it is no longer needed.");
     }
 
     @Test
@@ -275,10 +274,11 @@ class PlainPolicyTest {
       assertStates(
           "mk-together",
           "review-child-rapid-review-tests",
-          "MK-E-04. Death of a looked-after child or a young care leaver. Regard is to be"
-              + " had to this. It is met when all of these apply: / The person died / any of"
-              + " these (The child was looked after; all of these (The person was a care leaver;"
-              + " The person was not yet 25 (under 25 on “Date of death”, by “Date of birth”)))");
+          "MK-E-04. Death of a looked-after child or a young care leaver. This should"
+              + " be considered. It is met when all of these apply: / The person died / any"
+              + " of these (The child was looked after; all of these (The person was a care"
+              + " leaver; The person was under 25 (under 25 on “Date of death”, by “Date of"
+              + " birth”)))");
     }
 
     @Test
@@ -313,7 +313,7 @@ class PlainPolicyTest {
                 List.of(PolicyChapter.of("x", "f # g | h", "", List.of()))));
     assertEquals(
         """
-        # The policy of A \\*b\\* \\[c\\](d) \\<e\\> in plain words
+        # The policy of A \\*b\\* \\[c\\](d) \\<e\\> in plain English
 
         ## f \\# g \\| h
 

@@ -104,7 +104,7 @@ public class CaseMigrationController {
           caller,
           1,
           Set.of(),
-          List.of(Reason.input("cases", "Tick the cases that are to go by this version.")));
+          List.of(Reason.input("cases", "Select the cases to move to this version.")));
     }
     List<String> chosen = formData.is("do", "move-all") ? List.of() : ticked;
     return OutcomePage.of(
@@ -163,7 +163,7 @@ public class CaseMigrationController {
     return pages.show(
         status,
         "casemigration/moves.vm",
-        Page.of(caller, MenuSection.POLICY, "Version " + version + " and the running cases")
+        Page.of(caller, MenuSection.POLICY, "Version " + version + " and live cases")
             .withBreadcrumbs(Link.to("Policy", base(caller) + "/policy"))
             .failing(!against.isEmpty()),
         CaseMigrationPage.of(
@@ -181,17 +181,21 @@ public class CaseMigrationController {
     return switch (view.stands()) {
       case IN_FORCE -> "";
       case WAITS ->
-          "Cases can go by it once it is approved and in force, which is to be on "
+          "Cases can be moved to this version once it is approved and in force. The"
+              + " proposed date is "
               + LondonTime.format(view.from())
               + ".";
       case SCHEDULED ->
-          "Cases can go by it from " + LondonTime.format(view.from()) + ", when it takes effect.";
+          "Cases can be moved to this version from "
+              + LondonTime.format(view.from())
+              + ", when it takes effect.";
       case REPLACED ->
           version
-              + " is no longer in force. Cases can go by version "
+              + " is no longer in force. Cases can be moved to version "
               + caller.framework().version()
               + ".";
-      case RETURNED, WITHDRAWN -> version + " will not take effect. No case can go by it.";
+      case RETURNED, WITHDRAWN ->
+          version + " will not take effect, so cases cannot be moved to it.";
     };
   }
 }

@@ -114,22 +114,19 @@ public record CaseMigrationPage(
     long all = move.waiting() + move.moved() + move.refused() + move.stopped();
     boolean running = move.waiting() > 0;
     String begun =
-        " " + move.by() + " began this on " + new AtInstant(move.startedAt()).words() + ".";
+        " " + move.by() + " started the move on " + new AtInstant(move.startedAt()).words() + ".";
     long others = move.refused() - move.staying().size();
     return new Progress(
         running,
         (running
-                ? move.moved()
-                    + " of "
-                    + DryRunChangeLine.cases(all)
-                    + " go by this version so far."
+                ? move.moved() + " of " + DryRunChangeLine.cases(all) + " moved so far."
                 : DryRunChangeLine.cases(move.moved())
                     + (move.moved() == 1 ? " was" : " were")
                     + " moved to this version."
                     + (move.stopped() > 0
-                        ? " It was stopped before "
+                        ? " The move was stopped with "
                             + DryRunChangeLine.cases(move.stopped())
-                            + " had their turn."
+                            + " remaining."
                         : ""))
             + begun,
         all == 0 ? 100 : (int) (100 * (all - move.waiting()) / all),
@@ -141,8 +138,10 @@ public record CaseMigrationPage(
             .toList(),
         others > 0
             ? DryRunChangeLine.cases(others)
-                + " that you cannot open "
-                + (others == 1 ? "stays on its version too." : "stay on their version too.")
+                + " that you cannot see "
+                + (others == 1
+                    ? "also stays on its current version."
+                    : "also stay on their current version.")
             : "");
   }
 }

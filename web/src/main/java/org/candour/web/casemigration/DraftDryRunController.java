@@ -60,7 +60,7 @@ public class DraftDryRunController {
     String base = Urls.of("p", partnership);
     return pages.show(
         "casemigration/draft.vm",
-        Page.of(caller, MenuSection.POLICY, "The draft and the running cases")
+        Page.of(caller, MenuSection.POLICY, "Effect of the draft on live cases")
             .withBreadcrumbs(Link.to("Draft", draftUrl())),
         new DraftDryRunPage(
             draft.draft().title(),

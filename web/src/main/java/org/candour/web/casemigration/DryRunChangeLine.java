@@ -41,7 +41,7 @@ public record DryRunChangeLine(
                     .map(triedCase -> line(triedCase, base)),
                 changeView.unnamed().stream().map(DryRunChangeLine::unnamed))
             .toList(),
-        more > 0 ? "And " + more + " more. All are in the list below." : "");
+        more > 0 ? "And " + more + " more. They are all listed below." : "");
   }
 
   /** Formats a number of cases. */
@@ -58,14 +58,12 @@ public record DryRunChangeLine(
 
   private static CaseLine unnamed(DryRunView.Unnamed unnamed) {
     return new CaseLine(
-        cases(unnamed.cases()) + " that you cannot open", "", days(unnamed.from(), unnamed.to()));
+        cases(unnamed.cases()) + " that you cannot see", "", days(unnamed.from(), unnamed.to()));
   }
 
   private static String days(Optional<LocalDate> then, Optional<LocalDate> since) {
     String from = then.map(LondonTime::format).orElse("");
     String to = since.map(LondonTime::format).orElse("");
-    return from.isEmpty()
-        ? to
-        : to.isEmpty() ? "was due by " + from : from + ", from then on " + to;
+    return from.isEmpty() ? to : to.isEmpty() ? "was due by " + from : from + ", changing to " + to;
   }
 }

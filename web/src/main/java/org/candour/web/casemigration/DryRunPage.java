@@ -58,36 +58,38 @@ public record DryRunPage(
     String by = " by " + view.by() + " on " + new AtInstant(view.startedAt()).words() + ".";
     return switch (view.state()) {
       case RUNNING ->
-          "Tried on " + view.done() + " of " + DryRunChangeLine.cases(view.cases()) + ".";
-      case DONE -> "Tried on " + all(view.done()) + by;
+          "Checked against " + view.done() + " of " + DryRunChangeLine.cases(view.cases()) + ".";
+      case DONE -> "Checked against " + all(view.done()) + by;
       case STOPPED ->
           "Stopped after "
               + view.done()
               + " of "
               + DryRunChangeLine.cases(view.cases())
-              + ", begun"
+              + ", started"
               + by;
     };
   }
 
   private static String all(int done) {
-    return done == 0 ? "no case, since none is running," : "all " + DryRunChangeLine.cases(done);
+    return done == 0 ? "no cases, because none are live," : "all " + DryRunChangeLine.cases(done);
   }
 
   private static List<String> counts(DryRunView view) {
     List<String> counts = new ArrayList<>();
     if (view.same() > 0) {
-      counts.add(DryRunChangeLine.cases(view.same()) + " would stand just as now.");
+      counts.add(DryRunChangeLine.cases(view.same()) + " would not change.");
     }
     if (view.there() > 0) {
       counts.add(
           DryRunChangeLine.cases(view.there())
-              + (view.there() == 1 ? " already goes by it." : " already go by it."));
+              + (view.there() == 1
+                  ? " already follows this version."
+                  : " already follow this version."));
     }
     if (view.others() > 0) {
       counts.add(
           DryRunChangeLine.cases(view.others())
-              + " that you cannot open would change too, or cannot go by it.");
+              + " that you cannot see would also change, or cannot be moved.");
     }
     return counts;
   }

@@ -27,7 +27,7 @@ public final class ApprovalResponseFormatter {
         entry.what() instanceof PolicyApproved
             ? " approved it on "
             : entry.what() instanceof PolicyReturned
-                ? " returned it to be changed on "
+                ? " returned it for changes on "
                 : " withdrew it on ";
     String says =
         names.getOrDefault(by, by)

@@ -77,12 +77,12 @@ public class DraftUndoHandler {
 
   private static UndoPage nothingToUndo(String home) {
     return UndoPage.refused(
-        "There is nothing to undo", List.of("The draft no longer has this change."), home);
+        "There is nothing to undo", List.of("This change is no longer in the draft."), home);
   }
 
   private static UndoPage refused(List<Reason> reasons, String home) {
     return UndoPage.refused(
-        "This could not be undone",
+        "This change could not be undone",
         reasons.stream()
             .map(why -> why.says() + why.remedy().map(r -> " " + r).orElse(""))
             .toList(),

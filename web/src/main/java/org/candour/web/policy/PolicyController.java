@@ -3,9 +3,12 @@ package org.candour.web.policy;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
@@ -45,14 +48,22 @@ public class PolicyController {
   @GET
   @RateLimited(RateLimit.POLICY)
   public Response show(
-      @PathParam("partnership") String partnership, @Context SecurityContext security) {
+      @PathParam("partnership") String partnership,
+      @QueryParam("section") @DefaultValue("") String section,
+      @QueryParam("q") @DefaultValue("") String query,
+      @Context SecurityContext security) {
     Caller caller = callers.requireCaller(partnership, security);
-    return pages.show(
-        "policy/policy.vm",
-        Page.of(caller, MenuSection.POLICY, PolicyPage.TITLE),
-        PolicyPage.of(PlainPolicy.of(caller.framework()), next(caller), warnings(caller))
-            .withLinks(actionLinks(caller), caller.runs() ? policyUrl(caller) + "/draft/part" : "")
-            .withUpdate(update(caller)));
+    PolicyReader.View view =
+        new PolicyReader(
+                caller,
+                PlainPolicy.of(caller.framework()),
+                policyUrl(caller),
+                caller.runs() ? policyUrl(caller) + "/draft/part" : "",
+                () -> new PolicyReader.Header(next(caller), actionLinks(caller), update(caller)),
+                () -> warnings(caller))
+            .open(Page.of(caller, MenuSection.POLICY, PolicyPage.TITLE), section, query)
+            .orElseThrow(NotFoundException::new);
+    return pages.show(view.template(), view.page(), view.model());
   }
 
   private String update(Caller caller) {
@@ -65,9 +76,9 @@ public class PolicyController {
    */
   private List<Link> actionLinks(Caller caller) {
     String policy = policyUrl(caller);
-    List<Link> doors = new ArrayList<>();
+    List<Link> links = new ArrayList<>();
     if (caller.runs()) {
-      doors.add(
+      links.add(
           new Link(
               casework
                   .drafts()
@@ -76,12 +87,13 @@ public class PolicyController {
                   .orElse("Change this policy"),
               policy + "/draft",
               true));
-      doors.add(
+      links.add(
           Link.to(
-              "Try it in a sandbox", Urls.of("p", caller.who().partnership().value(), "sandbox")));
+              "Try it in a practice area",
+              Urls.of("p", caller.who().partnership().value(), "sandbox")));
     }
-    doors.add(Link.to("Versions", policy + "/versions"));
-    return doors;
+    links.add(Link.to("Versions", policy + "/versions"));
+    return links;
   }
 
   private static String policyUrl(Caller caller) {
@@ -89,7 +101,7 @@ public class PolicyController {
   }
 
   private static String continueDraftLabel(DraftView draft) {
-    return "Go on with the draft ("
+    return "Continue the draft ("
         + draft.name(draft.newest())
         + ", "
         + LondonTime.format(LondonTime.dayOf(draft.newest().at()))

@@ -1,52 +1,43 @@
 package org.candour.web.policy;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
-import org.candour.config.prose.Glossary;
-import org.candour.config.prose.PlainPolicy;
-import org.candour.config.prose.PolicyChapter;
 import org.candour.config.prose.PolicyClause;
-import org.candour.config.prose.PolicyStatement;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Rule;
-import org.candour.domain.rule.RuleDescription;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
 import org.candour.web.common.RuleLink;
-import org.candour.web.common.Urls;
 
 /**
- * View model of a policy in plain language.
+ * View model of a policy's index page.
  *
- * @param next text about the version that takes effect later; empty if none is published
- * @param readings the rules that rely on an interpretation of the source document
- * @param warnings the checker's warnings
- * @param about details of the version itself
- * @param names the glossaries of the names used in the chapters
- * @param doors links to actions, such as editing it or listing its versions
- * @param change the base URL for editing its sentences; empty if the user may not
- * @param update the URL of the offer of a newer bundled version; empty when there is none
- * @param chapters the chapters, nested
+ * @param url the URL of this page, to which searches are sent
+ * @param groups the contents
+ * @param shortcuts the targets of links that name a rule or a section in their fragment
  */
 public record PolicyPage(
     int version,
-    String next,
-    List<RuleNote> readings,
-    List<WarningView> warnings,
-    List<GlossaryView> about,
-    List<ChapterView> chapters,
-    List<GlossaryView> names,
-    List<Link> doors,
-    String change,
-    String update) {
-  static final String TITLE = "Your policy in plain words";
+    String url,
+    PolicyReader.Header header,
+    List<Group> groups,
+    List<Shortcut> shortcuts) {
+  static final String TITLE = "Your policy";
+
+  /** A heading in the contents, with links to its topics. */
+  public record Group(String title, List<Link> links) {}
+
+  /**
+   * A link to a topic that is shown only when the URL's fragment is its anchor.
+   *
+   * @param text the rule, if the anchor is a rule's
+   */
+  public record Shortcut(String anchor, String text, String title, String href) {}
 
   /** A non-blocking warning about the document. */
   public record WarningView(String says, String mend, String where) {
@@ -68,26 +59,6 @@ public record PolicyPage(
                       text.breadcrumb(frameworkError.place().path())));
     }
   }
-
-  /** A glossary of names and settings. */
-  public record GlossaryView(String id, String title, List<TermView> terms) {}
-
-  /** A name or setting. The reading is empty if no interpretation was needed. */
-  public record TermView(String name, String means, String reading) {}
-
-  public record ChapterView(
-      String id, String title, List<ClauseView> clauses, List<ChapterView> chapters) {}
-
-  /** Statements and the rules that they are based on. */
-  public record ClauseView(List<StatementView> statements, List<RuleNote> rules) {}
-
-  /**
-   * One statement. Its topic is empty if it continues the previous one.
-   *
-   * @param spot the query string of its edit form's URL
-   */
-  public record StatementView(
-      String topic, String says, List<RuleDescription> parts, boolean silent, String spot) {}
 
   /**
    * A rule shown beside a statement.
@@ -113,57 +84,71 @@ public record PolicyPage(
         + LondonTime.format(next.inForceFrom())
         + ". "
         + Sentence.withFullStop(next.changes())
-        + " Cases and reviews that have begun stay on the version that they began under.";
+        + " Cases and reviews that have already started will stay on their current"
+        + " version.";
   }
 
-  /** Returns a copy with action links and the base URL for editing sentences. */
-  PolicyPage withLinks(List<Link> others, String part) {
+  static PolicyPage of(PolicyOutline outline, PolicyReader.Header header, int warnings) {
+    List<Link> checks = new ArrayList<>();
+    List<Shortcut> shortcuts = new ArrayList<>();
+    int assumptions = outline.policy().rulesToConfirm().size();
+    if (assumptions > 0) {
+      String href = outline.urlOf(PolicyReader.ASSUMPTIONS);
+      checks.add(Link.to("Assumptions to confirm (" + assumptions + ")", href));
+      shortcuts.add(new Shortcut(PolicyReader.ASSUMPTIONS, "", "Assumptions to confirm", href));
+    }
+    if (warnings > 0) {
+      String href = outline.urlOf(PolicyReader.WARNINGS);
+      checks.add(Link.to("Warnings (" + warnings + ")", href));
+      shortcuts.add(new Shortcut(PolicyReader.WARNINGS, "", "Warnings", href));
+    }
+    checks.add(Link.to("The whole policy, for printing", outline.urlOf(PolicyReader.WHOLE)));
+    outline
+        .topics()
+        .map(topic -> new Shortcut(topic.id(), "", topic.title(), outline.urlOf(topic.id())))
+        .forEach(shortcuts::add);
+    outline.policy().rules().forEach(rule -> shortcuts.add(shortcut(outline, rule)));
     return new PolicyPage(
-        version,
-        next,
-        readings,
-        warnings,
-        about,
-        chapters,
-        names,
-        List.copyOf(others),
-        part,
-        update);
+        outline.policy().version(), outline.url(), header, groups(outline, checks), shortcuts);
   }
 
-  /** The same with a link to the offer of a newer bundled version. */
-  PolicyPage withUpdate(String url) {
-    return new PolicyPage(
-        version, next, readings, warnings, about, chapters, names, doors, change, url);
+  private static List<Group> groups(PolicyOutline outline, List<Link> checks) {
+    List<Link> reviews = new ArrayList<>();
+    List<Link> bodies = new ArrayList<>();
+    List<Link> general = new ArrayList<>();
+    List<Link> reference = new ArrayList<>();
+    for (PolicyOutline.Topic topic : outline.childrenOf("")) {
+      if (topic.path().equals("bodies")) {
+        outline.childrenOf(topic.id()).forEach(body -> bodies.add(outline.link(body)));
+      } else if (topic.path().startsWith("reviews.")) {
+        reviews.add(outline.link(topic));
+      } else if (topic.terms().isEmpty()) {
+        general.add(outline.link(topic));
+      } else {
+        reference.add(outline.link(topic));
+      }
+    }
+    return Stream.of(
+            new Group("Types of review", reviews),
+            new Group("Boards, panels and groups", bodies),
+            new Group("General rules", general),
+            new Group("Reference", reference),
+            new Group("Check and print", checks))
+        .filter(group -> !group.links().isEmpty())
+        .toList();
   }
 
-  public static PolicyPage of(PlainPolicy policy, String next, List<WarningView> warnings) {
-    ChapterMapper writer = new ChapterMapper();
-    List<ChapterView> chapters = policy.chapters().stream().map(writer::chapter).toList();
-    List<GlossaryView> glossaries = policy.glossaries().stream().map(PolicyPage::glossary).toList();
-    return new PolicyPage(
-        policy.version(),
-        next,
-        policy.rulesToConfirm().stream().map(PolicyPage::note).toList(),
-        warnings,
-        glossaries.subList(0, 1),
-        chapters,
-        glossaries.subList(1, glossaries.size()),
-        List.of(),
-        "",
-        "");
+  private static Shortcut shortcut(PolicyOutline outline, Rule rule) {
+    String id = rule.id().value();
+    PolicyOutline.Topic topic = outline.topicOf(id);
+    return new Shortcut(
+        RuleLink.anchor(id),
+        rule.says() + " " + rule.cites().words() + " (rule " + id + ").",
+        topic.title(),
+        outline.urlOf(topic.id()) + RuleLink.to(id));
   }
 
-  private static GlossaryView glossary(Glossary glossary) {
-    return new GlossaryView(
-        glossary.id(),
-        glossary.title(),
-        glossary.terms().stream()
-            .map(term -> new TermView(term.name(), term.means(), term.reading().orElse("")))
-            .toList());
-  }
-
-  private static RuleNote note(Rule rule, String anchor) {
+  static RuleNote note(Rule rule, String anchor) {
     String id = rule.id().value();
     return new RuleNote(
         id,
@@ -189,48 +174,5 @@ public record PolicyPage(
       case REMIND -> "blue";
       case INFORM -> "grey";
     };
-  }
-
-  /** Maps the chapters in order, anchoring each rule at its first occurrence. */
-  private static final class ChapterMapper {
-    private final Set<String> placed = new HashSet<>();
-
-    ChapterView chapter(PolicyChapter chapter) {
-      return new ChapterView(
-          chapter.id(),
-          chapter.title(),
-          chapter.clauses().stream().map(this::clause).toList(),
-          chapter.chapters().stream().map(this::chapter).toList());
-    }
-
-    private ClauseView clause(PolicyClause clause) {
-      List<RuleNote> rules = new ArrayList<>();
-      rules.add(placed(clause.rule()));
-      clause.beside().forEach(rule -> rules.add(placed(rule)));
-      return new ClauseView(statements(clause.statements(), clause.rule().id().value()), rules);
-    }
-
-    private RuleNote placed(Rule rule) {
-      String id = rule.id().value();
-      return note(rule, placed.add(id) ? RuleLink.anchor(id) : "");
-    }
-
-    private static List<StatementView> statements(List<PolicyStatement> all, String rule) {
-      List<StatementView> views = new ArrayList<>();
-      String topic = "";
-      for (PolicyStatement policyStatement : all) {
-        String shown = policyStatement.topic().equals(topic) ? "" : policyStatement.topic();
-        String spot = "?at=" + Urls.encode(policyStatement.at()) + "&rule=" + Urls.encode(rule);
-        views.add(
-            new StatementView(
-                shown,
-                policyStatement.says(),
-                policyStatement.parts(),
-                policyStatement.silent(),
-                spot));
-        topic = policyStatement.topic();
-      }
-      return views;
-    }
   }
 }

@@ -53,13 +53,17 @@ public record UndoPage(
         List<Object> after = conflictingValues(now, texts.apply(revisionRow.revision()));
         if (!after.equals(before)) {
           String by = revisionRow.by().equals(who) ? "You" : now.name(revisionRow);
-          says.add(by + " changed the same again on " + LondonTime.format(revisionRow.at()) + ".");
+          says.add(
+              by
+                  + " changed the same section again on "
+                  + LondonTime.format(revisionRow.at())
+                  + ".");
         }
         before = after;
       }
     }
     return new UndoPage(
-        "This was changed again since",
+        "This has been changed again since",
         says.stream().distinct().toList(),
         draft,
         DraftRevisionToken.of(now.draft(), revision),
@@ -70,10 +74,10 @@ public record UndoPage(
                     new Row(
                         changedSentence.chapter(),
                         changedSentence.was().isEmpty()
-                            ? "It is not there."
+                            ? "Not in the draft."
                             : changedSentence.was(),
                         changedSentence.is().isEmpty()
-                            ? "It would be gone."
+                            ? "It would be removed."
                             : changedSentence.is()))
             .toList());
   }

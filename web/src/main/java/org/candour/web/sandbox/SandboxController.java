@@ -65,7 +65,7 @@ public class SandboxController {
     if (inside.isPresent()) {
       return pages.show(
           "sandbox/inside.vm",
-          Page.plain("Sandbox"),
+          Page.plain("Practice area"),
           SandboxControlsPage.of(inside.get(), Urls.of("p", partnership)));
     }
     return showLaunchPage(
@@ -76,7 +76,7 @@ public class SandboxController {
     return pages.show(
         status,
         "sandbox/outside.vm",
-        Page.of(caller, MenuSection.POLICY, "Try your policy in a sandbox")
+        Page.of(caller, MenuSection.POLICY, "Try your policy in a practice area")
             .failing(!wrong.isEmpty())
             .withBanner(done),
         SandboxLaunchPage.of(

@@ -43,7 +43,7 @@ class CaseMigrationPageTest {
             ErrorSummary.of(List.of()));
     return TestPageRenderer.page(
         "casemigration/moves.vm",
-        Page.of(SCENES.caller(), MenuSection.POLICY, "Version 3 and the running cases"),
+        Page.of(SCENES.caller(), MenuSection.POLICY, "Version 3 and live cases"),
         CaseMigrationPage.of(asked, trial, move));
   }
 
@@ -86,15 +86,15 @@ class CaseMigrationPageTest {
   @Test
   void offers_a_dry_run_first() {
     String html = page(true, "", Optional.empty(), Optional.empty());
-    assertTrue(html.contains("Try it on all running cases"), html);
-    assertFalse(html.contains("Let cases go by this version"), html);
+    assertTrue(html.contains("Check all live cases"), html);
+    assertFalse(html.contains("Move cases to this version"), html);
     assertFalse(page(false, "", Optional.empty(), Optional.empty()).contains("name=\"do\""));
   }
 
   @Test
   void shows_progress_and_offers_to_stop() {
     String html = page(true, "", Optional.of(trial(TrialRow.State.RUNNING)), Optional.empty());
-    assertTrue(html.contains("Tried on 30 of 90 cases."), html);
+    assertTrue(html.contains("Checked against 30 of 90 cases."), html);
     assertTrue(html.contains("value=\"33\""), html);
     assertTrue(html.contains("value=\"stop-trying\""), html);
   }
@@ -105,14 +105,14 @@ class CaseMigrationPageTest {
     String html = page(true, "", Optional.of(found), Optional.empty());
     assertTrue(
         html.contains(
-            "60 cases: “Return &lt;what&gt; you hold” is due 1 working day earlier, and is overdue"
-                + " by that"),
+            "60 cases: “Return &lt;what&gt; you hold” is due 1 working day earlier,"
+                + " making it overdue"),
         html);
-    assertTrue(html.contains("10 June 2026, from then on 9 June 2026"), html);
+    assertTrue(html.contains("10 June 2026, changing to 9 June 2026"), html);
     assertTrue(html.contains("And 40 more."), html);
     assertTrue(html.contains("href=\"/p/kent/cases/T-1\""), html);
-    assertTrue(html.contains("4 cases that you cannot open would change too"), html);
-    assertTrue(html.contains("1 case already goes by it."), html);
+    assertTrue(html.contains("4 cases that you cannot see would also change"), html);
+    assertTrue(html.contains("1 case already follows this version."), html);
     assertTrue(html.contains("Move 62 cases"), html);
     assertTrue(html.contains("cases?page=2"), html);
     assertEquals(1, html.split("value=\"T-[0-9]+\" checked", -1).length - 1);
@@ -138,8 +138,8 @@ class CaseMigrationPageTest {
     DryRunView found = trial(TrialRow.State.DONE, all);
     String html = page(false, "", Optional.of(found), Optional.empty());
     assertTrue(html.contains("4 cases: “Return"), html);
-    assertTrue(html.contains("<li>3 cases that you cannot open"), html);
-    assertTrue(html.contains("10 June 2026, from then on 11 June 2026"), html);
+    assertTrue(html.contains("<li>3 cases that you cannot see"), html);
+    assertTrue(html.contains("10 June 2026, changing to 11 June 2026"), html);
   }
 
   @Test
@@ -148,7 +148,7 @@ class CaseMigrationPageTest {
         DryRunPage.of(trial(TrialRow.State.DONE, change(CaseDifference.Kind.LATER, 3)), "/p/kent");
     String html = draft(true, found);
     assertTrue(html.contains("3 cases: “Return &lt;what&gt; you hold” is due"), html);
-    assertTrue(html.contains("The draft was changed after this."), html);
+    assertTrue(html.contains("The draft has changed since this check."), html);
     assertTrue(html.contains("value=\"try\""), html);
     assertTrue(draft(false, found).contains("href=\"/p/kent/policy/draft/checks\""));
     assertFalse(draft(false, found).contains("value=\"try\""));
@@ -157,7 +157,7 @@ class CaseMigrationPageTest {
   private static String draft(boolean valid, DryRunPage trial) {
     return TestPageRenderer.page(
         "casemigration/draft.vm",
-        Page.of(SCENES.caller(), MenuSection.POLICY, "The draft and the running cases"),
+        Page.of(SCENES.caller(), MenuSection.POLICY, "Effect of the draft on live cases"),
         new DraftDryRunController.DraftDryRunPage(
             "Quorum", "/p/kent/policy/draft", true, true, valid, trial));
   }
@@ -184,9 +184,9 @@ class CaseMigrationPageTest {
             List.of(new CaseMigrationView.Stays("T-5", "It waits.")));
     DryRunView found = trial(TrialRow.State.DONE, change(CaseDifference.Kind.LATER, 2));
     String html = page(true, "", Optional.of(found), Optional.of(half));
-    assertTrue(html.contains("4 of 11 cases go by this version so far."), html);
+    assertTrue(html.contains("4 of 11 cases moved so far."), html);
     assertTrue(html.contains("T-5</a>. It waits."), html);
-    assertTrue(html.contains("1 case that you cannot open"), html);
+    assertTrue(html.contains("1 case that you cannot see"), html);
     assertFalse(html.contains("value=\"move-all\""), html);
   }
 

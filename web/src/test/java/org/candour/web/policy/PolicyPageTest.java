@@ -1,144 +1,224 @@
 package org.candour.web.policy;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.LocalDate;
-import java.util.HashSet;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.candour.application.request.Caller;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.FrameworkReader;
 import org.candour.config.UploadContext;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
+import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.RuleLink;
+import org.candour.web.policy.PolicyListPage.Item;
 import org.candour.web.policy.PolicyPage.WarningView;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The page of the policy")
+@DisplayName("The policy pages")
 class PolicyPageTest {
+  private static final String URL = "/p/any/policy";
   private static final Pattern ID = Pattern.compile(" id=\"([^\"]+)\"");
-  private static final Pattern HERE = Pattern.compile(" href=\"#([^\"]+)\"");
+  private static final Pattern SECTION = Pattern.compile("\\?section=([^\"#]+)\"");
+  private static final Pattern DEEP_LINK = Pattern.compile("\\?section=([^\"#]+#[^\"]+)\"");
+  private static final Map<PartnershipId, Framework> FRAMEWORKS = BundledFrameworks.all();
+  private static final Framework MK = FRAMEWORKS.get(new PartnershipId("mk-together"));
+  private static final Caller CALLER = CasePageFixture.all().findFirst().orElseThrow().caller();
 
   static Stream<Framework> frameworks() {
-    return BundledFrameworks.all().values().stream();
-  }
-
-  private static String page(Framework framework) {
-    return page(framework, "");
-  }
-
-  private static String page(Framework framework, String next) {
-    CasePageFixture scene =
-        CasePageFixture.all().filter(s -> s.framework.equals(framework)).findFirst().orElseThrow();
-    return TestPageRenderer.page(
-        "policy/policy.vm",
-        Page.of(scene.caller(), MenuSection.POLICY, PolicyPage.TITLE),
-        PolicyPage.of(PlainPolicy.of(framework), next, WARNINGS));
-  }
-
-  private static final List<WarningView> WARNINGS =
-      BundledFrameworks.partnerships().stream()
-          .flatMap(partnership -> warnings(partnership).stream())
-          .toList();
-
-  private static List<WarningView> warnings(PartnershipId partnership) {
-    byte[] text = BundledFrameworks.text(partnership);
-    UploadContext posted = UploadContext.to(partnership, LocalDate.of(2099, 1, 1));
-    return WarningView.all(
-        new String(text, StandardCharsets.UTF_8),
-        new FrameworkReader().read(text, posted).warnings());
+    return FRAMEWORKS.values().stream();
   }
 
   @ParameterizedTest
   @MethodSource("frameworks")
-  void shows_the_validation_warnings(Framework framework) {
-    assertFalse(WARNINGS.isEmpty());
-    String html = page(framework);
-    assertTrue(html.contains("To look at in your document"));
-    String text = html.replace("&#39;", "'");
-    WARNINGS.forEach(w -> assertTrue(text.contains(w.says()), w.says()));
-  }
+  void lead_from_the_index_to_every_rule_on_short_pages(Framework framework) {
+    Map<String, String> pages = crawl(reader(framework));
+    String topics =
+        String.join(
+            "", pages.values().stream().filter(html -> html.contains("app-clause")).toList());
 
-  @ParameterizedTest
-  @MethodSource("frameworks")
-  void says_from_when_another_version_applies_and_what_changes(Framework framework) {
-    String next = PolicyPage.next(framework);
-    assertTrue(next.startsWith("Version " + framework.version() + " takes effect on "), next);
-    assertTrue(page(framework, next).contains("stay on the version that they began under"));
-    assertFalse(page(framework).contains("takes effect on"));
-  }
-
-  private static Set<String> found(Pattern what, String html) {
-    Set<String> all = new TreeSet<>();
-    Matcher m = what.matcher(html);
-    while (m.find()) {
-      all.add(m.group(1));
+    for (Rule rule : framework.rules().values()) {
+      assertThat(topics.contains(rule.says())).as(rule.says()).isTrue();
+      assertThat(topics.contains(rule.cites().words())).as(rule.id().value()).isTrue();
+      rule.assumed().ifPresent(note -> assertThat(topics.contains(note)).as(note).isTrue());
     }
-    return all;
+    pages.forEach(
+        (section, html) -> {
+          assertThat(found(ID, html)).as(section).doesNotHaveDuplicates();
+          assertThat(html.split("class=\"app-clause\"", -1)).as(section).hasSizeLessThan(25);
+          for (String link : found(DEEP_LINK, html)) {
+            String[] target = link.split("#", -1);
+            assertThat(pages.get(target[0])).as(link).contains(" id=\"" + target[1] + "\"");
+          }
+        });
   }
 
   @ParameterizedTest
   @MethodSource("frameworks")
-  void has_an_anchor_for_every_rule_and_no_dangling_links(Framework framework) {
-    String html = page(framework);
-    Set<String> ids = found(ID, html);
-    framework.rules().keySet().forEach(id -> assertTrue(ids.contains(RuleLink.anchor(id)), id));
-    Set<String> lost = found(HERE, html);
-    lost.removeAll(ids);
-    assertEquals(Set.of(), lost);
-  }
+  void keep_every_anchor_of_the_whole_policy_on_the_index(Framework framework) {
+    PolicyReader reader = reader(framework);
+    List<String> whole = found(ID, html(reader, PolicyReader.WHOLE, ""));
 
-  @ParameterizedTest
-  @MethodSource("frameworks")
-  void has_no_id_twice(Framework framework) {
-    Set<String> seen = new HashSet<>();
-    Matcher ids = ID.matcher(page(framework));
-    while (ids.find()) {
-      assertTrue(seen.add(ids.group(1)), ids.group(1));
-    }
-  }
-
-  @ParameterizedTest
-  @MethodSource("frameworks")
-  void shows_the_text_source_and_level_of_every_rule(Framework framework) throws IOException {
-    String html = page(framework).replace("&#39;", "'").replace("&quot;", "\"");
-    Files.writeString(
-        Path.of("target", "policy-" + framework.partnership().value() + ".html"), html);
-    framework
-        .rules()
-        .values()
-        .forEach(
-            rule -> {
-              assertTrue(html.contains(rule.says()), rule.says());
-              assertTrue(html.contains(rule.cites().words()), rule.cites().words());
-              rule.assumed().ifPresent(reading -> assertTrue(html.contains(reading), reading));
-            });
+    assertThat(whole)
+        .doesNotHaveDuplicates()
+        .containsAll(framework.rules().keySet().stream().map(RuleLink::anchor).toList());
+    assertThat(found(ID, html(reader, "", ""))).containsAll(whole);
   }
 
   @Test
-  void leads_to_a_rule_from_where_it_is_shown() {
-    CasePageFixture scene = CasePageFixture.all().findFirst().orElseThrow();
-    Page page = Page.of(scene.caller(), MenuSection.CASES, "Case");
-    assertTrue(page.policy().startsWith("/p/"), page.policy());
-    assertFalse(Page.plain("Problem").policy().startsWith("/"));
+  void list_the_steps_of_a_review_with_their_deadlines() {
+    PolicyReader.View view = open(reader(MK), "review-child-rapid-review", "");
+
+    assertThat(((PolicyTopicPage) view.model()).children())
+        .filteredOn(child -> child.href().endsWith("-agency-information"))
+        .singleElement()
+        .satisfies(step -> assertThat(step.summary()).contains("10 working days"));
+  }
+
+  @Test
+  void lead_from_a_step_to_its_review_and_neighbours() {
+    PolicyReader.View view = open(reader(MK), "review-child-rapid-review-referral", "");
+    PolicyTopicPage page = (PolicyTopicPage) view.model();
+
+    assertThat(page.previous())
+        .extracting(Link::href)
+        .containsExactly(URL + "?section=review-child-rapid-review-tests");
+    assertThat(page.next())
+        .extracting(Link::href)
+        .containsExactly(URL + "?section=review-child-rapid-review-referral-form");
+    assertThat(html(reader(MK), "review-child-rapid-review-referral", ""))
+        .contains("?section=review-child-rapid-review\"");
+  }
+
+  @Test
+  void find_words_that_are_split_between_a_title_and_a_sentence() {
+    assertThat(search("QUORUM of the Review Group?").get(0).href())
+        .startsWith(URL + "?section=body-review-group#rule-");
+  }
+
+  @Test
+  void find_a_rule_by_its_number() {
+    assertThat(search("mk-h-06"))
+        .extracting(Item::href)
+        .containsExactly(URL + "?section=review-child-rapid-review-recommendation#rule-MK-H-06");
+  }
+
+  @Test
+  void limit_a_broad_search() {
+    assertThat(search("the")).hasSize(20);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"<script>zebra", "(((", "quorum zebra"})
+  void say_when_nothing_matches_without_echoing_markup(String query) {
+    assertThat(html(reader(MK), "", query))
+        .contains("No sections match")
+        .doesNotContain("<script>zebra");
+    assertThat(open(reader(MK), "", query).page().title()).doesNotContain(query);
+  }
+
+  @Test
+  void have_no_page_for_an_unknown_section() {
+    assertThat(reader(MK).open(Page.plain("Policy"), "missing", "")).isEmpty();
+  }
+
+  @Test
+  void show_the_validation_warnings() {
+    PartnershipId dudley = new PartnershipId("dudley");
+    byte[] text = BundledFrameworks.text(dudley);
+    List<WarningView> warnings =
+        WarningView.all(
+            new String(text, StandardCharsets.UTF_8),
+            new FrameworkReader()
+                .read(text, UploadContext.to(dudley, LocalDate.of(2099, 1, 1)))
+                .warnings());
+    PolicyReader reader = reader(FRAMEWORKS.get(dudley), "", warnings);
+
+    assertThat(warnings).isNotEmpty();
+    assertThat(found(SECTION, html(reader, "", ""))).contains(PolicyReader.WARNINGS);
+    assertThat(html(reader, PolicyReader.WARNINGS, ""))
+        .contains(warnings.stream().map(WarningView::says).toList());
+  }
+
+  @Test
+  void say_when_the_next_version_takes_effect() {
+    assertThat(html(reader(MK, PolicyPage.next(MK), List.of()), "", ""))
+        .contains("Version " + MK.version() + " takes effect on ");
+    assertThat(html(reader(MK), "", "")).doesNotContain("takes effect on");
+  }
+
+  @Test
+  void are_linked_only_from_pages_of_a_partnership() {
+    assertThat(Page.of(CALLER, MenuSection.CASES, "Case").policy()).startsWith("/p/");
+    assertThat(Page.plain("Problem").policy()).doesNotStartWith("/");
+  }
+
+  /** Returns every page that links lead to from the index, by section, except the print view. */
+  private static Map<String, String> crawl(PolicyReader reader) {
+    Map<String, String> pages = new HashMap<>();
+    Deque<String> queue = new ArrayDeque<>(List.of(""));
+    while (!queue.isEmpty()) {
+      String section = queue.remove();
+      if (!pages.containsKey(section) && !section.equals(PolicyReader.WHOLE)) {
+        String html = html(reader, section, "");
+        pages.put(section, html);
+        // Shortcuts are hidden, so a reader cannot follow them.
+        queue.addAll(found(SECTION, html.replaceAll("app-policy-shortcut.*", "")));
+      }
+    }
+    return pages;
+  }
+
+  private static List<Item> search(String query) {
+    return ((PolicyListPage) open(reader(MK), "", query).model()).items();
+  }
+
+  private static PolicyReader reader(Framework framework) {
+    return reader(framework, "", List.of());
+  }
+
+  private static PolicyReader reader(Framework framework, String next, List<WarningView> warnings) {
+    return new PolicyReader(
+        CALLER,
+        PlainPolicy.of(framework),
+        URL,
+        "",
+        () -> new PolicyReader.Header(next, List.of(), ""),
+        () -> warnings);
+  }
+
+  private static PolicyReader.View open(PolicyReader reader, String section, String query) {
+    return reader
+        .open(Page.of(CALLER, MenuSection.POLICY, PolicyPage.TITLE), section, query)
+        .orElseThrow();
+  }
+
+  private static String html(PolicyReader reader, String section, String query) {
+    PolicyReader.View view = open(reader, section, query);
+    return TestPageRenderer.page(view.template(), view.page(), view.model())
+        .replace("&#39;", "'")
+        .replace("&quot;", "\"");
+  }
+
+  private static List<String> found(Pattern pattern, String html) {
+    return pattern.matcher(html).results().map(match -> match.group(1)).toList();
   }
 }

@@ -68,15 +68,15 @@ class UndoPageTest {
     UndoPage page = UndoPage.conflict(now, 2, ANN, "/p/f/policy/draft", UndoPageTest::text);
     assertEquals(
         List.of(
-            "Ben Ali changed the same again on 14 January 2026 at 10am.",
-            "You changed the same again on 14 January 2026 at 10am."),
+            "Ben Ali changed the same section again on 14 January 2026 at 10am.",
+            "You changed the same section again on 14 January 2026 at 10am."),
         page.says());
     assertEquals(1, page.changes().size(), page::toString);
     assertTrue(page.changes().get(0).newest().contains("34 days"), page::toString);
     assertTrue(page.changes().get(0).mine().contains("31 days"), page::toString);
     String html = html(page);
     assertTrue(html.contains("name=\"upTo\" value=\"4\""), html);
-    assertTrue(html.contains("Keep it as it is now"), html);
+    assertTrue(html.contains("Keep the draft as it is"), html);
   }
 
   @Test

@@ -69,8 +69,7 @@ record ComparablePolicyTexts(Casework casework, Caller caller) {
 
   private static Link choice(TemplateView templateView) {
     return Link.to(
-        (templateView.begun() ? "The template that it began with: " : "Template: ")
-            + templateView.name(),
+        (templateView.begun() ? "The original template: " : "Template: ") + templateView.name(),
         templateView.id());
   }
 }

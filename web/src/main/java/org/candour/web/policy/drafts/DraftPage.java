@@ -81,7 +81,7 @@ public record DraftPage(
                 draftView -> ApprovalResponseFormatter.all(draftView.returned(), draftView.names()))
             .orElse(List.of()),
         open.map(draftView -> behind(draftView, versions)).orElse(List.of()),
-        open.filter(DraftView::newer).isPresent() ? "Bring it up to date" : "Take them out",
+        open.filter(DraftView::newer).isPresent() ? "Update the draft" : "Remove those changes",
         open.flatMap(DraftView::following).map(version -> Integer.toString(version)).orElse(""),
         caller.runs(),
         open.map(DraftPage::saves).orElse(List.of()),
@@ -122,8 +122,8 @@ public record DraftPage(
       behind.add(
           "Version "
               + draft.draft().basedOn()
-              + ", from which this draft was made, was withdrawn. Its changes are still in the"
-              + " draft, and whoever approves it will see them.");
+              + ", which this draft is based on, was withdrawn. Its changes are still in the"
+              + " draft, and the approver will see them.");
     }
     if (draft.newer()) {
       behind.add(
@@ -144,7 +144,9 @@ public record DraftPage(
         + " effect on "
         + LondonTime.format(following.from())
         + ". Its changes are not in this draft."
-        + (ahead ? " If yours is to hold before that day, leave it so." : "");
+        + (ahead
+            ? " If your draft will take effect before that date, you do not need to update" + " it."
+            : "");
   }
 
   private static Link version(VersionView versionView) {
@@ -177,8 +179,8 @@ public record DraftPage(
 
   private static String describe(RevisionRow revisionRow) {
     return switch (revisionRow.kind()) {
-      case UNDONE -> "An earlier change undone";
-      case UPDATED -> "Brought in line with the published versions";
+      case UNDONE -> "Earlier change undone";
+      case UPDATED -> "Updated to match the published versions";
       default ->
           revisionRow.changes().isEmpty()
               ? "The text or its examples changed"

@@ -314,7 +314,7 @@ public class DraftTextController {
     return pages.show(
         status,
         "policy/drafts/text.vm",
-        PolicyUrls.belowDraft(caller, "Draft as text").failing(failing),
+        PolicyUrls.belowDraft(caller, "Edit the draft as text").failing(failing),
         page);
   }
 }

@@ -41,7 +41,7 @@ public class PolicyCompareController {
     ComparablePolicyTexts.Text newer = texts.of(to).orElseThrow(NotFoundException::new);
     return pages.show(
         "policy/drafts/compare.vm",
-        PolicyUrls.belowVersions(caller, "Versions compared"),
+        PolicyUrls.belowVersions(caller, "Compare versions"),
         VersionsComparedPage.of(
             caller,
             older,

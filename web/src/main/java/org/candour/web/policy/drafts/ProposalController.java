@@ -67,7 +67,7 @@ public class ProposalController {
           caller,
           "",
           formData,
-          List.of(FieldError.input("answer", "Choose whether you approve it or return it")));
+          List.of(FieldError.input("answer", "Select whether to approve or return this version")));
     }
     PolicyVersionCommand command =
         approves

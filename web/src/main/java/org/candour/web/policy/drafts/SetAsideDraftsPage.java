@@ -14,7 +14,7 @@ import org.candour.domain.time.LondonTime;
  */
 public record SetAsideDraftsPage(
     String title, String action, boolean runs, boolean open, List<Row> drafts, List<Row> left) {
-  static final String TITLE = "Drafts that were set aside";
+  static final String TITLE = "Drafts set aside";
 
   /**
    * One draft.

@@ -104,9 +104,9 @@ public class SubmitDraftController {
           FieldError.input(
               SubmitDraftPage.CHECKS,
               (written == 1
-                      ? "One thing in the draft keeps"
-                      : written + " things in the draft keep")
-                  + " it from being sent. Mend what is wrong first"));
+                      ? "One error in the draft prevents"
+                      : written + " errors in the draft prevent")
+                  + " it from being sent. Fix this first"));
     }
     reasons.stream()
         .filter(reason -> !concernsText(reason))
@@ -129,21 +129,21 @@ public class SubmitDraftController {
   private List<FieldError> validate(FormData formData, DateInput from) {
     List<FieldError> wrong = new ArrayList<>();
     if (from.wrong().isPresent()) {
-      wrong.add(FieldError.input("from", "The day " + from.wrong().get()));
+      wrong.add(FieldError.input("from", "The date " + from.wrong().get()));
     } else if (from.when().isEmpty()) {
-      wrong.add(FieldError.input("from", "Give the day from which it is to hold"));
+      wrong.add(FieldError.input("from", "Enter the date it takes effect"));
     } else if (from.when()
         .get()
         .day()
         .isAfter(LondonTime.dayOf(casework.now()).plusYears(MAX_YEARS_AHEAD))) {
       wrong.add(
-          FieldError.input("from", "The day must be within the next 2 years. Check the year"));
+          FieldError.input("from", "The date must be within the next 2 years. Check the year"));
     }
     String summary = formData.text("summary");
     if (summary.isEmpty()) {
-      wrong.add(FieldError.input("summary", "Say what has changed"));
+      wrong.add(FieldError.input("summary", "Enter a summary of the changes"));
     } else if (summary.length() > MAX_SUMMARY_LENGTH) {
-      wrong.add(FieldError.input("summary", "What has changed must be shorter"));
+      wrong.add(FieldError.input("summary", "Shorten the summary of the changes"));
     }
     return wrong;
   }

@@ -90,11 +90,12 @@ public record SubmitDraftPage(
             .map(caller.framework().register()::postName)
             .toList();
     return posts.isEmpty()
-        ? "Somebody else of the business unit approves it" + named(left)
-        : "The " + Sentence.or(posts) + " approves it" + named(left);
+        ? "Another member of the business unit must approve it" + named(left)
+        : "The " + Sentence.or(posts) + " must approve it" + named(left);
   }
 
   private static String named(List<String> left) {
-    return (left.isEmpty() ? "" : ": " + Sentence.or(left)) + ". Nobody approves what they wrote.";
+    return (left.isEmpty() ? "" : ": " + Sentence.or(left))
+        + ". Authors cannot approve their own changes.";
   }
 }

@@ -30,10 +30,11 @@ record UploadedPolicyText(String text, Optional<Integer> revision, List<FieldErr
     if (file.tooLarge()) {
       return rejected(
           name + " is too large for a policy",
-          "A policy is plain text of at most 1 MB. Check that it is the right file.");
+          "A policy must be a plain text file of 1 MB or less. Check that you have"
+              + " chosen the right file.");
     }
     if (file.content().length() == 0) {
-      return rejected(name + " is empty", "Save it again, or choose another.");
+      return rejected(name + " is empty", "Save it again, or choose another file.");
     }
     Optional<NonTextFormat> other = SavedTextCleaner.detectNonTextFormat(file.content().array());
     if (other.isPresent()) {

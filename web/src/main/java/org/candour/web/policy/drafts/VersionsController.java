@@ -3,6 +3,7 @@ package org.candour.web.policy.drafts;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
@@ -30,6 +31,7 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
 import org.candour.web.policy.PolicyPage;
+import org.candour.web.policy.PolicyReader;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and shows the versions of a policy, and withdraws one that has not yet taken effect. */
@@ -62,19 +64,27 @@ public class VersionsController {
   @GET
   @Path("{version: \\d{1,6}}")
   @RateLimited(RateLimit.POLICY)
-  public Response show(@PathParam("version") int version, @Context SecurityContext security) {
+  public Response show(
+      @PathParam("version") int version,
+      @QueryParam("section") @DefaultValue("") String section,
+      @QueryParam("q") @DefaultValue("") String query,
+      @Context SecurityContext security) {
     Caller caller = callers.requireCaller(partnership, security);
     VersionView view = version(caller, version);
     String text = view.policy().orElseThrow(NotFoundException::new).text();
     ParsedDraft read =
         ParsedDraft.of(text, UploadContext.to(caller.who().partnership(), view.from()));
-    return pages.show(
-        "policy/policy.vm",
-        PolicyUrls.belowVersions(caller, "Version " + version),
-        PolicyPage.of(
-            read.policy().orElseThrow(NotFoundException::new),
-            view.stands().label() + ".",
-            PolicyPage.WarningView.all(text, read.warnings())));
+    PolicyReader.View shown =
+        new PolicyReader(
+                caller,
+                read.policy().orElseThrow(NotFoundException::new),
+                PolicyUrls.version(caller, version),
+                "",
+                () -> new PolicyReader.Header(view.stands().label() + ".", List.of(), ""),
+                () -> PolicyPage.WarningView.all(text, read.warnings()))
+            .open(PolicyUrls.belowVersions(caller, "Version " + version), section, query)
+            .orElseThrow(NotFoundException::new);
+    return pages.show(shown.template(), shown.page(), shown.model());
   }
 
   private VersionView version(Caller caller, int version) {

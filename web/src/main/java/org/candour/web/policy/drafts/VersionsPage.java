@@ -71,12 +71,12 @@ public record VersionsPage(
   /** Describes the origin of versions that were never sent for approval. */
   private static String origin(Caller caller, List<TemplateView> templates) {
     return SandboxId.isSandbox(caller.who().partnership())
-        ? "Copied from your policy for this sandbox"
+        ? "Copied from your policy for this practice area"
         : templates.stream()
             .filter(TemplateView::begun)
             .findFirst()
-            .map(templateView -> "Begun with the template “" + templateView.name() + "”")
-            .orElse("Shipped with the service");
+            .map(templateView -> "Created from the template “" + templateView.name() + "”")
+            .orElse("Supplied with the service");
   }
 
   private static Row row(
@@ -104,8 +104,8 @@ public record VersionsPage(
 
   private static String from(VersionView versionView) {
     return switch (versionView.stands()) {
-          case WITHDRAWN, RETURNED -> "Was to hold from ";
-          case WAITS -> "To hold from ";
+          case WITHDRAWN, RETURNED -> "Was due to take effect on ";
+          case WAITS -> "Takes effect on ";
           case SCHEDULED, IN_FORCE, REPLACED -> "From ";
         }
         + LondonTime.format(versionView.from());
@@ -139,7 +139,7 @@ public record VersionsPage(
                     versionView ->
                         versionView.version() == view.madeFrom()
                             && versionView.stands() == Status.WITHDRAWN)
-        ? ". It has the changes of version " + view.madeFrom() + " too"
+        ? ". It also includes the changes in version " + view.madeFrom()
         : "";
   }
 

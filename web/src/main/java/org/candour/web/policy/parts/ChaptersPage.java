@@ -53,8 +53,8 @@ public record ChaptersPage(
             .filter(defect -> SentenceView.within(defect.place().path(), chapter.at()))
             .count();
     List<String> notes = new ArrayList<>();
-    countPhrase(changed, "sentence differs", "sentences differ").ifPresent(notes::add);
-    countPhrase(wrong, "thing is wrong", "things are wrong").ifPresent(notes::add);
+    countPhrase(changed, "sentence changed", "sentences changed").ifPresent(notes::add);
+    countPhrase(wrong, "error", "errors").ifPresent(notes::add);
     return new ChapterLine(
         chapter.title(), draft.chaptersUrl() + "/" + chapter.id(), String.join(", ", notes));
   }

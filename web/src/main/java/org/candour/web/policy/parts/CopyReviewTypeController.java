@@ -59,10 +59,10 @@ public class CopyReviewTypeController {
     EditablePolicy text = saver.text(draft, DraftSaver.baseRevision(draft, formData));
     List<PolicyFieldError> wrong = new ArrayList<>();
     if (!text.layout().has("reviews." + formData.text(LIKE)) || formData.text(LIKE).isEmpty()) {
-      wrong.add(new PolicyFieldError(LIKE, "Choose the type of review that it is like"));
+      wrong.add(new PolicyFieldError(LIKE, "Select the type of review to copy"));
     }
     if (formData.text(NAME).isEmpty()) {
-      wrong.add(new PolicyFieldError(NAME, "Enter a name for it"));
+      wrong.add(new PolicyFieldError(NAME, "Enter a name for the new type of review"));
     }
     if (!wrong.isEmpty()) {
       return show(
@@ -109,8 +109,9 @@ public class CopyReviewTypeController {
             draft.chaptersUrl(),
             draft.revisionToken(draft.draft().draft().revision()),
             List.of(
-                maker.customField(LIKE, "radios", "Which one is it like?", reviews),
-                maker.customField(NAME, "text", "What is it called?", List.of())),
+                maker.customField(
+                    LIKE, "radios", "Which type of review do you want to copy?", reviews),
+                maker.customField(NAME, "text", "Name of the new type of review", List.of())),
             ErrorSummary.of(wrong));
     return pages.show(
         status,

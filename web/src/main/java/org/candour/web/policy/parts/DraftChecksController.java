@@ -70,9 +70,9 @@ public class DraftChecksController {
               FieldError.input(
                   "",
                   formData.is("mend", "instead")
-                      ? "Choose what takes its place"
-                      : "These examples cannot be mended so. Choose another answer, or change the"
-                          + " policy again.")));
+                      ? "Select a replacement"
+                      : "These examples cannot be fixed that way. Choose another option, or change"
+                          + " the policy again.")));
     }
     return saver.save(
         draft,
@@ -109,7 +109,7 @@ public class DraftChecksController {
     if (casework.versions().changesNothing(who, draft.draft())) {
       stops.add(
           Link.to(
-              "It says the same as your policy. Change a sentence first.", draft.chaptersUrl()));
+              "The draft is the same as your policy. Make a change first.", draft.chaptersUrl()));
     }
     List<VersionView> versions = casework.versions().all(who);
     versions.stream()
@@ -121,8 +121,7 @@ public class DraftChecksController {
                     Link.to(
                         "Version "
                             + versionView.version()
-                            + " is no longer in force, and it changes that one. Bring it up to"
-                            + " date.",
+                            + ", which this draft is based on, is no longer in force. Update the draft.",
                         draft.url())));
     versions.stream()
         .filter(versionView -> versionView.stands() == VersionView.Status.WAITS)
@@ -132,7 +131,7 @@ public class DraftChecksController {
                     Link.to(
                         "Version "
                             + versionView.version()
-                            + " waits for approval. Have it approved or returned first.",
+                            + " is awaiting approval. It must be approved or returned first.",
                         draft.proposalUrl(versionView.version()))));
     return stops;
   }
@@ -143,7 +142,7 @@ public class DraftChecksController {
     return pages.show(
         status,
         "policy/parts/checks.vm",
-        draft.page("What is wrong").failing(!wrong.isEmpty()),
+        draft.page("Check the draft").failing(!wrong.isEmpty()),
         DraftChecksPage.of(
             draft,
             blockers(draft),

@@ -113,10 +113,10 @@ public class DraftSaver {
                 lastEditor(draft, now, seen, clash.path())
                     + " changed this while you had it open. "
                     + (clash.newest().isEmpty()
-                        ? "It was taken out."
-                        : "It is now: “" + currentWording(policy, clash, plain) + "”.")
-                    + " What you entered is still here. Save it to have yours, or leave the page to"
-                    + " keep what it is now.")
+                        ? "It has been removed."
+                        : "It now says: “" + currentWording(policy, clash, plain) + "”.")
+                    + " Your entries are still in the form. Save to replace their change, or leave"
+                    + " this page to keep it.")
         .distinct()
         .map(says -> FieldError.input("", says))
         .toList();

@@ -165,7 +165,7 @@ public record ExampleGroup(
 
   private static ExampleGroup of(Results asked, FormErrorFormatter plain, BrokenExampleGroup lost) {
     int count = lost.examples().size();
-    String verb = count == 1 ? " speaks" : " speak";
+    String verb = count == 1 ? " refers" : " refer";
     Optional<EditablePolicy> text = EditablePolicy.of(asked.yaml());
     List<String> names =
         lost.examples().stream()
@@ -177,14 +177,14 @@ public record ExampleGroup(
     return new ExampleGroup(
         id(lost),
         amiss
-            ? (count == 0 ? "The examples cannot be read" : "An example is written wrongly")
+            ? (count == 0 ? "The examples cannot be read" : "An example contains an error")
             : lost.kind().equals("rule")
-                ? count(count) + verb + " for a rule that your policy no longer has"
+                ? count(count) + verb + " to a rule that is no longer in your policy"
                 : count(count)
                     + verb
-                    + " of “"
+                    + " to “"
                     + plain.value(lost.id())
-                    + "”, which your policy does not have",
+                    + "”, which is not in your policy",
         amiss
             ? lost.defects().stream()
                 .findFirst()
@@ -218,8 +218,8 @@ public record ExampleGroup(
             .toList();
     return new ExampleGroup(
         id(group),
-        count(count) + (count == 1 ? " comes" : " come") + " out otherwise than expected",
-        rule.map(otherRule -> "The rule that changed this is “" + otherRule.says() + "”")
+        count(count) + (count == 1 ? " does" : " do") + " not give the expected result",
+        rule.map(otherRule -> "This is caused by a change to the rule “" + otherRule.says() + "”")
             .or(() -> removedRuleNote(asked.draft(), group.rule()))
             .orElse(""),
         rule.flatMap(otherRule -> asked.text().ruleDefinitionPath(group.rule()))
@@ -257,9 +257,9 @@ public record ExampleGroup(
             .findFirst()
             .map(
                 exampleResult ->
-                    "makes them expect what comes out now, also where that is the opposite of"
-                        + " before. Their titles say so, such as: "
+                    "updates the examples to expect the new result, even if it is the opposite of"
+                        + " the old one. Their titles will show this, for example: "
                         + ExampleTitles.updatedTitle(exampleResult))
-            .orElse("makes them expect what comes out now. Their titles stay as they are.");
+            .orElse("updates the examples to expect the new result. Their titles will not change.");
   }
 }

@@ -123,7 +123,9 @@ public record PolicyFieldView(
           picks.add(
               0,
               new PolicyFormOption(
-                  chosen, chosen.equals("as it is") ? "As it is written now" : words(chosen), ""));
+                  chosen,
+                  chosen.equals("as it is") ? "Keep the current setting" : words(chosen),
+                  ""));
         }
       }
       return picks;

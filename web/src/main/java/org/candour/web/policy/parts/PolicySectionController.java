@@ -80,7 +80,7 @@ public class PolicySectionController {
       case LIST ->
           pages.show(
               "policy/parts/list.vm",
-              draft.page("Which of these?"),
+              draft.page("What do you want to change?"),
               SectionListPage.of(draft, spot));
       case TEXT_ONLY -> PageResponses.redirectTo(draft.url() + "/text");
       default ->

@@ -106,12 +106,14 @@ public record PolicySectionPage(
   /** The enforcement levels, with plain-language labels. */
   static final List<PolicyFormOption> LEVELS =
       List.of(
-          new PolicyFormOption("refuse", "It is refused", ""),
+          new PolicyFormOption("refuse", "The action is refused", ""),
           new PolicyFormOption(
-              "refuse unless a reason is given", "It is refused, unless a reason is given", ""),
-          new PolicyFormOption("warn", "It is let through and marked", ""),
-          new PolicyFormOption("remind", "People are reminded", ""),
-          new PolicyFormOption("inform", "Nothing: it is for information", ""));
+              "refuse unless a reason is given",
+              "The action is refused unless a reason is given",
+              ""),
+          new PolicyFormOption("warn", "The action is allowed but flagged", ""),
+          new PolicyFormOption("remind", "Reminders are sent", ""),
+          new PolicyFormOption("inform", "Nothing, because the rule is for information", ""));
 
   /** Whether the rule does not exist yet. */
   static boolean isNew(RuleForm rule) {

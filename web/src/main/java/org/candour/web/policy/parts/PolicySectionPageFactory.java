@@ -43,7 +43,7 @@ record PolicySectionPageFactory(
     }
     return sheet instanceof ConditionForm cases
         ? page(text, "In which cases?", seen, cases(cases), List.of())
-        : page(text, "Change some words", seen, word((NamedTextForm) sheet), List.of());
+        : page(text, "Change the wording", seen, word((NamedTextForm) sheet), List.of());
   }
 
   private PolicySectionPage part(EditablePolicy text, PolicySectionForm form, int seen) {
@@ -177,12 +177,11 @@ record PolicySectionPageFactory(
     PolicyFieldView.Factory maker = maker(cases.at(), Map.of());
     fields.add(
         maker.customField(
-            ConditionForm.HOW, "radios", "Which of the lines must hold?", COMBINATORS));
+            ConditionForm.HOW, "radios", "Which conditions must be met?", COMBINATORS));
     for (int i = 0; i < cases.lines().size() + ConditionForm.MORE; i++) {
       List<PolicyFormOption> picks = new ArrayList<>();
       picks.add(
-          new PolicyFormOption(
-              "", i < cases.lines().size() ? "Leave this line out" : "Nothing", ""));
+          new PolicyFormOption("", i < cases.lines().size() ? "Remove this line" : "Nothing", ""));
       if (i < cases.lines().size()) {
         ConditionForm.Line line = cases.lines().get(i);
         picks.add(
@@ -191,7 +190,7 @@ record PolicySectionPageFactory(
       cases.options().stream()
           .filter(pick -> picks.stream().noneMatch(option -> option.value().equals(pick.value())))
           .forEach(picks::add);
-      String label = i < cases.lines().size() ? "Line " + (i + 1) : "One more line";
+      String label = i < cases.lines().size() ? "Line " + (i + 1) : "Add another line";
       fields.add(maker.customField(ConditionForm.LINE + i, "select", label, picks));
     }
     return fields;
@@ -201,8 +200,7 @@ record PolicySectionPageFactory(
     PolicyFieldView.Factory maker = maker(word.at(), Map.of());
     List<PolicyFieldView> fields = new ArrayList<>();
     if (word.asksForKey()) {
-      fields.add(
-          maker.customField(NamedTextForm.KEY, "text", "What does it stand for?", List.of()));
+      fields.add(maker.customField(NamedTextForm.KEY, "text", "What does it mean?", List.of()));
     }
     fields.add(maker.customField(NamedTextForm.WORD, "text", word.label(), List.of()));
     return fields;
@@ -211,7 +209,7 @@ record PolicySectionPageFactory(
   private RuleFields rule(EditablePolicy text, RuleForm rule, String part) {
     List<PolicyFormOption> posts = text.lexicon().options(List.of("posts"), "", Map.of());
     List<PolicyFormOption> rules =
-        new ArrayList<>(List.of(new PolicyFormOption("", "A rule of its own", "")));
+        new ArrayList<>(List.of(new PolicyFormOption("", "A separate rule", "")));
     if (PolicySectionPage.isNew(rule)) {
       rules.addAll(text.lexicon().options(List.of("rules"), "", Map.of()));
     }
@@ -222,7 +220,7 @@ record PolicySectionPageFactory(
         said.text(RuleForm.ASSUMED),
         rule.needed(),
         part.equals("question")
-            ? "With this, the question has to be answered. Without it, it may be left open."
+            ? "Add a rule to make the question required. Without one, it is optional."
             : "",
         rule.others(),
         rule.twin(),
@@ -246,10 +244,7 @@ record PolicySectionPageFactory(
 
   private static PolicyFieldView.PickView own(boolean picked) {
     return new PolicyFieldView.PickView(
-        "f-rule-document-own",
-        NewSourceDocument.OWN,
-        "Our own document, which is not here yet",
-        picked);
+        "f-rule-document-own", NewSourceDocument.OWN, "Another document, not listed here", picked);
   }
 
   private static RuleFields none() {

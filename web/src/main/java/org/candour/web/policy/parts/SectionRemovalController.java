@@ -96,7 +96,7 @@ public class SectionRemovalController {
             out.notes(),
             ErrorSummary.of(wrong));
     return pages.show(
-        status, "policy/parts/removal.vm", draft.page("Take out").failing(!wrong.isEmpty()), page);
+        status, "policy/parts/removal.vm", draft.page("Remove").failing(!wrong.isEmpty()), page);
   }
 
   private static Link referenceLink(OpenDraft draft, FrameworkError defect) {

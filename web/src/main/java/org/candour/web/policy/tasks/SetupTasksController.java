@@ -59,16 +59,16 @@ public class SetupTasksController {
     return pages.show(
         status,
         "policy/tasks.vm",
-        Page.of(caller, MenuSection.POLICY, "What your policy leaves to you")
+        Page.of(caller, MenuSection.POLICY, "Finish setting up your policy")
             .failing(!wrong.isEmpty())
             .withBanner(done),
         new SetupTasksPage(
             base + "/policy/tasks",
             base + "/policy",
             List.of(
-                Link.to("Add the people of your partnership", base + "/people"),
+                Link.to("Add people to your partnership", base + "/people"),
                 Link.to("Refer your first case", base + "/refer"),
-                Link.to("Try your policy in a sandbox", base + "/sandbox")),
+                Link.to("Try your policy in a practice area", base + "/sandbox")),
             open(caller),
             ErrorSummary.of(wrong)));
   }

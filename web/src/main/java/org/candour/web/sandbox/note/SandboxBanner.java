@@ -48,7 +48,7 @@ public record SandboxBanner(boolean on, String now, String goesBy, String plays,
                                     .filter(personRow -> personRow.person().equals(who))
                                     .map(PersonRow::name)
                                     .findFirst())
-                        .orElse("nobody yet"),
+                        .orElse("not acting as anyone yet"),
                     "/p/" + sandboxState.sandbox().value() + "/sandbox"))
         .orElse(NONE);
   }

@@ -194,7 +194,7 @@ class DraftPagesTest {
     assertTrue(html.contains("four &lt;of them&gt;"), html);
     assertTrue(html.contains("This is new."), html);
     assertTrue(html.contains("name=\"revision\" value=\"2\""), html);
-    assertTrue(html.contains("Bring it up to date"), html);
+    assertTrue(html.contains("Update the draft"), html);
   }
 
   @Test
@@ -211,10 +211,10 @@ class DraftPagesTest {
                 List.of(),
                 List.of(),
                 FormData.empty()));
-    assertTrue(html.contains("Begin a draft"), html);
+    assertTrue(html.contains("Start a draft"), html);
     assertTrue(html.contains("value=\"children\""), html);
-    assertTrue(html.contains("The core, with which your policy began"), html);
-    assertTrue(html.contains("Go on with it"), html);
+    assertTrue(html.contains("The core, your original template"), html);
+    assertTrue(html.contains("Continue draft"), html);
     assertTrue(html.contains("/policy/proposals/3"), html);
   }
 
@@ -231,12 +231,12 @@ class DraftPagesTest {
     String html = page("aside.vm", SetAsideDraftsPage.of(caller(), all, false));
     assertTrue(html.contains("Ann Carter, 14 January 2026"), html);
     assertTrue(html.contains("four &lt;of them&gt;"), html);
-    assertTrue(html.contains("This may be left over. It has no changes."), html);
-    assertTrue(html.contains("Throw away all 2"), html);
+    assertTrue(html.contains("This draft may no longer be needed. It has no changes."), html);
+    assertTrue(html.contains("Delete all 2"), html);
     assertTrue(html.contains("value=\"take-up\""), html);
     String beside = page("aside.vm", SetAsideDraftsPage.of(caller(), List.of(kept), true));
     assertFalse(beside.contains("value=\"take-up\""), "one is open at a time");
-    assertFalse(beside.contains("Throw away all"), beside);
+    assertFalse(beside.contains("Delete all"), beside);
   }
 
   @Test
@@ -276,7 +276,7 @@ class DraftPagesTest {
                 List.of(),
                 MergeConflictView.all(draft(clashes), policy().text()),
                 List.of()));
-    assertTrue(html.contains("Of Ann") && html.contains("Somebody else changed"), html);
+    assertTrue(html.contains("Of Ann") && html.contains("Another person changed"), html);
   }
 
   /** A user who deliberately reverted a colleague's change confirms that with one click. */
@@ -317,9 +317,9 @@ class DraftPagesTest {
     assertTrue(may.contains("value=\"approve\""), may);
     assertTrue(
         may.contains("A person with the same name wrote in it. If that account is yours"), may);
-    assertTrue(may.contains("Version 4 takes effect on 1 March 2026 and does not have"), may);
+    assertTrue(may.contains("Version 4 takes effect on 1 March 2026 and does not include"), may);
     assertTrue(may.contains("<li>“Three are enough” is new.</li>"), may);
-    assertTrue(may.contains("Version 3 was made from version 2 and has its changes too"), may);
+    assertTrue(may.contains("Version 3 is based on version 2 and includes its changes"), may);
     String not =
         page(
             "proposal.vm",
@@ -359,7 +359,7 @@ class DraftPagesTest {
             List.of());
     for (List<TemplateView> with : List.of(List.of(TEMPLATE), List.<TemplateView>of())) {
       String came =
-          with.isEmpty() ? "Shipped with the service" : "Begun with the template “The core”";
+          with.isEmpty() ? "Supplied with the service" : "Created from the template “The core”";
       String singleVersionPage =
           page("versions.vm", VersionsPage.of(caller(), List.of(first), with, choices));
       assertTrue(singleVersionPage.contains(came), singleVersionPage);
@@ -380,7 +380,7 @@ class DraftPagesTest {
             "withdrawal.vm",
             VersionWithdrawalPage.of(
                 caller(), all.get(0), List.of(KEPT), FormData.empty(), List.of()));
-    assertTrue(withdrawal.contains("They hold from 1 March 2026 all the same"), withdrawal);
+    assertTrue(withdrawal.contains("They will still take effect on 1 March 2026"), withdrawal);
   }
 
   private static String send(List<String> approvers, boolean unchanged, List<FieldError> wrong) {
@@ -401,8 +401,8 @@ class DraftPagesTest {
   @Test
   void say_before_a_draft_is_sent_who_approves_it_and_what_blocks_it() {
     String send = send(List.of("Ben Yardley"), false, List.of());
-    assertTrue(send.contains("Version 4 takes effect on 1 March 2026 and does not have"), send);
-    assertTrue(send.contains("Ben Yardley. Nobody approves what they wrote"), send);
+    assertTrue(send.contains("Version 4 takes effect on 1 March 2026 and does not include"), send);
+    assertTrue(send.contains("Ben Yardley. Authors cannot approve their own changes"), send);
     assertFalse(send.contains("Nobody is left"), send);
     String stuck = send(List.of(), false, List.of());
     assertTrue(stuck.contains("No one can approve this version"), stuck);
@@ -451,9 +451,9 @@ class DraftPagesTest {
                 List.of(),
                 List.of(),
                 FormData.empty()));
-    assertTrue(html.contains("Version 2, from which this draft was made, was withdrawn"), html);
+    assertTrue(html.contains("Version 2, which this draft is based on, was withdrawn"), html);
     assertTrue(html.contains("Version 3 takes effect on 1 February 2026."), html);
-    assertTrue(html.contains("This draft changes version 1."), html);
+    assertTrue(html.contains("This draft is based on version 1."), html);
   }
 
   private static UploadedPolicyText file(String name, byte[] content) {
