@@ -1,5 +1,8 @@
 package org.candour.application;
 
+import org.candour.application.request.StoredCase;
+import org.candour.application.store.progress.ProgressRepository;
+import org.candour.application.journal.JournalWriter;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -14,7 +17,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.Engine;
 
 /**
- * Backfills the case access projection from the journals, in small batches of one transaction each.
+ * Backfills case projections from the journals, in small batches of one transaction each.
  */
 record CaseAccessBackfill(Store store, ReferenceDataCache policies, InstantSource clock) {
   private static final int BATCH_SIZE = 50;
@@ -63,6 +66,38 @@ record CaseAccessBackfill(Store store, ReferenceDataCache policies, InstantSourc
       }
       done += named;
     }
+  }
+
+  /**
+   * Projects the progress of cases that an earlier release opened or changed, and returns the number
+   * of cases.
+   */
+  int backfillProgress(PartnershipId partnership) {
+    int done = 0;
+    String last = "";
+    for (; ; ) {
+      String after = last;
+      List<CaseRow> batch = store.inTransactionWithRetry(tx -> projectProgress(partnership, after, tx));
+      if (batch.isEmpty()) {
+        return done;
+      }
+      done += batch.size();
+      last = batch.get(batch.size() - 1).id();
+    }
+  }
+
+  private List<CaseRow> projectProgress(PartnershipId partnership, String after, Store.Tx tx) {
+    Instant now = Clocks.now(clock, partnership, tx);
+    PartnershipData data = new PartnershipData(partnership, tx, policies, now);
+    List<CaseRow> rows = tx.repository(ProgressRepository.class).outdated(partnership, after, BATCH_SIZE);
+    List<StoredCase> cases = data.storedCases(rows);
+    for (int i = 0; i < rows.size(); i++) {
+      if (tx.cases().lock(partnership, rows.get(i))) { // otherwise a command has just changed it
+        new JournalWriter(partnership, tx, now)
+            .updateProgress(rows.get(i), Engine.assess(cases.get(i).caseFile(), now, now));
+      }
+    }
+    return rows;
   }
 
   void rebuild(PartnershipId partnership, List<String> cases, Store.Tx tx) {

@@ -1,5 +1,6 @@
 package org.candour.application;
 
+import org.candour.application.home.HomeService;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -70,6 +71,10 @@ public class Casework {
 
   public PartnershipService partnerships() {
     return new PartnershipService(queries);
+  }
+
+  public HomeService home() {
+    return new HomeService(queries);
   }
 
   public ListService lists() {

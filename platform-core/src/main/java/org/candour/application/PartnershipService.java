@@ -57,13 +57,13 @@ public record PartnershipService(QueryRunner queries) {
   }
 
   /**
-   * Backfills the access and subject projections for cases that were opened before those
-   * projections existed.
+   * Backfills the access, subject and progress projections of cases that an earlier release wrote,
+   * and returns the number of projections built.
    */
   public int backfillCaseProjections(PartnershipId partnership) {
     CaseAccessBackfill missing =
         new CaseAccessBackfill(
             queries.store().withLongTimeout(), queries.policies(), queries.clock());
-    return missing.backfillAccess(partnership) + missing.backfillSubjects(partnership);
+    return missing.backfillAccess(partnership) + missing.backfillSubjects(partnership) + missing.backfillProgress(partnership);
   }
 }

@@ -57,6 +57,8 @@ final class TableGrants {
     rights.put("pace", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
     rights.put("due", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
     rights.put("outbox", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
+    rights.put("review_progress", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
+    rights.put("open_task", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
     rights.put("case_party", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("case_exclusion", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("case_request", Set.of("SELECT", "INSERT", "DELETE"));

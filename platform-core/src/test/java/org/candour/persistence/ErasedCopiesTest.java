@@ -56,6 +56,10 @@ class ErasedCopiesTest {
           Map.entry("partnership.name", "the name of an organisation"),
           Map.entry("draft.title", "deleted with the policy draft"),
           Map.entry("case_party.party", "ids"),
+          Map.entry("open_task.name", "text from the framework"),
+          Map.entry("review_progress.stage", "text from the framework"),
+          Map.entry("review_progress.outcome_name", "text from the framework"),
+          Map.entry("review_progress.clock_caption", "text from the framework"),
           Map.entry("reading.capacity", "role names from the framework"),
           Map.entry("reading.part", "names from the framework and entry numbers"));
 

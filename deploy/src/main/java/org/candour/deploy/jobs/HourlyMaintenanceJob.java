@@ -59,6 +59,7 @@ public class HourlyMaintenanceJob implements Job {
       recurringDuties.rebuild(partnership);
       casework.notes().purgeLeavers(partnership);
       casework.mail().purge(partnership, sentRetention);
+      casework.partnerships().backfillCaseProjections(partnership);
     } catch (RuntimeException e) {
       LOG.log(Level.WARNING, e, () -> "Hourly maintenance failed for " + partnership);
     }

@@ -19,7 +19,9 @@ record CaseRowsSnapshot(List<CopiedTableRows> tables) {
           Map.entry("personal_value", "subject"),
           Map.entry("review_case", "id"),
           Map.entry("case_party", "case_id"),
-          Map.entry("due", "subject"));
+          Map.entry("due", "subject"),
+          Map.entry("review_progress", "subject"),
+          Map.entry("open_task", "subject"));
 
   /** The first projection table. It and those after it are derived from the journal. */
   private static final int DERIVED = 3;

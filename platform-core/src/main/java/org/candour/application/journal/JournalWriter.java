@@ -1,5 +1,7 @@
 package org.candour.application.journal;
 
+import org.candour.application.store.progress.ProgressRepository;
+import org.candour.application.store.progress.CaseProgress;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -109,6 +111,7 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
     CaseRow row = row(id, assessment, due(assessment), head, calendar);
     tx.cases().open(p, row);
     tx.parties().add(p, id, openings);
+    updateProgress(row, assessment);
     return row;
   }
 
@@ -119,7 +122,17 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
       CaseAccessProjection openings,
       WorkingCalendar calendar) {
     List<DueRow> due = due(assessment);
-    tx.cases().update(p, row(id, assessment, due, head, calendar), openings, due);
+    CaseRow row = row(id, assessment, due, head, calendar);
+    tx.cases().update(p, row, openings, due);
+    updateProgress(row, assessment);
+  }
+
+  /** Writes the progress of a case's reviews and its open tasks. */
+  public void updateProgress(CaseRow row, Assessment assessment) {
+    CaseProgress progress = new ProgressProjector(assessment).project();
+    ProgressRepository repository = tx.repository(ProgressRepository.class);
+    repository.replaceReviews(p, row, progress.reviews());
+    repository.replaceTasks(p, row.id(), progress.tasks());
   }
 
   private CaseRow row(

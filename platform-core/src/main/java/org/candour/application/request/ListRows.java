@@ -1,5 +1,7 @@
 package org.candour.application.request;
 
+import org.candour.application.store.progress.ReviewProgressRow;
+import org.candour.application.store.progress.OpenTaskRow;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -56,6 +58,8 @@ public final class ListRows {
    * A row in the case list.
    *
    * @param initials the initials of the case's subject; empty while no name is known
+   * @param subject the subject's name for the business unit, otherwise the initials
+   * @param reviews the progress of the reviews that the user may see
    * @param found what matched the search; empty for a match by reference or if there was no search
    */
   public record CaseRow(
@@ -66,12 +70,25 @@ public final class ListRows {
       EventTime received,
       Optional<Instant> nextDue,
       String initials,
+      String subject,
+      List<ReviewLine> reviews,
       Optional<Found> found) {
     /** Returns the status formatted for display. */
     public String statusLabel() {
       return status.substring(0, 1).toUpperCase(Locale.UK) + status.substring(1).replace('-', ' ');
     }
   }
+
+  /** The progress of one review in the case list. */
+  public record ReviewLine(String typeName, ReviewProgressRow progress) {}
+
+  /**
+   * A task from the projection of open tasks.
+   *
+   * @param subject the name or initials of the case's subject; may be empty
+   * @param agency the name of the agency that owes it; empty for any other owner
+   */
+  public record OpenTask(String reference, String subject, OpenTaskRow row, String agency) {}
 
   /**
    * Where a search matched a case.
@@ -233,8 +250,9 @@ public final class ListRows {
    *     step
    * @param step the id of the step, action or note
    * @param initials the initials of the case's subject; empty while no name is known
+   * @param subject the subject's name for the business unit, otherwise the initials
    */
-  public record Task(Kind kind, Optional<String> review, String step, String initials) {
+  public record Task(Kind kind, Optional<String> review, String step, String initials, String subject) {
     /** The type of a task. */
     public enum Kind {
       STEP,
@@ -244,10 +262,6 @@ public final class ListRows {
       OWN
     }
 
-    /** Creates a task for a step. */
-    public Task(Optional<String> review, String step, String initials) {
-      this(Kind.STEP, review, step, initials);
-    }
   }
 
   /**

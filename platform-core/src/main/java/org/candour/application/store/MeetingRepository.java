@@ -36,4 +36,7 @@ public interface MeetingRepository {
 
   /** Returns the agenda items about a case, each with its meeting. */
   List<CaseMeetingRow> ofCase(PartnershipId partnership, String caseId);
+
+  /** Returns the agenda items about any of the cases, earliest meeting first. */
+  List<CaseMeetingRow> ofCases(PartnershipId partnership, List<String> caseIds);
 }

@@ -22,6 +22,8 @@ import org.candour.engine.family.FamilyMember;
  * in the partnership.
  */
 public record ListService(QueryRunner queries) {
+  /** The most tasks without a due date that a list shows. */
+  public static final int MAX_UNDATED = 100;
 
   /** Returns a page of the work list, earliest deadline first. */
   public ListRows.Work work(TenantUser who, boolean mineOnly, int page) {
@@ -48,6 +50,13 @@ public record ListService(QueryRunner queries) {
     return queries
         .read(who, request -> WorkListPageBuilder.of(request, which).work(page))
         .orElseGet(WorkListQueries::emptyWork);
+  }
+
+  /** Returns the first {@link #MAX_UNDATED} tasks without a due date, oldest case first. */
+  public List<ListRows.OpenTask> undatedTasks(TenantUser who, boolean mineOnly) {
+    return queries
+        .read(who, request -> new OpenTaskQuery(request, new WorkListQueries(request).owingScope()).undated(mineOnly, MAX_UNDATED))
+        .orElse(List.of());
   }
 
   /** What these owe now in any case, by the codes of owners; the soonest first. */
@@ -115,11 +124,24 @@ public record ListService(QueryRunner queries) {
         .orElseGet(WorkListQueries::noCases);
   }
 
+  /** Returns the cases that match a filter, newest first. */
+  public ListRows.Page<ListRows.CaseRow> cases(TenantUser who, CaseListFilter filter, int page) {
+    return queries
+        .read(who, request -> new FilteredCaseQuery(new WorkListQueries(request)).page("", filter, page))
+        .orElseGet(WorkListQueries::noCases);
+  }
+
   /** Returns a page of cases together with a cursor for reading later changes. */
   public ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> casesWithCursor(
       TenantUser who, String text, int page) {
+    return casesWithCursor(who, text, CaseListFilter.NONE, page);
+  }
+
+  /** Returns a page of the cases that match a filter, together with the cursor. */
+  public ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> casesWithCursor(
+      TenantUser who, String text, CaseListFilter filter, int page) {
     return queries
-        .read(who, request -> new WorkListQueries(request).casesWithCursor(text, page))
+        .read(who, request -> new WorkListQueries(request).casesWithCursor(text, filter, page))
         .orElseGet(() -> new ListRows.WithCursor<>(WorkListQueries.noCases(), "0", false));
   }
 

@@ -54,13 +54,13 @@ record WorkListPageBuilder(
                     .map(
                         item ->
                             new LazyRow(
-                                row(item, item.row().action(), "", request.now()),
+                                row(item, item.row().action(), CaseSubject.unknown(), request),
                                 () -> displayRow(item, actions))),
                 NoteService.tasks(request).stream()
                     .map(
                         task ->
                             new LazyRow(
-                                row(task, "", request.now()), () -> displayRow(task, request))))
+                                row(task, CaseSubject.unknown(), request), () -> displayRow(task, request))))
             .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))
             .toList());
   }
@@ -70,11 +70,11 @@ record WorkListPageBuilder(
     return actions
         .summarise(item)
         .map(
-            summary -> row(item, summary.what(), initials(request, summary.about()), request.now()))
-        .orElseGet(() -> row(item, "An action", "", request.now()));
+            summary -> row(item, summary.what(), summary.about(), request))
+        .orElseGet(() -> row(item, "An action", CaseSubject.unknown(), request));
   }
 
-  private static WorkRow row(ActionItem item, String what, String initials, Instant now) {
+  private static WorkRow row(ActionItem item, String what, CaseSubject about, RequestContext request) {
     boolean waits = item.row().state().waits();
     Instant end = LondonTime.endOf(item.row().by());
     return row(
@@ -82,8 +82,8 @@ record WorkListPageBuilder(
             waits ? "Review the update: " + what : what,
             "Action from a review",
             end,
-            !waits && !now.isBefore(end),
-            new Task(Task.Kind.ACTION, Optional.empty(), item.row().action(), initials))
+            !waits && !request.now().isBefore(end),
+            task(Task.Kind.ACTION, item.row().action(), about, request))
         .withStatus(waits ? Optional.of(item.row().state().words()) : Optional.empty());
   }
 
@@ -93,20 +93,20 @@ record WorkListPageBuilder(
         request
             .data()
             .caseOf(task.reference())
-            .map(caseRow -> initials(request, caseRow.about()))
-            .orElse(""),
-        request.now());
+            .map(caseRow -> caseRow.about())
+            .orElseGet(CaseSubject::unknown),
+        request);
   }
 
-  private static WorkRow row(PrivateTask task, String initials, Instant now) {
+  private static WorkRow row(PrivateTask task, CaseSubject about, RequestContext request) {
     Instant end = LondonTime.endOf(task.note().by().orElseThrow());
     return row(
         task.reference(),
         task.note().name(),
         "Your own task",
         end,
-        !now.isBefore(end),
-        new Task(Task.Kind.OWN, Optional.empty(), task.note().id(), initials));
+        !request.now().isBefore(end),
+        task(Task.Kind.OWN, task.note().id(), about, request));
   }
 
   private static WorkRow row(
@@ -114,8 +114,8 @@ record WorkListPageBuilder(
     return new WorkRow(reference, "Case " + reference, what, "", kind, end, overdue, true).of(task);
   }
 
-  private static String initials(RequestContext request, CaseSubject who) {
-    return WorkRowMapper.initials(request, who);
+  private static Task task(Task.Kind kind, String id, CaseSubject about, RequestContext request) {
+    return new Task(kind, Optional.empty(), id, WorkRowMapper.initials(request, about), SubjectLabels.of(request, about));
   }
 
   private RequestContext request() {
@@ -136,7 +136,7 @@ record WorkListPageBuilder(
                     ListRows.COUNT_CAP + 1L),
             count(to, Due.OVERDUE, ListRows.COUNT_CAP) + own(Due.OVERDUE).size(),
             count(to, Due.WEEK, ListRows.COUNT_CAP) + own(Due.WEEK).size()),
-        page(to, number));
+        page(to, number, DueItem.PAGE));
   }
 
   /** Returns all the caller's personal items in display form. */
@@ -167,9 +167,9 @@ record WorkListPageBuilder(
    * Reads only the stored rows that can appear on the page: one page, plus one extra row for each
    * personal item that might sort before it.
    */
-  private ListRows.Page<WorkRow> page(AccessScope to, int number) {
+  ListRows.Page<WorkRow> page(AccessScope to, int number, int size) {
     List<LazyRow> others = own(which.due());
-    long from = (number - 1L) * DueItem.PAGE;
+    long from = (number - 1L) * size;
     long start = Math.max(0, from - others.size());
     WorkRowMapper rows = new WorkRowMapper(request(), mine);
     List<LazyRow> due =
@@ -181,25 +181,25 @@ record WorkListPageBuilder(
                 to,
                 lists.dueFilter(which, mine),
                 start,
-                (int) (from - start) + DueItem.PAGE)
+                (int) (from - start) + size)
             .stream()
             .map(item -> LazyRow.of(rows.of(item)))
             .toList();
     Instant first = start == 0 || due.isEmpty() ? Instant.MIN : due.get(0).row().dueBefore();
     List<LazyRow> later =
         others.stream().filter(lazyRow -> !lazyRow.row().dueBefore().isBefore(first)).toList();
-    long most = Math.max(ListRows.COUNT_CAP, from + 2L * DueItem.PAGE);
+    long most = Math.max(ListRows.COUNT_CAP, from + 2L * size);
     long counted = count(to, which.due(), most);
     return new ListRows.Page<>(
         Stream.concat(due.stream(), later.stream())
             .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))
             .skip(from - start - (others.size() - later.size()))
-            .limit(DueItem.PAGE)
+            .limit(size)
             .sorted(Comparator.comparing(lazyRow -> !lazyRow.row().overdue()))
             .map(lazyRow -> lazyRow.shown().get())
             .toList(),
         number,
-        DueItem.PAGE,
+        size,
         Math.min(counted, most) + others.size(),
         counted > most);
   }

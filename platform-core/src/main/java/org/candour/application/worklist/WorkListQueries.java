@@ -1,5 +1,6 @@
 package org.candour.application.worklist;
 
+import org.candour.application.store.progress.ReviewProgressRow;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -125,6 +126,23 @@ public record WorkListQueries(RequestContext request) {
         new PolicyApprovers(request).toApprove());
   }
 
+  /** Returns the first of the caller's own dated tasks and actions, with a capped total. */
+  public ListRows.Page<ListRows.WorkRow> firstTasks(AccessScope to, int most) {
+    return WorkListPageBuilder.of(request, new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL)).page(to, 1, most);
+  }
+
+  /** Returns the meeting records that the caller has yet to confirm. */
+  public List<ListRows.ToConfirm> recordsToConfirm() {
+    return new PendingConfirmationQuery(request).all();
+  }
+
+  /** Returns the name of a review type, or its id if the framework in force lacks it. */
+  public String typeName(String id) {
+    return Optional.ofNullable(request.caller().framework().reviews().get(id))
+        .map(ReviewType::name)
+        .orElse(id.equals(JournalWriter.NO_REVIEW) ? "No review started" : id);
+  }
+
   DueFilter dueFilter(ListRows.WorkFilter which, Set<String> ownerCodes) {
     DueFilter due =
         switch (which.due()) {
@@ -166,13 +184,19 @@ public record WorkListQueries(RequestContext request) {
         .toList();
   }
 
+  /** Returns the caller's access scope with their owner codes, even if they see every case. */
+  public AccessScope owingScope() {
+    return new SearchCandidates(request).scope().owing(callerOwnerCodes());
+  }
+
   /** Returns the caller's access scope. */
   public AccessScope to() {
     AccessScope to = new SearchCandidates(request).scope();
     return to.everyCase() ? to : to.owing(callerOwnerCodes());
   }
 
-  private List<ListRows.RequestRow> requests(AccessScope to) {
+  /** Returns the pending requests for access to cases. */
+  public List<ListRows.RequestRow> requests(AccessScope to) {
     Map<String, String> names = request.data().names();
     return request
         .tx()
@@ -233,7 +257,7 @@ public record WorkListQueries(RequestContext request) {
                     new Owner.OfBody(constitution.body().id(), constitution.body().name())));
   }
 
-  private CaseFilter byReference(String text) {
+  CaseFilter byReference(String text) {
     return text.isBlank()
         ? CaseFilter.all()
         : new CaseFilter(
@@ -254,7 +278,7 @@ public record WorkListQueries(RequestContext request) {
     List<CaseRow> rows =
         request.tx().cases().older(partnership(), to(), byReference(text), id, most);
     return new CaseBatch(
-        rows(rows, Map.of()), rows.isEmpty() ? id : rows.get(rows.size() - 1).id());
+        rows(rows, Map.of(), Map.of()), rows.isEmpty() ? id : rows.get(rows.size() - 1).id());
   }
 
   ListRows.Page<ListRows.CaseRow> cases(String text, int page) {
@@ -266,10 +290,10 @@ public record WorkListQueries(RequestContext request) {
   /** The maximum number of changed cases in one response. */
   private static final int MAX_CHANGES = 100;
 
-  ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> casesWithCursor(String text, int page) {
+  ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> casesWithCursor(String text, CaseListFilter filter, int page) {
     ChangedCases newest = request.tx().changes().newest(partnership());
     return new ListRows.WithCursor<>(
-        cases(text, page), ChangeCursor.at(newest.upTo(), to(), newest.began()).encode(), false);
+        new FilteredCaseQuery(this).page(text, filter, page), ChangeCursor.at(newest.upTo(), to(), newest.began()).encode(), false);
   }
 
   ListRows.WithCursor<List<ListRows.CaseRow>> changed(ChangeCursor since) {
@@ -296,6 +320,10 @@ public record WorkListQueries(RequestContext request) {
    * @param found what a search matched, by case id
    */
   List<ListRows.CaseRow> rows(List<CaseRow> cases, Map<String, ListRows.Found> found) {
+    return rows(cases, found, new VisibleProgress(request, to()).reviewsOf(cases));
+  }
+
+  private List<ListRows.CaseRow> rows(List<CaseRow> cases, Map<String, ListRows.Found> found, Map<String, List<ReviewProgressRow>> reviews) {
     boolean seesAll = request.caller().maySeeAccessLog();
     Map<String, Instant> visible =
         seesAll
@@ -310,24 +338,23 @@ public record WorkListQueries(RequestContext request) {
                 row(
                     row,
                     seesAll ? row.nextDueAt() : Optional.ofNullable(visible.get(row.id())),
+                    reviews.getOrDefault(row.id(), List.of()),
                     Optional.ofNullable(found.get(row.id()))))
         .toList();
   }
 
   private ListRows.CaseRow row(
-      CaseRow row, Optional<Instant> nextDue, Optional<ListRows.Found> found) {
-    String type =
-        Optional.ofNullable(request.caller().framework().reviews().get(row.kind()))
-            .map(ReviewType::name)
-            .orElse(row.kind().equals(JournalWriter.NO_REVIEW) ? "No review started" : row.kind());
+      CaseRow row, Optional<Instant> nextDue, List<ReviewProgressRow> reviews, Optional<ListRows.Found> found) {
     return new ListRows.CaseRow(
         row.reference(),
         "Case " + row.reference(),
-        type,
+        typeName(row.kind()),
         row.status(),
         new AtInstant(row.openedAt()),
         nextDue,
         WorkRowMapper.initials(request, row.about()),
+        SubjectLabels.of(request, row.about()),
+        reviews.stream().map(review -> new ListRows.ReviewLine(typeName(review.type()), review)).toList(),
         found);
   }
 

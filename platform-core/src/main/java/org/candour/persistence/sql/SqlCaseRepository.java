@@ -353,13 +353,13 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
     return sql.query(text, row -> row.getLong(1), values).get(0);
   }
 
-  private static boolean isValidFilter(CaseFilter filter) {
+  static boolean isValidFilter(CaseFilter filter) {
     return Stream.of(filter.status(), filter.kind(), filter.referenceStart())
         .flatMap(Optional::stream)
         .allMatch(AsciiKeys::isPrintable);
   }
 
-  private static String where(CaseFilter filter, List<Object> values) {
+  static String where(CaseFilter filter, List<Object> values) {
     StringBuilder where = new StringBuilder(" from review_case c where c.partnership = ?");
     filter.status().ifPresent(status -> add(where, values, " and c.status = ?", status));
     filter.kind().ifPresent(kind -> add(where, values, " and c.kind = ?", kind));

@@ -161,6 +161,23 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
         List.of(partnership.value(), caseId));
   }
 
+  @Override
+  public List<CaseMeetingRow> ofCases(PartnershipId partnership, List<String> caseIds) {
+    if (caseIds.isEmpty()) {
+      return List.of();
+    }
+    List<Object> values = new ArrayList<>(List.of(partnership.value()));
+    values.addAll(caseIds);
+    return sql.query(
+        "select i.*, m.starts_at, m.state as meeting_state, m.items from meeting_item i"
+            + " join meeting m on m.partnership = i.partnership and m.body = i.body"
+            + " and m.meeting = i.meeting where i.partnership = ? and i.case_id in ("
+            + Sql.placeholders(caseIds)
+            + ") order by m.starts_at",
+        row -> new CaseMeetingRow(meeting(row, "meeting_state"), item(row)),
+        values);
+  }
+
   static MeetingRow meeting(ResultSet row) throws SQLException {
     return meeting(row, "state");
   }

@@ -1,0 +1,51 @@
+package org.candour.application.home;
+import org.candour.application.command.TenantUser;
+import java.util.stream.Stream;
+import org.candour.application.request.RequestContext;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.PrimaryRole;
+import java.util.Optional;
+import org.candour.application.request.ListRows;
+import java.util.List;
+import org.candour.application.store.DueItem;
+
+/** Queries for the home page. Results are empty for a user with no role in the partnership. */
+public record HomeService(QueryRunner queries) {
+
+  /** Returns the home page for the user's role. */
+  public Optional<HomeView> view(TenantUser who) {
+    return queries.read(who, request -> HomeQuery.of(request).view());
+  }
+
+  /** Returns what is waiting for the user's approval or confirmation. */
+  public Optional<HomeView.Pending> approvals(TenantUser who) {
+    return queries.read(who, request -> HomeQuery.of(request).pending(true));
+  }
+
+  /** Returns the reference of a case if the user is an agency contact whose only tasks are in it. */
+  public Optional<String> soleRequest(TenantUser who) {
+    return queries.read(who, HomeService::soleRequest).flatMap(reference -> reference);
+  }
+
+  private static Optional<String> soleRequest(RequestContext request) {
+    if (request.caller().role() != PrimaryRole.AGENCY_CONTACT) {
+      return Optional.empty();
+    }
+    // One request can have several deadlines.
+    HomeView.Tasks tasks = HomeQuery.of(request).tasks(DueItem.PAGE);
+    boolean onlySteps =
+        tasks.dated().stream().allMatch(row -> row.task().filter(task -> task.kind() == ListRows.Task.Kind.STEP).isPresent());
+    List<String> references =
+        Stream.concat(tasks.dated().stream().map(ListRows.WorkRow::reference), tasks.undated().stream().map(ListRows.OpenTask::reference))
+            .distinct()
+            .toList();
+    return onlySteps && references.size() == 1 ? Optional.of(references.get(0)) : Optional.empty();
+  }
+
+  /** Returns whom the user can ask about a case that they have access to. */
+  public Optional<BusinessUnitContact> contact(TenantUser who, String reference) {
+    return queries
+        .read(who, request -> request.open(reference).flatMap(opened -> BusinessUnitContact.find(request, Optional.of(opened.caseFile()))))
+        .flatMap(contact -> contact);
+  }
+}

@@ -1,0 +1,150 @@
+package org.candour.application.home;
+
+import org.candour.application.worklist.WorkListQueries;
+import org.candour.application.worklist.VisibleProgress;
+import org.candour.application.worklist.SubjectLabels;
+import java.util.stream.Stream;
+import org.candour.domain.pathway.Step;
+import org.candour.application.store.progress.ReviewProgressRow;
+import org.candour.application.store.progress.ReviewItem;
+import org.candour.application.request.RequestContext;
+import org.candour.domain.body.Register;
+import org.candour.application.store.progress.ProgressRepository;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.pathway.Owner;
+import java.util.Optional;
+import org.candour.application.store.progress.OpenTaskRow;
+import org.candour.domain.time.LondonTime;
+import org.candour.application.request.ListRows;
+import java.util.List;
+import org.candour.domain.time.Limit;
+import org.candour.engine.assessment.Lateness;
+import java.time.Instant;
+import java.util.Comparator;
+import org.candour.application.store.CaseMeetingRow;
+import org.candour.domain.time.AtInstant;
+import java.util.ArrayList;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.MeetingRow;
+import org.candour.application.store.progress.ReviewProgressRow.Phase;
+
+/** Finds the most urgent live reviews with a fixed number of bounded queries. */
+record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
+  /** The reviews shown in each phase to users who see every case. */
+  private static final int ROWS = 10;
+
+  /** The same for other users, for whom each case is checked against its journal. */
+  private static final int CHECKED_ROWS = 3;
+
+  private static final int MAX_LIMITS = 100;
+  private static final List<Phase> LIVE = List.of(Phase.INITIAL, Phase.FOLLOW_UP);
+
+  private RequestContext request() {
+    return lists.request();
+  }
+
+  LiveReviews find(Instant calendarEnd) {
+    PartnershipId partnership = request().partnership();
+    Instant now = request().now();
+    ProgressRepository progress = request().tx().repository(ProgressRepository.class);
+    int most = to.everyCase() ? ROWS : CHECKED_ROWS;
+    List<ReviewItem> urgent = new ArrayList<>();
+    long total = 0;
+    for (Phase phase : LIVE) {
+      List<ReviewItem> items = progress.mostUrgent(partnership, to, phase, most);
+      urgent.addAll(items);
+      total += items.size() < most ? items.size() : progress.count(partnership, to, phase, ListRows.COUNT_CAP + 1L);
+    }
+    List<LiveReviews.Review> rows = rows(urgent);
+    if (!to.everyCase() || total == 0) {
+      return new LiveReviews(rows, total, 0, 0, List.of(), false);
+    }
+    List<ReviewItem> ending = progress.clocksEnding(partnership, to, now, calendarEnd, MAX_LIMITS);
+    return new LiveReviews(
+        rows,
+        total,
+        progress.countClocksPassed(partnership, to, now, LiveReviews.ALERT_CAP + 1L),
+        progress.countOverdueReturns(partnership, to, now, LiveReviews.ALERT_CAP + 1L),
+        ending.stream().flatMap(this::limit).toList(),
+        ending.size() == MAX_LIMITS);
+  }
+
+  private Stream<LiveReviews.TimeLimit> limit(ReviewItem item) {
+    return item.row().clock().stream()
+        .map(clock -> new LiveReviews.TimeLimit(item.inCase().reference(), SubjectLabels.of(request(), item.inCase().about()), clock.caption(), clock.due()));
+  }
+
+  private List<LiveReviews.Review> rows(List<ReviewItem> urgent) {
+    List<VisibleProgress.Review> visible = new VisibleProgress(request(), to).check(urgent);
+    List<CaseMeetingRow> meetings =
+        request().tx().meetings().ofCases(request().partnership(), visible.stream().map(review -> review.inCase().id()).toList());
+    return visible.stream().filter(review -> review.row().phase() != Phase.COMPLETED).map(review -> row(review, meetings)).toList();
+  }
+
+  private LiveReviews.Review row(VisibleProgress.Review review, List<CaseMeetingRow> meetings) {
+    ReviewProgressRow row = review.row();
+    return new LiveReviews.Review(
+        review.inCase().reference(),
+        SubjectLabels.of(request(), review.inCase().about()),
+        lists.typeName(row.type()),
+        row,
+        row.clock().map(clock -> clock.at(request().now(), request().data().calendar())),
+        meeting(review, meetings),
+        row.outcome().isEmpty() && isDecidedByBody(row.type()),
+        nextTask(review));
+  }
+
+  private Optional<MeetingRow> meeting(VisibleProgress.Review review, List<CaseMeetingRow> all) {
+    List<MeetingRow> meetings =
+        all.stream()
+            .filter(listed -> listed.item().caseId().equals(review.inCase().id()))
+            .filter(listed -> listed.item().review().equals(Optional.of(review.row().review())))
+            .map(CaseMeetingRow::meeting)
+            .filter(meeting -> !meeting.calledOff())
+            .toList();
+    Instant today = LondonTime.startOf(LondonTime.dayOf(request().now()));
+    return meetings.stream()
+        .filter(meeting -> !meeting.startsAt().isBefore(today))
+        .findFirst()
+        .or(() -> meetings.stream().reduce((earlier, later) -> later));
+  }
+
+  private boolean isDecidedByBody(String type) {
+    return request().caller().framework().pathway(type).stream()
+        .flatMap(pathway -> pathway.steps().stream())
+        .anyMatch(step -> step instanceof Step.Decision && step.owner() instanceof Owner.OfBody);
+  }
+
+  /** A task may have become overdue since the priorities were projected, and then comes first. */
+  private Optional<LiveReviews.NextTask> nextTask(VisibleProgress.Review review) {
+    Instant now = request().now();
+    return review.tasks().stream()
+        .min(
+            Comparator.comparing((OpenTaskRow task) -> !task.isOverdue(now))
+                .thenComparingInt(OpenTaskRow::priority)
+                .thenComparing(task -> task.dueAt().orElse(Instant.MAX)))
+        .map(task -> new LiveReviews.NextTask(task, agencies(task, review.tasks()), lateBy(task, review.row().type())));
+  }
+
+  private List<String> agencies(OpenTaskRow next, List<OpenTaskRow> tasks) {
+    if (next.kind() != OpenTaskRow.Kind.RETURN) {
+      return List.of();
+    }
+    Register register = request().caller().framework().register();
+    return tasks.stream()
+        .filter(task -> task.step().equals(next.step()))
+        .filter(task -> task.isOverdue(request().now()) == next.isOverdue(request().now()))
+        .map(task -> register.agencyName(task.owes().substring(task.owes().indexOf(':') + 1)))
+        .sorted()
+        .toList();
+  }
+
+  private Optional<String> lateBy(OpenTaskRow task, String type) {
+    Optional<Limit> unit =
+        request().caller().framework().pathway(type).flatMap(pathway -> pathway.step(task.step())).stream()
+            .flatMap(step -> step.limits().stream())
+            .flatMap(limit -> Lateness.unit(limit.shape()).stream())
+            .findFirst();
+    return task.dueAt().flatMap(due -> new Lateness(unit, due, request().data().calendar()).at(new AtInstant(request().now())));
+  }
+}

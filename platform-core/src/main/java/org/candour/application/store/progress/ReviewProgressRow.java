@@ -1,0 +1,38 @@
+package org.candour.application.store.progress;
+import org.candour.engine.progress.ReviewTimeliness;
+import java.util.Optional;
+import java.time.Instant;
+import org.candour.engine.progress.ClockSnapshot;
+
+/**
+ * The projected progress of one review. All its text comes from the framework.
+ *
+ * @param urgentAt the earliest of its due dates; far in the future if it has none
+ * @param stage the name of the current stage; empty if there is none
+ * @param outcome the id of the option decided; empty until there is a decision
+ * @param returnsRequested the number of agencies in the latest request for returns
+ */
+public record ReviewProgressRow(
+    String review, String type, Phase phase, Instant urgentAt, String stage, String outcome, String outcomeName,
+    int returnsRequested, int returnsReceived, Optional<ClockSnapshot> clock, Optional<ReviewTimeliness> timeliness) {
+
+  /**
+   * The broad position of a review. The home page ranks each phase separately, so that long-overdue
+   * tasks cannot crowd out a decision that is due this week.
+   */
+  public enum Phase {
+    /** Undecided, or still on a clock that counts days. */
+    INITIAL,
+    /** Decided, with steps outstanding. */
+    FOLLOW_UP,
+    COMPLETED
+  }
+
+  /** Returns the stage as a list shows it. */
+  public String stageLabel() {
+    if (phase == Phase.COMPLETED) {
+      return "Completed";
+    }
+    return stage.isEmpty() ? "In progress" : stage;
+  }
+}

@@ -1,0 +1,15 @@
+package org.candour.application.worklist;
+import org.candour.application.store.progress.ReviewFilter;
+
+/**
+ * The filters of the case list.
+ *
+ * @param status the status of the case; empty for any
+ */
+public record CaseListFilter(String status, ReviewFilter reviews) {
+  public static final CaseListFilter NONE = new CaseListFilter("", ReviewFilter.NONE);
+
+  public boolean isEmpty() {
+    return equals(NONE);
+  }
+}

@@ -1,0 +1,57 @@
+package org.candour.application.worklist;
+
+import org.candour.application.store.progress.ReviewProgressRow;
+import org.candour.application.store.progress.ReviewFilter;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.progress.ProgressRepository;
+import org.candour.application.store.PageOfCases;
+import java.util.Optional;
+import java.util.Map;
+import org.candour.application.request.ListRows;
+import java.util.List;
+import org.candour.application.store.CaseFilter;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.CaseRow;
+
+/** Lists cases by status and by the type, stage and outcome of their reviews. */
+record FilteredCaseQuery(WorkListQueries lists) {
+  /** The most candidates that are checked against their journals for one request. */
+  private static final int MAX_CHECKED = 200;
+
+  /**
+   * Returns a page of matches, newest first.
+   *
+   * @param text the prefix of the case references; blank matches all
+   */
+  ListRows.Page<ListRows.CaseRow> page(String text, CaseListFilter filter, int number) {
+    RequestContext request = lists.request();
+    AccessScope to = lists.to();
+    CaseFilter cases =
+        new CaseFilter(Optional.of(filter.status()).filter(status -> !status.isEmpty()), Optional.empty(), lists.byReference(text).referenceStart());
+    if (filter.reviews().equals(ReviewFilter.NONE)) {
+      PageOfCases page = request.tx().cases().list(request.partnership(), to, cases, number);
+      return page(page.rows(), number, page.total(), false);
+    }
+    ProgressRepository progress = request.tx().repository(ProgressRepository.class);
+    long skip = (number - 1L) * PageOfCases.SIZE;
+    if (to.everyCase()) {
+      return page(
+          progress.matching(request.partnership(), to, cases, filter.reviews(), skip, PageOfCases.SIZE),
+          number,
+          progress.countMatching(request.partnership(), to, cases, filter.reviews()),
+          false);
+    }
+    // A match in the projection, even in the total, could reveal an outcome that is hidden from them.
+    List<CaseRow> candidates = progress.matching(request.partnership(), to, cases, filter.reviews(), 0, MAX_CHECKED);
+    Map<String, List<ReviewProgressRow>> visible = new VisibleProgress(request, to).reviewsOf(candidates);
+    List<CaseRow> matches =
+        candidates.stream()
+            .filter(row -> visible.getOrDefault(row.id(), List.of()).stream().anyMatch(filter.reviews()::matches))
+            .toList();
+    return page(matches.stream().skip(skip).limit(PageOfCases.SIZE).toList(), number, matches.size(), candidates.size() == MAX_CHECKED);
+  }
+
+  private ListRows.Page<ListRows.CaseRow> page(List<CaseRow> rows, int number, long total, boolean more) {
+    return new ListRows.Page<>(lists.rows(rows, Map.of()), number, PageOfCases.SIZE, total, more);
+  }
+}

@@ -1,0 +1,43 @@
+package org.candour.application.worklist;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.progress.ProgressRepository;
+import org.candour.application.store.progress.OpenTaskItem;
+import org.candour.application.request.ListRows;
+import java.util.List;
+import org.candour.application.store.AccessScope;
+
+/** Lists open tasks that the deadline projection cannot: undated ones, and approvals. */
+public record OpenTaskQuery(RequestContext request, AccessScope to) {
+
+  /** Returns up to {@code most} tasks without a due date, oldest case first. */
+  public List<ListRows.OpenTask> undated(boolean own, int most) {
+    return rows(repository().undatedTasks(request.partnership(), to, own, most));
+  }
+
+  /** Returns up to {@code most} of the caller's endorsements and individual decisions. */
+  public List<ListRows.OpenTask> approvals(int most) {
+    return rows(repository().approvals(request.partnership(), to, most));
+  }
+
+  private ProgressRepository repository() {
+    return request.tx().repository(ProgressRepository.class);
+  }
+
+  private List<ListRows.OpenTask> rows(List<OpenTaskItem> items) {
+    return items.stream()
+        .map(
+            item ->
+                new ListRows.OpenTask(
+                    item.reference(),
+                    SubjectLabels.of(request, item.about()),
+                    item.row(),
+                    agencyName(item.row().owes())))
+        .toList();
+  }
+
+  private String agencyName(String owes) {
+    return owes.startsWith("agency:")
+        ? request.caller().framework().register().agencyName(owes.substring("agency:".length()))
+        : "";
+  }
+}

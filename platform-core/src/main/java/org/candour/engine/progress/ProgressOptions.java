@@ -1,0 +1,32 @@
+package org.candour.engine.progress;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.assessment.ReviewStatus;
+import java.util.Optional;
+import java.util.Map;
+import java.util.List;
+import java.util.LinkedHashMap;
+import java.time.Instant;
+import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.time.AtInstant;
+
+/** The stages and outcomes that a review type can have, for filtering lists. */
+public final class ProgressOptions {
+  private ProgressOptions() {}
+
+  /** Returns the names of the stages that can be current, in order. */
+  public static List<String> stages(ReviewType type) {
+    ReviewStatus blank =
+        new ReviewStatus("", type, 0, new AtInstant(Instant.EPOCH), "", List.of(), List.of(), List.of(), Optional.empty(), Optional.empty(), List.of());
+    return new StageCalculator(blank, Optional.empty())
+        .stages().stream().skip(1).map(ReviewStage::name).toList(); // the referral is never current
+  }
+
+  /** Returns the options of the decisions on what follows a referral, each id once. */
+  public static List<DecisionOption> outcomes(ReviewType type) {
+    Map<String, DecisionOption> options = new LinkedHashMap<>();
+    ReviewOutcome.mainDecisions(type).stream()
+        .flatMap(decision -> decision.options().stream())
+        .forEach(option -> options.putIfAbsent(option.id(), option));
+    return List.copyOf(options.values());
+  }
+}
