@@ -1278,6 +1278,23 @@ paths:
         "415": { $ref: "#/components/responses/NotAFormat" }
         "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/home:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getHome
+      tags: [cases]
+      summary: Get the caller's home page
+      description: Their first tasks, the most urgent live reviews and the meetings ahead. Parts that do not apply to their role are empty.
+      responses:
+        "200":
+          description: The home page.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Home" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/work:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -1546,12 +1563,21 @@ paths:
       parameters:
         - name: since
           in: query
-          description: The `mark` of an earlier response, or 0. Cannot be combined with `text` or `page`.
+          description: The `mark` of an earlier response, or 0. Cannot be combined with the other parameters.
           schema: { type: string, pattern: "[0-9]{1,18}(-[0-9a-f]{16})?", example: 1042-5f0c1b7e9a3d2468 }
         - name: text
           in: query
           description: Only cases whose reference starts with this text.
           schema: { type: string, default: "" }
+        - { name: status, in: query, description: "Only cases with this status: open, concluded or opened-by-mistake.", schema: { type: string, default: "" } }
+        - name: type
+          in: query
+          description: >-
+            The id of a review type. `type`, `stage` and `outcome` must all match one review that the caller reads in full.
+            Outside the business unit and scrutiny, at most the newest 200 matching cases are returned.
+          schema: { type: string, default: "" }
+        - { name: stage, in: query, description: The name of the review's current stage., schema: { type: string, default: "" } }
+        - { name: outcome, in: query, description: The id of the option that was decided., schema: { type: string, default: "" } }
         - $ref: "#/components/parameters/page"
       responses:
         "200":
@@ -5936,11 +5962,12 @@ components:
         examples: { type: array, items: { type: string }, description: "A sentence for each change to the examples." }
     Work:
       type: object
-      required: [counts, due, page, pages, total, meetings, requests, toConfirm]
+      required: [counts, due, undated, page, pages, total, meetings, requests, toConfirm]
       additionalProperties: false
       properties:
         counts: { $ref: "#/components/schemas/WorkCounts" }
         due: { type: array, items: { $ref: "#/components/schemas/WorkRow" } }
+        undated: { type: array, description: "On the first page, the oldest 100 tasks that have no due date.", items: { $ref: "#/components/schemas/OpenTask" } }
         page: { type: integer }
         pages: { type: integer }
         total: { type: integer, format: int64 }
@@ -6235,7 +6262,7 @@ components:
         available: { type: boolean, description: False until the file has passed the virus scan. }
     CaseRow:
       type: object
-      required: [reference, title, reviewType, status, received]
+      required: [reference, title, reviewType, status, received, reviews]
       additionalProperties: false
       properties:
         reference: { type: string }
@@ -6244,6 +6271,106 @@ components:
         status: { type: string, description: "open, concluded or opened-by-mistake." }
         received: { $ref: "#/components/schemas/When" }
         nextDue: { type: string, format: date-time }
+        reviews: { type: array, description: The reviews whose progress the caller may see., items: { $ref: "#/components/schemas/ReviewSummary" } }
+    ReviewSummary:
+      type: object
+      required: [review, type, typeName, completed, returnsRequested, returnsReceived]
+      additionalProperties: false
+      properties:
+        review: { type: string }
+        type: { type: string }
+        typeName: { type: string }
+        completed: { type: boolean }
+        stage: { type: string, description: Absent if the review is completed or its framework has no stages. }
+        outcome: { type: string, description: The id of the option that was decided. }
+        outcomeLabel: { type: string }
+        returnsRequested: { type: integer, description: The number of agencies in the latest request for returns. }
+        returnsReceived: { type: integer }
+    OpenTask:
+      type: object
+      required: [reference, step, name, owes]
+      additionalProperties: false
+      properties:
+        reference: { type: string }
+        review: { type: string, description: Absent for a duty of the case itself. }
+        step: { type: string }
+        name: { type: string }
+        owes: { type: string, description: "The code of its owner, such as `agency:police`." }
+        dueBefore: { type: string, format: date-time }
+    Home:
+      type: object
+      required: [role, tasks, undatedTasks, approvals, liveReviews, reviewsPastLimit, overdueReturns, reviews, timeLimits, meetings, toDeclare, overdueActions]
+      additionalProperties: false
+      properties:
+        role: { type: string, description: "business-unit, scrutineer, chair, member or agency-contact." }
+        tasks: { type: array, description: "The first of the caller's deadlines. `getWork` has the full list.", items: { $ref: "#/components/schemas/WorkRow" } }
+        undatedTasks: { type: array, items: { $ref: "#/components/schemas/OpenTask" } }
+        approvals: { type: array, description: A chair's endorsements and individual decisions., items: { $ref: "#/components/schemas/OpenTask" } }
+        liveReviews: { type: integer, format: int64, description: "A count above 1,000 means more than 1,000." }
+        reviewsPastLimit: { type: integer, format: int64, description: 101 means more than 100. }
+        overdueReturns: { type: integer, format: int64, description: 101 means more than 100. }
+        reviews: { type: array, description: The most urgent reviews before and after the decision., items: { $ref: "#/components/schemas/HomeReview" } }
+        timeLimits: { type: array, description: The first 100 clocks that end in the next five weeks., items: { $ref: "#/components/schemas/HomeTimeLimit" } }
+        meetings: { type: array, items: { $ref: "#/components/schemas/MeetingRow" } }
+        toDeclare: { type: array, description: The cases at the caller's next meeting that need their declarations., items: { type: string } }
+        overdueActions: { type: array, items: { $ref: "#/components/schemas/HomeAgencyCount" } }
+        timeliness: { $ref: "#/components/schemas/HomeTimeliness" }
+        contact: { $ref: "#/components/schemas/HomeContact" }
+    HomeReview:
+      type: object
+      required: [reference, progress]
+      additionalProperties: false
+      properties:
+        reference: { type: string }
+        progress: { $ref: "#/components/schemas/ReviewSummary" }
+        clock: { $ref: "#/components/schemas/HomeClock" }
+        meeting: { $ref: "#/components/schemas/When" }
+        nextTask: { $ref: "#/components/schemas/OpenTask" }
+    HomeClock:
+      type: object
+      required: [caption, unit, position, length, dueBefore, target]
+      additionalProperties: false
+      properties:
+        caption: { type: string }
+        unit: { type: string, description: "working-day, day or month." }
+        position: { type: integer, description: The unit that today falls in. }
+        length: { type: integer }
+        dueBefore: { type: string, format: date-time }
+        target: { type: boolean }
+    HomeTimeLimit:
+      type: object
+      required: [reference, caption, day]
+      additionalProperties: false
+      properties:
+        reference: { type: string }
+        caption: { type: string }
+        day: { type: string, format: date }
+    HomeAgencyCount:
+      type: object
+      required: [agency, name, count]
+      additionalProperties: false
+      properties:
+        agency: { type: string }
+        name: { type: string }
+        count: { type: integer }
+    HomeTimeliness:
+      type: object
+      description: For a chair, how many of the reviews that they read met their first time limit this year.
+      required: [onTime, total, latestOnly]
+      additionalProperties: false
+      properties:
+        onTime: { type: integer }
+        total: { type: integer }
+        latestOnly: { type: boolean, description: Whether only the latest reviews were counted. }
+    HomeContact:
+      type: object
+      description: The member of the business unit whom an agency contact can ask.
+      required: [name, role]
+      additionalProperties: false
+      properties:
+        name: { type: string }
+        role: { type: string }
+        telephone: { type: string }
     Terms:
       type: object
       description: Options common to journal entries.

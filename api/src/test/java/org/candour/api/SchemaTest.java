@@ -28,12 +28,15 @@ import org.candour.api.cases.CasePartsResponse;
 import org.candour.api.cases.CaseResponse;
 import org.candour.api.cases.CaseSearchResponse;
 import org.candour.api.cases.FactResponse;
+import org.candour.api.cases.HomeResponse;
 import org.candour.api.cases.JournalResource;
 import org.candour.api.cases.OfferResponse;
+import org.candour.api.cases.OpenTaskResponse;
 import org.candour.api.cases.PaperResponse;
 import org.candour.api.cases.ProgressResponse;
 import org.candour.api.cases.QuestionResponse;
 import org.candour.api.cases.ReferralFormsResponse;
+import org.candour.api.cases.ReviewProgressResponse;
 import org.candour.api.cases.ReviewResponse;
 import org.candour.api.cases.StepResponse;
 import org.candour.api.cases.WorkListResponse;
@@ -93,6 +96,8 @@ import org.candour.api.view.MeetingRowResponse;
 import org.candour.api.webhooks.WebhooksResponse;
 import org.candour.application.command.SealedTypes;
 import org.candour.application.files.FileView;
+import org.candour.application.home.BusinessUnitContact;
+import org.candour.application.home.HomeView;
 import org.candour.application.meetings.MemberAttendanceRow;
 import org.candour.application.minutes.MinutesView;
 import org.candour.application.request.PolicyTextService;
@@ -180,6 +185,15 @@ class SchemaTest {
           Map.entry("Colleague", ReturnResponse.ColleagueResponse.class),
           Map.entry("ManagersWord", ReturnResponse.ApprovalRequestResponse.class),
           Map.entry("Work", WorkListResponse.class),
+          Map.entry("Home", HomeResponse.class),
+          Map.entry("HomeReview", HomeResponse.Review.class),
+          Map.entry("HomeClock", HomeResponse.Clock.class),
+          Map.entry("HomeTimeLimit", HomeResponse.TimeLimit.class),
+          Map.entry("HomeAgencyCount", HomeView.AgencyCount.class),
+          Map.entry("HomeTimeliness", HomeView.Timeliness.class),
+          Map.entry("HomeContact", BusinessUnitContact.class),
+          Map.entry("ReviewSummary", ReviewProgressResponse.class),
+          Map.entry("OpenTask", OpenTaskResponse.class),
           Map.entry("WorkCounts", WorkListResponse.Counts.class),
           Map.entry("WorkRow", WorkListResponse.Row.class),
           Map.entry("MeetingRow", MeetingRowResponse.class),

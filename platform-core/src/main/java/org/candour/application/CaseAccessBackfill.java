@@ -1,24 +1,22 @@
 package org.candour.application;
 
-import org.candour.application.request.StoredCase;
-import org.candour.application.store.progress.ProgressRepository;
-import org.candour.application.journal.JournalWriter;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import org.candour.application.journal.JournalWriter;
 import org.candour.application.request.Clocks;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.request.StoredCase;
 import org.candour.application.store.CaseAccessProjection;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.Store;
+import org.candour.application.store.progress.ProgressRepository;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.Engine;
 
-/**
- * Backfills case projections from the journals, in small batches of one transaction each.
- */
+/** Backfills case projections from the journals, in small batches of one transaction each. */
 record CaseAccessBackfill(Store store, ReferenceDataCache policies, InstantSource clock) {
   private static final int BATCH_SIZE = 50;
 
@@ -69,15 +67,16 @@ record CaseAccessBackfill(Store store, ReferenceDataCache policies, InstantSourc
   }
 
   /**
-   * Projects the progress of cases that an earlier release opened or changed, and returns the number
-   * of cases.
+   * Projects the progress of cases that an earlier release opened or changed, and returns the
+   * number of cases.
    */
   int backfillProgress(PartnershipId partnership) {
     int done = 0;
     String last = "";
     for (; ; ) {
       String after = last;
-      List<CaseRow> batch = store.inTransactionWithRetry(tx -> projectProgress(partnership, after, tx));
+      List<CaseRow> batch =
+          store.inTransactionWithRetry(tx -> projectProgress(partnership, after, tx));
       if (batch.isEmpty()) {
         return done;
       }
@@ -89,7 +88,8 @@ record CaseAccessBackfill(Store store, ReferenceDataCache policies, InstantSourc
   private List<CaseRow> projectProgress(PartnershipId partnership, String after, Store.Tx tx) {
     Instant now = Clocks.now(clock, partnership, tx);
     PartnershipData data = new PartnershipData(partnership, tx, policies, now);
-    List<CaseRow> rows = tx.repository(ProgressRepository.class).outdated(partnership, after, BATCH_SIZE);
+    List<CaseRow> rows =
+        tx.repository(ProgressRepository.class).outdated(partnership, after, BATCH_SIZE);
     List<StoredCase> cases = data.storedCases(rows);
     for (int i = 0; i < rows.size(); i++) {
       if (tx.cases().lock(partnership, rows.get(i))) { // otherwise a command has just changed it

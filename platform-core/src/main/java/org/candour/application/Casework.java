@@ -1,6 +1,5 @@
 package org.candour.application;
 
-import org.candour.application.home.HomeService;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -16,6 +15,7 @@ import org.candour.application.casemigration.DryRunService;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.erasure.ErasureService;
+import org.candour.application.home.HomeService;
 import org.candour.application.letters.LetterService;
 import org.candour.application.mail.MailService;
 import org.candour.application.meetings.DutyService;

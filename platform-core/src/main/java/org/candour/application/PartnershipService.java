@@ -64,6 +64,8 @@ public record PartnershipService(QueryRunner queries) {
     CaseAccessBackfill missing =
         new CaseAccessBackfill(
             queries.store().withLongTimeout(), queries.policies(), queries.clock());
-    return missing.backfillAccess(partnership) + missing.backfillSubjects(partnership) + missing.backfillProgress(partnership);
+    return missing.backfillAccess(partnership)
+        + missing.backfillSubjects(partnership)
+        + missing.backfillProgress(partnership);
   }
 }

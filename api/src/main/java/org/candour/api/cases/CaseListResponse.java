@@ -22,7 +22,8 @@ public record CaseListResponse(
       String reviewType,
       String status,
       EventTime received,
-      Optional<Instant> nextDue) {}
+      Optional<Instant> nextDue,
+      List<ReviewProgressResponse> reviews) {}
 
   static CaseListResponse of(ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> marked) {
     ListRows.Page<ListRows.CaseRow> page = marked.cases();
@@ -55,7 +56,10 @@ public record CaseListResponse(
                     r.reviewType(),
                     r.status(),
                     r.received(),
-                    r.nextDue()))
+                    r.nextDue(),
+                    r.reviews().stream()
+                        .map(line -> ReviewProgressResponse.of(line.progress(), line.typeName()))
+                        .toList()))
         .toList();
   }
 }

@@ -32,6 +32,8 @@ import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
+import org.candour.application.store.progress.ReviewFilter;
+import org.candour.application.worklist.CaseListFilter;
 import org.candour.domain.framework.Framework;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
@@ -62,6 +64,10 @@ public class CasesResource {
   public CaseListResponse list(
       @PathParam("partnership") String partnership,
       @QueryParam("text") @DefaultValue("") String text,
+      @QueryParam("status") @DefaultValue("") String status,
+      @QueryParam("type") @DefaultValue("") String type,
+      @QueryParam("stage") @DefaultValue("") String stage,
+      @QueryParam("outcome") @DefaultValue("") String outcome,
       @QueryParam("page") @Nullable String page,
       @QueryParam("since") @Nullable String since) {
     TenantUser who = callers.caller(partnership).who();
@@ -70,7 +76,13 @@ public class CasesResource {
         .orElseGet(
             () ->
                 CaseListResponse.of(
-                    casework.lists().casesWithCursor(who, text, QueryParams.page(page))));
+                    casework
+                        .lists()
+                        .casesWithCursor(
+                            who,
+                            text,
+                            new CaseListFilter(status, new ReviewFilter(type, stage, outcome)),
+                            QueryParams.page(page))));
   }
 
   /** Creates a case and its first review from a referral. */

@@ -8,10 +8,12 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.util.List;
 import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.filter.QueryParams;
 import org.candour.application.Casework;
 import org.candour.application.command.TenantUser;
+import org.candour.application.request.ListRows;
 import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for the caller's work list. */
@@ -35,8 +37,10 @@ public class WorkListResource {
     boolean isCapped = QueryParams.flag("capped", capped);
     TenantUser who = callers.caller(partnership).who();
     int number = QueryParams.page(page);
+    List<ListRows.OpenTask> undated =
+        number == 1 ? casework.lists().undatedTasks(who, mineOnly) : List.of();
     return isCapped
-        ? WorkListResponse.capped(casework.lists().workCapped(who, mineOnly, number))
-        : WorkListResponse.of(casework.lists().work(who, mineOnly, number));
+        ? WorkListResponse.capped(casework.lists().workCapped(who, mineOnly, number), undated)
+        : WorkListResponse.of(casework.lists().work(who, mineOnly, number), undated);
   }
 }

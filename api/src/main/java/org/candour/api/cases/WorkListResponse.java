@@ -12,6 +12,7 @@ import org.candour.domain.time.EventTime;
 public record WorkListResponse(
     Counts counts,
     List<Row> due,
+    List<OpenTaskResponse> undated,
     int page,
     int pages,
     long total,
@@ -70,19 +71,21 @@ public record WorkListResponse(
     }
   }
 
-  static WorkListResponse of(ListRows.Work work) {
-    return of(work, Optional.empty());
+  static WorkListResponse of(ListRows.Work work, List<ListRows.OpenTask> undated) {
+    return of(work, undated, Optional.empty());
   }
 
-  static WorkListResponse capped(ListRows.Work work) {
-    return of(work, Optional.of(work.due().more()));
+  static WorkListResponse capped(ListRows.Work work, List<ListRows.OpenTask> undated) {
+    return of(work, undated, Optional.of(work.due().more()));
   }
 
-  private static WorkListResponse of(ListRows.Work work, Optional<Boolean> more) {
+  private static WorkListResponse of(
+      ListRows.Work work, List<ListRows.OpenTask> undated, Optional<Boolean> more) {
     ListRows.Counts counts = work.counts();
     return new WorkListResponse(
         new Counts(counts.openCases(), counts.overdue(), counts.dueThisWeek()),
         work.due().rows().stream().map(Row::of).toList(),
+        OpenTaskResponse.all(undated),
         work.due().number(),
         work.due().pages(),
         work.due().total(),

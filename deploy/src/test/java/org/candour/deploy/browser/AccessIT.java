@@ -45,9 +45,10 @@ class AccessIT extends BrowserTest {
   }
 
   private static int openCases(BrowserUser v) {
-    v.open("/work");
-    return Integer.parseInt(
-        v.page().locator(".app-card:has-text('open case') .app-card__figure").innerText());
+    v.open("/cases?status=open");
+    return v.page().locator("#shown").allInnerTexts().stream()
+        .mapToInt(shown -> Integer.parseInt(shown.replaceFirst("(?s).* of (\\d+).*", "$1")))
+        .sum();
   }
 
   @Test
@@ -192,7 +193,7 @@ class AccessIT extends BrowserTest {
     }
     v.signInAs("Grace Adeyemi");
     v.open("/work");
-    page.locator("a:has-text('asks to open case " + reference(aCase) + "')").click();
+    page.locator("a:has-text('has asked for access to case " + reference(aCase) + "')").click();
     v.assertShows("We are looking into his neighbour.");
     v.press("Give access");
     v.assertShows("Enter the date on which their access should end");

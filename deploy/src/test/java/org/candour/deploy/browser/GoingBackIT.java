@@ -23,11 +23,11 @@ class GoingBackIT extends BrowserTest {
     v.open("/cases");
     page.locator("#text").fill("Nobody of that name");
     page.locator("main button:has-text('Find')").click();
-    v.assertShows("No case that is open to you matches");
+    v.assertShows("No cases that you can see match");
     assertFalse(page.url().contains("Nobody"), page.url());
     page.locator("main a:has-text('Show all cases')").click();
     page.goBack();
-    v.assertShows("No case that is open to you matches “Nobody of that name”");
+    v.assertShows("No cases that you can see match “Nobody of that name”");
 
     v.open("/calendar/close");
     v.date("from", monday());

@@ -137,7 +137,7 @@ class ListsIT extends BrowserTest {
     v.assertShows("Only you can see it");
     assertAccessible(page);
     screenshot(page, "own-notes");
-    v.open("/work");
+    v.open("/work?whose=mine");
     v.assertShows("Ring the ward about the lead.");
     assertAccessible(page);
 
@@ -148,7 +148,7 @@ class ListsIT extends BrowserTest {
     v.signInAs("Grace Adeyemi");
     page.navigate(aCase + "/notes");
     v.press("Done");
-    v.open("/work");
+    v.open("/work?whose=mine");
     assertFalse(page.content().contains("Ring the ward"));
   }
 }

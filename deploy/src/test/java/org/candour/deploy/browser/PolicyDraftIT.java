@@ -56,8 +56,8 @@ class PolicyDraftIT extends BrowserTest {
     assertFalse(page.content().contains("Approve it,"), "not by whoever wrote it");
 
     v.signInAs("Ben Yardley");
-    v.assertShows("A change of your policy waits for you");
-    page.locator("a:has-text('and approve or return it')").click();
+    v.assertShows("Needs your attention");
+    page.locator("a:has-text('Approve or return version')").click();
     checkPage(looks, page, "proposal");
     v.answer("answer", "approve");
     v.press("Confirm decision");

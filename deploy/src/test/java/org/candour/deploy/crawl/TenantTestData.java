@@ -223,6 +223,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("mine", "true");
     all.put("capped", "true");
     all.put("whose", "mine");
+    all.put("status", "");
     all.put("done", "recorded");
     all.put("basis", "act");
     all.put("to", "/p/" + story.partnership() + "/work");

@@ -123,7 +123,7 @@ class ChairIT extends AbstractUserStory {
     grace.assertShows("Your notes have been saved");
     writesTheMinutes(grace, meeting);
     karen.goesHome();
-    karen.follows("These minutes wait for you to confirm them");
+    karen.follows("Confirm the minutes");
     karen.reads("Colin West joined late.");
     karen.presses("Confirm the minutes");
     karen.reads("You have confirmed the minutes");

@@ -86,7 +86,7 @@ class NewColleagueIT extends AbstractUserStory {
 
   private static void findsTheirWork(StoryUser jo) {
     jo.goesTo("Home");
-    jo.reads("My work", "Meetings ahead");
+    jo.reads("Getting started", "Your tasks");
     jo.goesTo("Cases");
     jo.followsTo(jo.page().locator("tbody th a").first().getAttribute("href"));
     jo.reads("What you need to do");

@@ -113,8 +113,8 @@ class PanelMemberIT extends AbstractUserStory {
 
   private static void saysThatHerVoteIsRight(StoryUser susan, String reference) {
     susan.goesHome();
-    susan.reads("Is the record of these meetings right?");
-    susan.follows("Meeting on case " + reference);
+    susan.reads("Needs your attention");
+    susan.follows("record of the meeting on case " + reference);
     susan.reads("Collaborative Learning Exercise", "Susan Bright");
     susan.answers("answer", "right");
     susan.presses("Record");

@@ -125,11 +125,11 @@ final class StoryUser {
 
   /** Opens the first item on the work list, or the first item for this case. */
   void takesUpWhatIsDue(String reference) {
-    navigates(
-        () ->
-            page.locator("#due ~ ol a.app-due-item__name[href*='/" + reference + "']")
-                .first()
-                .click());
+    String task = "#tasks li a[href*='/cases/" + reference + "']";
+    if (page.locator(task).count() == 0) {
+      followsTo("whose=mine&due=all");
+    }
+    navigates(() -> page.locator(task).first().click());
   }
 
   /** Finds a step among all steps of the current case and starts this act on it. */

@@ -1,16 +1,17 @@
 package org.candour.application.home;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.candour.application.request.CapacityFormatter;
+import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.application.request.PartnershipData;
-import java.util.Optional;
 import org.candour.domain.time.LondonTime;
-import java.util.List;
-import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.Engine;
-import java.util.Comparator;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.application.request.CapacityFormatter;
+import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.validation.Authority;
 
 /** The member of the business unit whom an agency contact can ask for help. */
@@ -24,10 +25,16 @@ public record BusinessUnitContact(String name, String role, Optional<String> tel
    */
   static Optional<BusinessUnitContact> find(RequestContext request, Optional<CaseFile> caseFile) {
     PartnershipData data = request.data();
-    Set<PersonId> excluded = caseFile.map(file -> Engine.access(file).excluded().keySet()).orElse(Set.of());
+    Set<PersonId> excluded =
+        caseFile.map(file -> Engine.access(file).excluded().keySet()).orElse(Set.of());
     List<PersonId> authors =
-        caseFile.stream().flatMap(file -> file.journal().stream()).map(entry -> entry.stamp().by().person()).toList();
-    return Authority.at(request.now(), data.history(), data.appointments()).businessUnitMembers().stream()
+        caseFile.stream()
+            .flatMap(file -> file.journal().stream())
+            .map(entry -> entry.stamp().by().person())
+            .toList();
+    return Authority.at(request.now(), data.history(), data.appointments())
+        .businessUnitMembers()
+        .stream()
         .filter(person -> !excluded.contains(person) && !InvitedPerson.isProvisional(person))
         .min(
             Comparator.comparing((PersonId person) -> data.telephone(person).isEmpty())
@@ -37,7 +44,11 @@ public record BusinessUnitContact(String name, String role, Optional<String> tel
             person ->
                 new BusinessUnitContact(
                     data.names().getOrDefault(person.value(), person.value()),
-                    CapacityFormatter.of(person, data, request.caller().framework(), LondonTime.dayOf(request.now())),
+                    CapacityFormatter.of(
+                        person,
+                        data,
+                        request.caller().framework(),
+                        LondonTime.dayOf(request.now())),
                     data.telephone(person)));
   }
 }

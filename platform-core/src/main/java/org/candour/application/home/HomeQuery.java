@@ -1,27 +1,29 @@
 package org.candour.application.home;
-import org.candour.application.worklist.WorkListQueries;
-import org.candour.application.worklist.VisibleProgress;
-import java.util.TreeMap;
-import org.candour.engine.progress.ReviewTimeliness;
-import org.candour.application.store.progress.ReviewItem;
-import org.candour.application.request.RequestContext;
-import org.candour.domain.body.Register;
-import org.candour.application.store.progress.ProgressRepository;
-import org.candour.application.request.PrimaryRole;
-import org.candour.application.policy.PolicyApprovers;
-import java.util.Optional;
-import org.candour.application.worklist.OpenTaskQuery;
-import java.util.Map;
-import org.candour.domain.time.LondonTime;
-import java.time.LocalDate;
-import org.candour.application.worklist.ListService;
-import org.candour.application.request.ListRows;
-import java.util.List;
+
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Comparator;
-import org.candour.application.store.actions.ActionFilter;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.candour.application.actions.ActionAccessPolicy;
+import org.candour.application.policy.PolicyApprovers;
+import org.candour.application.reports.ReportService;
+import org.candour.application.request.ListRows;
+import org.candour.application.request.PrimaryRole;
+import org.candour.application.request.RequestContext;
 import org.candour.application.store.AccessScope;
+import org.candour.application.store.actions.ActionFilter;
+import org.candour.application.store.progress.ProgressRepository;
+import org.candour.application.store.progress.ReviewItem;
+import org.candour.application.worklist.ListService;
+import org.candour.application.worklist.OpenTaskQuery;
+import org.candour.application.worklist.VisibleProgress;
+import org.candour.application.worklist.WorkListQueries;
+import org.candour.domain.body.Register;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.progress.ReviewTimeliness;
 
 /** Builds the {@link HomeView}, running only the queries that the caller's role needs. */
 record HomeQuery(RequestContext request, WorkListQueries lists, AccessScope to) {
@@ -45,14 +47,16 @@ record HomeQuery(RequestContext request, WorkListQueries lists, AccessScope to) 
   }
 
   static boolean requiresDeclarations(RequestContext request) {
-    return request.data().history().versions().stream().anyMatch(framework -> !framework.access().declarations().isEmpty());
+    return request.data().history().versions().stream()
+        .anyMatch(framework -> !framework.access().declarations().isEmpty());
   }
 
   HomeView view() {
     PrimaryRole role = request.caller().role();
     boolean contact = role == PrimaryRole.AGENCY_CONTACT;
     boolean chair = role == PrimaryRole.CHAIR;
-    Instant end = LondonTime.endOf(today().plusDays(to.everyCase() ? CALENDAR_DAYS : MEMBER_MEETING_DAYS));
+    Instant end =
+        LondonTime.endOf(today().plusDays(to.everyCase() ? CALENDAR_DAYS : MEMBER_MEETING_DAYS));
     MeetingsAheadQuery ahead = new MeetingsAheadQuery(request, to);
     List<ListRows.MeetingRow> meetings = ahead.until(end);
     return new HomeView(
@@ -82,9 +86,12 @@ record HomeQuery(RequestContext request, WorkListQueries lists, AccessScope to) 
 
   HomeView.Tasks tasks(int most) {
     ListRows.Page<ListRows.WorkRow> dated = lists.firstTasks(to, most);
-    List<ListRows.OpenTask> undated = new OpenTaskQuery(request, to).undated(true, ListService.MAX_UNDATED);
+    List<ListRows.OpenTask> undated =
+        new OpenTaskQuery(request, to).undated(true, ListService.MAX_UNDATED);
     return new HomeView.Tasks(
-        dated.rows(), undated.stream().limit(most).toList(), dated.total() + undated.size(),
+        dated.rows(),
+        undated.stream().limit(most).toList(),
+        dated.total() + undated.size(),
         dated.more() || undated.size() == ListService.MAX_UNDATED);
   }
 
@@ -93,15 +100,21 @@ record HomeQuery(RequestContext request, WorkListQueries lists, AccessScope to) 
         request.caller().runs() ? lists.requests(to) : List.of(),
         lists.recordsToConfirm(),
         new PolicyApprovers(request).toApprove(),
-        withApprovals ? new OpenTaskQuery(request, to).approvals(MAX_APPROVALS) : List.of());
+        withApprovals ? new OpenTaskQuery(request, to).approvals(MAX_APPROVALS) : List.of(),
+        ReportService.tasks(request));
   }
 
   private List<HomeView.AgencyCount> overdueActions() {
     Map<String, Integer> counts = new TreeMap<>();
-    new ActionAccessPolicy(request).list(ActionFilter.open().before(today())).forEach(item -> counts.merge(item.row().agency(), 1, Integer::sum));
+    new ActionAccessPolicy(request)
+        .list(ActionFilter.open().before(today()))
+        .forEach(item -> counts.merge(item.row().agency(), 1, Integer::sum));
     Register register = request.caller().framework().register();
     return counts.entrySet().stream()
-        .map(count -> new HomeView.AgencyCount(count.getKey(), register.agencyName(count.getKey()), count.getValue()))
+        .map(
+            count ->
+                new HomeView.AgencyCount(
+                    count.getKey(), register.agencyName(count.getKey()), count.getValue()))
         .sorted(Comparator.comparingInt(HomeView.AgencyCount::count).reversed())
         .toList();
   }
@@ -111,12 +124,20 @@ record HomeQuery(RequestContext request, WorkListQueries lists, AccessScope to) 
     boolean checked = requiresDeclarations(request);
     int most = checked ? MAX_CHECKED : ListRows.COUNT_CAP;
     List<ReviewItem> items =
-        request.tx().repository(ProgressRepository.class).concludedSince(request.partnership(), to, today().withDayOfYear(1), most);
+        request
+            .tx()
+            .repository(ProgressRepository.class)
+            .concludedSince(request.partnership(), to, today().withDayOfYear(1), most);
     List<ReviewTimeliness> results =
-        (checked ? new VisibleProgress(request, to).check(items).stream().map(VisibleProgress.Review::row) : items.stream().map(ReviewItem::row))
+        (checked
+                ? new VisibleProgress(request, to)
+                    .check(items).stream().map(VisibleProgress.Review::row)
+                : items.stream().map(ReviewItem::row))
             .flatMap(row -> row.timeliness().stream())
             .toList();
     int onTime = (int) results.stream().filter(ReviewTimeliness::onTime).count();
-    return results.isEmpty() ? Optional.empty() : Optional.of(new HomeView.Timeliness(onTime, results.size(), items.size() == most));
+    return results.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new HomeView.Timeliness(onTime, results.size(), items.size() == most));
   }
 }

@@ -1,12 +1,13 @@
 package org.candour.application.home;
-import org.candour.application.command.TenantUser;
-import java.util.stream.Stream;
-import org.candour.application.request.RequestContext;
-import org.candour.application.request.QueryRunner;
-import org.candour.application.request.PrimaryRole;
-import java.util.Optional;
-import org.candour.application.request.ListRows;
+
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.ListRows;
+import org.candour.application.request.PrimaryRole;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RequestContext;
 import org.candour.application.store.DueItem;
 
 /** Queries for the home page. Results are empty for a user with no role in the partnership. */
@@ -22,7 +23,9 @@ public record HomeService(QueryRunner queries) {
     return queries.read(who, request -> HomeQuery.of(request).pending(true));
   }
 
-  /** Returns the reference of a case if the user is an agency contact whose only tasks are in it. */
+  /**
+   * Returns the reference of a case if the user is an agency contact whose only tasks are in it.
+   */
   public Optional<String> soleRequest(TenantUser who) {
     return queries.read(who, HomeService::soleRequest).flatMap(reference -> reference);
   }
@@ -34,9 +37,14 @@ public record HomeService(QueryRunner queries) {
     // One request can have several deadlines.
     HomeView.Tasks tasks = HomeQuery.of(request).tasks(DueItem.PAGE);
     boolean onlySteps =
-        tasks.dated().stream().allMatch(row -> row.task().filter(task -> task.kind() == ListRows.Task.Kind.STEP).isPresent());
+        tasks.dated().stream()
+            .allMatch(
+                row ->
+                    row.task().filter(task -> task.kind() == ListRows.Task.Kind.STEP).isPresent());
     List<String> references =
-        Stream.concat(tasks.dated().stream().map(ListRows.WorkRow::reference), tasks.undated().stream().map(ListRows.OpenTask::reference))
+        Stream.concat(
+                tasks.dated().stream().map(ListRows.WorkRow::reference),
+                tasks.undated().stream().map(ListRows.OpenTask::reference))
             .distinct()
             .toList();
     return onlySteps && references.size() == 1 ? Optional.of(references.get(0)) : Optional.empty();
@@ -45,7 +53,14 @@ public record HomeService(QueryRunner queries) {
   /** Returns whom the user can ask about a case that they have access to. */
   public Optional<BusinessUnitContact> contact(TenantUser who, String reference) {
     return queries
-        .read(who, request -> request.open(reference).flatMap(opened -> BusinessUnitContact.find(request, Optional.of(opened.caseFile()))))
+        .read(
+            who,
+            request ->
+                request
+                    .open(reference)
+                    .flatMap(
+                        opened ->
+                            BusinessUnitContact.find(request, Optional.of(opened.caseFile()))))
         .flatMap(contact -> contact);
   }
 }

@@ -1,9 +1,11 @@
 package org.candour.application.home;
-import java.util.Optional;
-import org.candour.application.request.ListRows;
-import java.util.List;
+
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.reports.ReportTask;
 import org.candour.application.request.Caller;
+import org.candour.application.request.ListRows;
 
 /**
  * Everything on a user's home page. Parts that do not apply to their role are empty.
@@ -14,25 +16,39 @@ import org.candour.application.request.Caller;
  * @param contact whom an agency contact can ring
  */
 public record HomeView(
-    Caller caller, Instant now, boolean newcomer, Tasks tasks, Pending pending, LiveReviews reviews,
-    List<ListRows.MeetingRow> meetings, Optional<NextMeeting> nextMeeting, List<AgencyCount> overdueActions,
-    Optional<Timeliness> timeliness, Optional<BusinessUnitContact> contact) {
+    Caller caller,
+    Instant now,
+    boolean newcomer,
+    Tasks tasks,
+    Pending pending,
+    LiveReviews reviews,
+    List<ListRows.MeetingRow> meetings,
+    Optional<NextMeeting> nextMeeting,
+    List<AgencyCount> overdueActions,
+    Optional<Timeliness> timeliness,
+    Optional<BusinessUnitContact> contact) {
 
   /**
    * The first of the user's own tasks.
    *
    * @param more whether there are more than {@code total}
    */
-  public record Tasks(List<ListRows.WorkRow> dated, List<ListRows.OpenTask> undated, long total, boolean more) {}
+  public record Tasks(
+      List<ListRows.WorkRow> dated, List<ListRows.OpenTask> undated, long total, boolean more) {}
 
   /**
    * What is waiting for the user's answer.
    *
    * @param policyVersion the policy version that they are asked to approve
    * @param approvals a chair's endorsements and individual decisions
+   * @param reports the reports that they have to sign off or change
    */
   public record Pending(
-      List<ListRows.RequestRow> accessRequests, List<ListRows.ToConfirm> records, Optional<Integer> policyVersion, List<ListRows.OpenTask> approvals) {}
+      List<ListRows.RequestRow> accessRequests,
+      List<ListRows.ToConfirm> records,
+      Optional<Integer> policyVersion,
+      List<ListRows.OpenTask> approvals,
+      List<ReportTask> reports) {}
 
   /**
    * The user's next meeting.

@@ -1,32 +1,32 @@
 package org.candour.application.home;
 
-import org.candour.application.worklist.WorkListQueries;
-import org.candour.application.worklist.VisibleProgress;
-import org.candour.application.worklist.SubjectLabels;
-import java.util.stream.Stream;
-import org.candour.domain.pathway.Step;
-import org.candour.application.store.progress.ReviewProgressRow;
-import org.candour.application.store.progress.ReviewItem;
-import org.candour.application.request.RequestContext;
-import org.candour.domain.body.Register;
-import org.candour.application.store.progress.ProgressRepository;
-import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.pathway.Owner;
-import java.util.Optional;
-import org.candour.application.store.progress.OpenTaskRow;
-import org.candour.domain.time.LondonTime;
-import org.candour.application.request.ListRows;
-import java.util.List;
-import org.candour.domain.time.Limit;
-import org.candour.engine.assessment.Lateness;
 import java.time.Instant;
-import java.util.Comparator;
-import org.candour.application.store.CaseMeetingRow;
-import org.candour.domain.time.AtInstant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.request.ListRows;
+import org.candour.application.request.RequestContext;
 import org.candour.application.store.AccessScope;
+import org.candour.application.store.CaseMeetingRow;
 import org.candour.application.store.MeetingRow;
+import org.candour.application.store.progress.OpenTaskRow;
+import org.candour.application.store.progress.ProgressRepository;
+import org.candour.application.store.progress.ReviewItem;
+import org.candour.application.store.progress.ReviewProgressRow;
 import org.candour.application.store.progress.ReviewProgressRow.Phase;
+import org.candour.application.worklist.SubjectLabels;
+import org.candour.application.worklist.VisibleProgress;
+import org.candour.application.worklist.WorkListQueries;
+import org.candour.domain.body.Register;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.Limit;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Lateness;
 
 /** Finds the most urgent live reviews with a fixed number of bounded queries. */
 record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
@@ -53,7 +53,10 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
     for (Phase phase : LIVE) {
       List<ReviewItem> items = progress.mostUrgent(partnership, to, phase, most);
       urgent.addAll(items);
-      total += items.size() < most ? items.size() : progress.count(partnership, to, phase, ListRows.COUNT_CAP + 1L);
+      total +=
+          items.size() < most
+              ? items.size()
+              : progress.count(partnership, to, phase, ListRows.COUNT_CAP + 1L);
     }
     List<LiveReviews.Review> rows = rows(urgent);
     if (!to.everyCase() || total == 0) {
@@ -71,14 +74,28 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
 
   private Stream<LiveReviews.TimeLimit> limit(ReviewItem item) {
     return item.row().clock().stream()
-        .map(clock -> new LiveReviews.TimeLimit(item.inCase().reference(), SubjectLabels.of(request(), item.inCase().about()), clock.caption(), clock.due()));
+        .map(
+            clock ->
+                new LiveReviews.TimeLimit(
+                    item.inCase().reference(),
+                    SubjectLabels.of(request(), item.inCase().about()),
+                    clock.caption(),
+                    clock.due()));
   }
 
   private List<LiveReviews.Review> rows(List<ReviewItem> urgent) {
     List<VisibleProgress.Review> visible = new VisibleProgress(request(), to).check(urgent);
     List<CaseMeetingRow> meetings =
-        request().tx().meetings().ofCases(request().partnership(), visible.stream().map(review -> review.inCase().id()).toList());
-    return visible.stream().filter(review -> review.row().phase() != Phase.COMPLETED).map(review -> row(review, meetings)).toList();
+        request()
+            .tx()
+            .meetings()
+            .ofCases(
+                request().partnership(),
+                visible.stream().map(review -> review.inCase().id()).toList());
+    return visible.stream()
+        .filter(review -> review.row().phase() != Phase.COMPLETED)
+        .map(review -> row(review, meetings))
+        .toList();
   }
 
   private LiveReviews.Review row(VisibleProgress.Review review, List<CaseMeetingRow> meetings) {
@@ -123,7 +140,10 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
             Comparator.comparing((OpenTaskRow task) -> !task.isOverdue(now))
                 .thenComparingInt(OpenTaskRow::priority)
                 .thenComparing(task -> task.dueAt().orElse(Instant.MAX)))
-        .map(task -> new LiveReviews.NextTask(task, agencies(task, review.tasks()), lateBy(task, review.row().type())));
+        .map(
+            task ->
+                new LiveReviews.NextTask(
+                    task, agencies(task, review.tasks()), lateBy(task, review.row().type())));
   }
 
   private List<String> agencies(OpenTaskRow next, List<OpenTaskRow> tasks) {
@@ -141,10 +161,19 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
 
   private Optional<String> lateBy(OpenTaskRow task, String type) {
     Optional<Limit> unit =
-        request().caller().framework().pathway(type).flatMap(pathway -> pathway.step(task.step())).stream()
+        request()
+            .caller()
+            .framework()
+            .pathway(type)
+            .flatMap(pathway -> pathway.step(task.step()))
+            .stream()
             .flatMap(step -> step.limits().stream())
             .flatMap(limit -> Lateness.unit(limit.shape()).stream())
             .findFirst();
-    return task.dueAt().flatMap(due -> new Lateness(unit, due, request().data().calendar()).at(new AtInstant(request().now())));
+    return task.dueAt()
+        .flatMap(
+            due ->
+                new Lateness(unit, due, request().data().calendar())
+                    .at(new AtInstant(request().now())));
   }
 }

@@ -1,16 +1,16 @@
 package org.candour.application.home;
 
-import org.candour.application.store.progress.ReviewProgressRow;
-import java.util.Optional;
-import org.candour.application.store.progress.OpenTaskRow;
 import java.time.LocalDate;
 import java.util.List;
-import org.candour.engine.progress.ClockSnapshot;
+import java.util.Optional;
 import org.candour.application.store.MeetingRow;
+import org.candour.application.store.progress.OpenTaskRow;
+import org.candour.application.store.progress.ReviewProgressRow;
+import org.candour.engine.progress.ClockSnapshot;
 
 /**
- * The most urgent live reviews that a user may see. A count above its cap means only that the cap was
- * exceeded.
+ * The most urgent live reviews that a user may see. A count above its cap means only that the cap
+ * was exceeded.
  *
  * @param total the number of live reviews, capped at {@link ListRows#COUNT_CAP}
  * @param pastLimit how many are past their time limit or target, capped at {@link #ALERT_CAP}
@@ -18,7 +18,13 @@ import org.candour.application.store.MeetingRow;
  * @param limits the time limits that end in the next five weeks, soonest first
  * @param moreLimits whether later time limits were left out
  */
-public record LiveReviews(List<Review> rows, long total, long pastLimit, long overdueReturns, List<TimeLimit> limits, boolean moreLimits) {
+public record LiveReviews(
+    List<Review> rows,
+    long total,
+    long pastLimit,
+    long overdueReturns,
+    List<TimeLimit> limits,
+    boolean moreLimits) {
   public static final int ALERT_CAP = 100;
   public static final LiveReviews NONE = new LiveReviews(List.of(), 0, 0, 0, List.of(), false);
 
@@ -30,8 +36,14 @@ public record LiveReviews(List<Review> rows, long total, long pastLimit, long ov
    * @param needsMeeting whether a body has yet to decide it
    */
   public record Review(
-      String reference, String subject, String typeName, ReviewProgressRow progress, Optional<ClockSnapshot.Reading> clock,
-      Optional<MeetingRow> meeting, boolean needsMeeting, Optional<NextTask> nextTask) {}
+      String reference,
+      String subject,
+      String typeName,
+      ReviewProgressRow progress,
+      Optional<ClockSnapshot.Reading> clock,
+      Optional<MeetingRow> meeting,
+      boolean needsMeeting,
+      Optional<NextTask> nextTask) {}
 
   /**
    * The most urgent task of a review, whoever owes it.

@@ -1,20 +1,20 @@
 package org.candour.application.home;
 
-import org.candour.application.request.RequestContext;
-import org.candour.application.packs.PackTarget;
-import org.candour.application.packs.PackRepository;
-import org.candour.domain.pathway.Owner;
-import java.util.Map;
-import org.candour.domain.time.LondonTime;
-import java.time.LocalDate;
-import org.candour.application.request.ListRows;
-import java.util.List;
 import java.time.Instant;
-import org.candour.application.store.Ids;
+import java.time.LocalDate;
 import java.util.HashMap;
-import org.candour.domain.criteria.Facts;
+import java.util.List;
+import java.util.Map;
+import org.candour.application.packs.PackRepository;
+import org.candour.application.packs.PackTarget;
+import org.candour.application.request.ListRows;
+import org.candour.application.request.RequestContext;
 import org.candour.application.store.AccessScope;
+import org.candour.application.store.Ids;
 import org.candour.application.store.MeetingRow;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.time.LondonTime;
 
 /** Finds the meetings ahead that concern the caller, and what they need for the next one. */
 record MeetingsAheadQuery(RequestContext request, AccessScope to) {
@@ -27,22 +27,37 @@ record MeetingsAheadQuery(RequestContext request, AccessScope to) {
    */
   List<ListRows.MeetingRow> until(Instant end) {
     LocalDate today = LondonTime.dayOf(request.now());
-    Owner.ResolutionContext seats = request.caller().framework().seats(request.data().appointments().at(request.now()), Facts.none());
+    Owner.ResolutionContext seats =
+        request
+            .caller()
+            .framework()
+            .seats(request.data().appointments().at(request.now()), Facts.none());
     Map<String, Boolean> member = new HashMap<>();
-    return request.tx().meetings().between(request.partnership(), to, LondonTime.startOf(today), end).stream()
+    return request
+        .tx()
+        .meetings()
+        .between(request.partnership(), to, LondonTime.startOf(today), end)
+        .stream()
         .filter(meeting -> !meeting.calledOff())
         .filter(
             meeting ->
                 to.everyCase()
                     || meeting.items() > 0
-                    || member.computeIfAbsent(meeting.body(), body -> new Owner.OfBody(body, body).isHeldBy(request.person(), today, seats)))
+                    || member.computeIfAbsent(
+                        meeting.body(),
+                        body ->
+                            new Owner.OfBody(body, body).isHeldBy(request.person(), today, seats)))
         .map(this::row)
         .toList();
   }
 
   private ListRows.MeetingRow row(MeetingRow meeting) {
     return new ListRows.MeetingRow(
-        meeting.body(), request.bodyName(meeting.body()), meeting.meeting(), meeting.starts(), meeting.items(),
+        meeting.body(),
+        request.bodyName(meeting.body()),
+        meeting.meeting(),
+        meeting.starts(),
+        meeting.items(),
         request.data().calendar().closed(LondonTime.dayOf(meeting.startsAt())));
   }
 
@@ -50,7 +65,11 @@ record MeetingsAheadQuery(RequestContext request, AccessScope to) {
     String about = new PackTarget.OfMeeting(meeting.body(), meeting.meeting()).about();
     return new HomeView.NextMeeting(
         meeting,
-        !request.tx().repository(PackRepository.class).of(request.partnership(), Ids.ofBody(meeting.body()), about).isEmpty(),
+        !request
+            .tx()
+            .repository(PackRepository.class)
+            .of(request.partnership(), Ids.ofBody(meeting.body()), about)
+            .isEmpty(),
         toDeclare(meeting));
   }
 
@@ -58,7 +77,11 @@ record MeetingsAheadQuery(RequestContext request, AccessScope to) {
     if (!HomeQuery.requiresDeclarations(request)) {
       return List.of();
     }
-    return request.tx().cases().atMeeting(request.partnership(), meeting.body(), meeting.meeting()).stream()
+    return request
+        .tx()
+        .cases()
+        .atMeeting(request.partnership(), meeting.body(), meeting.meeting())
+        .stream()
         .limit(MAX_CHECKED)
         .flatMap(row -> request.open(row).stream())
         .filter(opened -> !opened.undeclared().isEmpty())

@@ -1,7 +1,5 @@
 package org.candour.application.journal;
 
-import org.candour.application.store.progress.ProgressRepository;
-import org.candour.application.store.progress.CaseProgress;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -16,6 +14,8 @@ import org.candour.application.store.CaseRow;
 import org.candour.application.store.DueRow;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredEntry;
+import org.candour.application.store.progress.CaseProgress;
+import org.candour.application.store.progress.ProgressRepository;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.EntryContent;

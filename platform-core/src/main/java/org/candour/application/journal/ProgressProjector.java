@@ -1,31 +1,31 @@
 package org.candour.application.journal;
 
-import java.util.stream.Stream;
-import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.assessment.StepDeadline;
-import org.candour.domain.pathway.Step;
-import org.candour.engine.progress.StatutoryClock;
-import java.util.Set;
-import org.candour.engine.progress.ReviewTimeliness;
-import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.progress.ReviewStage;
-import org.candour.application.store.progress.ReviewProgressRow;
-import org.candour.engine.progress.ReviewProgress;
-import org.candour.engine.progress.ReviewOutcome;
-import org.candour.engine.participants.PendingTask;
-import org.candour.domain.pathway.Owner;
-import java.util.Optional;
-import org.candour.application.store.progress.OpenTaskRow;
-import java.util.List;
 import java.time.Instant;
-import java.util.HashSet;
-import java.util.Comparator;
-import org.candour.engine.progress.ClockSnapshot;
-import org.candour.application.store.progress.CaseProgress;
-import org.candour.engine.assessment.Assessment;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.store.progress.CaseProgress;
+import org.candour.application.store.progress.OpenTaskRow;
 import org.candour.application.store.progress.OpenTaskRow.Kind;
+import org.candour.application.store.progress.ReviewProgressRow;
 import org.candour.application.store.progress.ReviewProgressRow.Phase;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.PendingTask;
+import org.candour.engine.progress.ClockSnapshot;
+import org.candour.engine.progress.ReviewOutcome;
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.ReviewStage;
+import org.candour.engine.progress.ReviewTimeliness;
+import org.candour.engine.progress.StatutoryClock;
 
 /** Derives the progress projection of a case from its assessment. */
 public record ProgressProjector(Assessment assessment) {
@@ -50,7 +50,8 @@ public record ProgressProjector(Assessment assessment) {
     return new CaseProgress(reviews, tasks);
   }
 
-  private static ReviewProgressRow row(ReviewStatus review, ReviewProgress progress, List<OpenTaskRow> tasks) {
+  private static ReviewProgressRow row(
+      ReviewStatus review, ReviewProgress progress, List<OpenTaskRow> tasks) {
     Phase phase = phase(review, progress);
     Optional<ClockSnapshot> clock = progress.clock().map(ClockSnapshot::of);
     Optional<StepStatus> returns = latestRequest(review);
@@ -77,7 +78,10 @@ public record ProgressProjector(Assessment assessment) {
       return Phase.COMPLETED;
     }
     boolean initial =
-        progress.clock().map(clock -> clock.unit() != StatutoryClock.Unit.MONTH).orElse(progress.outcome().isEmpty());
+        progress
+            .clock()
+            .map(clock -> clock.unit() != StatutoryClock.Unit.MONTH)
+            .orElse(progress.outcome().isEmpty());
     return initial ? Phase.INITIAL : Phase.FOLLOW_UP;
   }
 
@@ -86,7 +90,11 @@ public record ProgressProjector(Assessment assessment) {
     List<StepStatus> requests =
         review.steps().stream()
             .filter(step -> step.step().owner() instanceof Owner.ByAgency)
-            .filter(step -> step.state() == StepStatus.State.OPEN ? !step.agencies().isEmpty() : !step.byAgency().isEmpty())
+            .filter(
+                step ->
+                    step.state() == StepStatus.State.OPEN
+                        ? !step.agencies().isEmpty()
+                        : !step.byAgency().isEmpty())
             .toList();
     return requests.stream()
         .filter(step -> step.state() == StepStatus.State.OPEN)
@@ -94,18 +102,30 @@ public record ProgressProjector(Assessment assessment) {
         .or(() -> requests.stream().reduce((earlier, later) -> later));
   }
 
-  private List<OpenTaskRow> tasks(ReviewStatus review, ReviewProgress progress, List<PendingTask> pending) {
+  private List<OpenTaskRow> tasks(
+      ReviewStatus review, ReviewProgress progress, List<PendingTask> pending) {
     List<OpenTaskRow> rows = new ArrayList<>();
     int priority = 0;
     for (ReviewProgress.Task task : progress.tasks()) {
       StepStatus step = task.status();
       String id = step.step().id();
       if (step.step().owner() instanceof Owner.EachInvolvedAgency && step.agencies().isEmpty()) {
-        rows.add(new OpenTaskRow(review.review(), id, JournalWriter.UNIT, Kind.OTHER, priority, "Request agency returns", Optional.empty(), false));
+        rows.add(
+            new OpenTaskRow(
+                review.review(),
+                id,
+                JournalWriter.UNIT,
+                Kind.OTHER,
+                priority,
+                "Request agency returns",
+                Optional.empty(),
+                false));
       }
       Set<String> owners = new HashSet<>();
       for (PendingTask owed : pending) {
-        if (owed.review().equals(review.review()) && owed.step().equals(id) && owners.add(owed.owner().code())) {
+        if (owed.review().equals(review.review())
+            && owed.step().equals(id)
+            && owners.add(owed.owner().code())) {
           rows.add(row(owed, task, priority));
         }
       }
@@ -123,8 +143,14 @@ public record ProgressProjector(Assessment assessment) {
                 .min(StepDeadline.SOONEST)
             : task.deadline();
     return new OpenTaskRow(
-        owed.review(), owed.step(), owed.owner().code(), kind, priority, fit(task.name()),
-        deadline.flatMap(StepDeadline::dueBefore), deadline.filter(StepDeadline::target).isPresent());
+        owed.review(),
+        owed.step(),
+        owed.owner().code(),
+        kind,
+        priority,
+        fit(task.name()),
+        deadline.flatMap(StepDeadline::dueBefore),
+        deadline.filter(StepDeadline::target).isPresent());
   }
 
   private Kind kind(PendingTask owed, Step step) {
@@ -138,7 +164,14 @@ public record ProgressProjector(Assessment assessment) {
   }
 
   private static ClockSnapshot fit(ClockSnapshot clock) {
-    return new ClockSnapshot(fit(clock.caption()), clock.start(), clock.dueBefore(), clock.unit(), clock.length(), clock.target(), clock.countsClosures());
+    return new ClockSnapshot(
+        fit(clock.caption()),
+        clock.start(),
+        clock.dueBefore(),
+        clock.unit(),
+        clock.length(),
+        clock.target(),
+        clock.countsClosures());
   }
 
   private static String fit(String text) {

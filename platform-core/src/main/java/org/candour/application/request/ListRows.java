@@ -1,13 +1,13 @@
 package org.candour.application.request;
 
-import org.candour.application.store.progress.ReviewProgressRow;
-import org.candour.application.store.progress.OpenTaskRow;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.candour.application.store.ReadKind;
+import org.candour.application.store.progress.OpenTaskRow;
+import org.candour.application.store.progress.ReviewProgressRow;
 import org.candour.domain.time.EventTime;
 
 /** The row types of the list pages. */
@@ -252,7 +252,8 @@ public final class ListRows {
    * @param initials the initials of the case's subject; empty while no name is known
    * @param subject the subject's name for the business unit, otherwise the initials
    */
-  public record Task(Kind kind, Optional<String> review, String step, String initials, String subject) {
+  public record Task(
+      Kind kind, Optional<String> review, String step, String initials, String subject) {
     /** The type of a task. */
     public enum Kind {
       STEP,
@@ -261,7 +262,6 @@ public final class ListRows {
       /** A task that the viewer set for themselves. */
       OWN
     }
-
   }
 
   /**

@@ -10,6 +10,8 @@ import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.validation.Authority;
 
@@ -20,7 +22,9 @@ import org.candour.engine.validation.Authority;
 public enum PrimaryRole {
   BUSINESS_UNIT,
   SCRUTINEER,
-  /** Holds a post that chairs a body or approves policy changes. */
+  /**
+   * Holds a post that chairs a body, approves policy changes, or decides or endorses in a review.
+   */
   CHAIR,
   /** Holds any other post or seat, or deputises for a member. */
   MEMBER,
@@ -48,9 +52,18 @@ public enum PrimaryRole {
     }
     Register register = framework.register();
     return !Collections.disjoint(posts, framework.approving())
+        || decidesAlone(posts, framework)
         || framework.bodies().values().stream()
             .map(constitution -> constitution.body().chair().chair(Facts.none(), day, register))
             .anyMatch(chair -> !Collections.disjoint(posts, chair.posts()));
+  }
+
+  private static boolean decidesAlone(Set<String> posts, Framework framework) {
+    return framework.reviews().values().stream()
+        .flatMap(type -> type.steps().stream())
+        .filter(step -> !(step instanceof Step.Obligation))
+        .anyMatch(
+            step -> step.owner() instanceof Owner.HolderOf holder && posts.contains(holder.post()));
   }
 
   /** Returns the code used in the REST API. */

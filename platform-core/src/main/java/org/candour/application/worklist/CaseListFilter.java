@@ -1,4 +1,5 @@
 package org.candour.application.worklist;
+
 import org.candour.application.store.progress.ReviewFilter;
 
 /**

@@ -1,17 +1,17 @@
 package org.candour.application.worklist;
 
-import org.candour.application.store.progress.ReviewProgressRow;
-import org.candour.application.store.progress.ReviewFilter;
-import org.candour.application.request.RequestContext;
-import org.candour.application.store.progress.ProgressRepository;
-import org.candour.application.store.PageOfCases;
-import java.util.Optional;
-import java.util.Map;
-import org.candour.application.request.ListRows;
 import java.util.List;
-import org.candour.application.store.CaseFilter;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.request.ListRows;
+import org.candour.application.request.RequestContext;
 import org.candour.application.store.AccessScope;
+import org.candour.application.store.CaseFilter;
 import org.candour.application.store.CaseRow;
+import org.candour.application.store.PageOfCases;
+import org.candour.application.store.progress.ProgressRepository;
+import org.candour.application.store.progress.ReviewFilter;
+import org.candour.application.store.progress.ReviewProgressRow;
 
 /** Lists cases by status and by the type, stage and outcome of their reviews. */
 record FilteredCaseQuery(WorkListQueries lists) {
@@ -27,7 +27,10 @@ record FilteredCaseQuery(WorkListQueries lists) {
     RequestContext request = lists.request();
     AccessScope to = lists.to();
     CaseFilter cases =
-        new CaseFilter(Optional.of(filter.status()).filter(status -> !status.isEmpty()), Optional.empty(), lists.byReference(text).referenceStart());
+        new CaseFilter(
+            Optional.of(filter.status()).filter(status -> !status.isEmpty()),
+            Optional.empty(),
+            lists.byReference(text).referenceStart());
     if (filter.reviews().equals(ReviewFilter.NONE)) {
       PageOfCases page = request.tx().cases().list(request.partnership(), to, cases, number);
       return page(page.rows(), number, page.total(), false);
@@ -36,22 +39,34 @@ record FilteredCaseQuery(WorkListQueries lists) {
     long skip = (number - 1L) * PageOfCases.SIZE;
     if (to.everyCase()) {
       return page(
-          progress.matching(request.partnership(), to, cases, filter.reviews(), skip, PageOfCases.SIZE),
+          progress.matching(
+              request.partnership(), to, cases, filter.reviews(), skip, PageOfCases.SIZE),
           number,
           progress.countMatching(request.partnership(), to, cases, filter.reviews()),
           false);
     }
-    // A match in the projection, even in the total, could reveal an outcome that is hidden from them.
-    List<CaseRow> candidates = progress.matching(request.partnership(), to, cases, filter.reviews(), 0, MAX_CHECKED);
-    Map<String, List<ReviewProgressRow>> visible = new VisibleProgress(request, to).reviewsOf(candidates);
+    // A match in the projection, even in the total, could reveal an outcome that is hidden from
+    // them.
+    List<CaseRow> candidates =
+        progress.matching(request.partnership(), to, cases, filter.reviews(), 0, MAX_CHECKED);
+    Map<String, List<ReviewProgressRow>> visible =
+        new VisibleProgress(request, to).reviewsOf(candidates);
     List<CaseRow> matches =
         candidates.stream()
-            .filter(row -> visible.getOrDefault(row.id(), List.of()).stream().anyMatch(filter.reviews()::matches))
+            .filter(
+                row ->
+                    visible.getOrDefault(row.id(), List.of()).stream()
+                        .anyMatch(filter.reviews()::matches))
             .toList();
-    return page(matches.stream().skip(skip).limit(PageOfCases.SIZE).toList(), number, matches.size(), candidates.size() == MAX_CHECKED);
+    return page(
+        matches.stream().skip(skip).limit(PageOfCases.SIZE).toList(),
+        number,
+        matches.size(),
+        candidates.size() == MAX_CHECKED);
   }
 
-  private ListRows.Page<ListRows.CaseRow> page(List<CaseRow> rows, int number, long total, boolean more) {
+  private ListRows.Page<ListRows.CaseRow> page(
+      List<CaseRow> rows, int number, long total, boolean more) {
     return new ListRows.Page<>(lists.rows(rows, Map.of()), number, PageOfCases.SIZE, total, more);
   }
 }

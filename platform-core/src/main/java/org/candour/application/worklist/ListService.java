@@ -55,7 +55,11 @@ public record ListService(QueryRunner queries) {
   /** Returns the first {@link #MAX_UNDATED} tasks without a due date, oldest case first. */
   public List<ListRows.OpenTask> undatedTasks(TenantUser who, boolean mineOnly) {
     return queries
-        .read(who, request -> new OpenTaskQuery(request, new WorkListQueries(request).owingScope()).undated(mineOnly, MAX_UNDATED))
+        .read(
+            who,
+            request ->
+                new OpenTaskQuery(request, new WorkListQueries(request).owingScope())
+                    .undated(mineOnly, MAX_UNDATED))
         .orElse(List.of());
   }
 
@@ -127,7 +131,9 @@ public record ListService(QueryRunner queries) {
   /** Returns the cases that match a filter, newest first. */
   public ListRows.Page<ListRows.CaseRow> cases(TenantUser who, CaseListFilter filter, int page) {
     return queries
-        .read(who, request -> new FilteredCaseQuery(new WorkListQueries(request)).page("", filter, page))
+        .read(
+            who,
+            request -> new FilteredCaseQuery(new WorkListQueries(request)).page("", filter, page))
         .orElseGet(WorkListQueries::noCases);
   }
 

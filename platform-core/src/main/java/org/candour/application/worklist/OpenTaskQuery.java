@@ -1,10 +1,11 @@
 package org.candour.application.worklist;
-import org.candour.application.request.RequestContext;
-import org.candour.application.store.progress.ProgressRepository;
-import org.candour.application.store.progress.OpenTaskItem;
-import org.candour.application.request.ListRows;
+
 import java.util.List;
+import org.candour.application.request.ListRows;
+import org.candour.application.request.RequestContext;
 import org.candour.application.store.AccessScope;
+import org.candour.application.store.progress.OpenTaskItem;
+import org.candour.application.store.progress.ProgressRepository;
 
 /** Lists open tasks that the deadline projection cannot: undated ones, and approvals. */
 public record OpenTaskQuery(RequestContext request, AccessScope to) {

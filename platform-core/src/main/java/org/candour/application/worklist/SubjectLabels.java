@@ -1,4 +1,5 @@
 package org.candour.application.worklist;
+
 import org.candour.application.request.RequestContext;
 import org.candour.domain.criteria.CaseSubject;
 
@@ -7,10 +8,12 @@ public final class SubjectLabels {
   private SubjectLabels() {}
 
   /**
-   * Returns the name for the business unit, and at most the initials for anyone else, whose sight of
-   * a name must reach the access log. Empty if there is nothing to show.
+   * Returns the name for the business unit, and at most the initials for anyone else, whose sight
+   * of a name must reach the access log. Empty if there is nothing to show.
    */
   public static String of(RequestContext request, CaseSubject subject) {
-    return request.caller().runs() ? subject.names().stream().findFirst().orElse("") : WorkRowMapper.initials(request, subject);
+    return request.caller().runs()
+        ? subject.names().stream().findFirst().orElse("")
+        : WorkRowMapper.initials(request, subject);
   }
 }

@@ -1,35 +1,35 @@
 package org.candour.application.worklist;
 
-import org.candour.engine.access.VisibleCase;
-import org.candour.application.request.StoredCase;
-import java.util.Set;
-import org.candour.application.store.progress.ReviewProgressRow;
-import org.candour.application.store.progress.ReviewItem;
-import org.candour.application.request.RequestContext;
-import org.candour.application.store.progress.ProgressRepository;
-import org.candour.application.journal.ProgressProjector;
-import org.candour.application.store.progress.OpenTaskRow;
-import org.candour.application.store.progress.OpenTaskItem;
-import java.util.Map;
-import java.util.List;
-import org.candour.application.journal.JournalWriter;
-import java.util.HashSet;
-import java.util.HashMap;
-import org.candour.engine.Engine;
-import org.candour.application.store.progress.CaseProgress;
-import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.assessment.Assessment;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.candour.application.journal.JournalWriter;
+import org.candour.application.journal.ProgressProjector;
+import org.candour.application.request.RequestContext;
+import org.candour.application.request.StoredCase;
 import org.candour.application.store.AccessScope;
 import org.candour.application.store.CaseRow;
+import org.candour.application.store.progress.CaseProgress;
+import org.candour.application.store.progress.OpenTaskItem;
+import org.candour.application.store.progress.OpenTaskRow;
+import org.candour.application.store.progress.ProgressRepository;
+import org.candour.application.store.progress.ReviewItem;
+import org.candour.application.store.progress.ReviewProgressRow;
+import org.candour.engine.Engine;
+import org.candour.engine.access.VisibleCase;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
 
 /**
  * Loads the progress of cases as the caller may see it.
  *
- * <p>The business unit and the scrutineer read the projection. Anyone else gets only the reviews that
- * they read in full, derived from their own view of the case, so outstanding declarations and blind
- * steps apply. Cases whose projection is out of date are also read from their journals. Pass no more
- * than a page or so of cases.
+ * <p>The business unit and the scrutineer read the projection. Anyone else gets only the reviews
+ * that they read in full, derived from their own view of the case, so outstanding declarations and
+ * blind steps apply. Cases whose projection is out of date are also read from their journals. Pass
+ * no more than a page or so of cases.
  */
 public record VisibleProgress(RequestContext request, AccessScope to) {
 
@@ -46,7 +46,10 @@ public record VisibleProgress(RequestContext request, AccessScope to) {
     }
     replay(
             cases.stream()
-                .filter(row -> !reviews.containsKey(row.id()) && !row.kind().equals(JournalWriter.NO_REVIEW))
+                .filter(
+                    row ->
+                        !reviews.containsKey(row.id())
+                            && !row.kind().equals(JournalWriter.NO_REVIEW))
                 .filter(row -> to.everyCase() || readable.contains(row.id()))
                 .toList())
         .forEach((id, progress) -> reviews.put(id, progress.reviews()));
@@ -59,9 +62,17 @@ public record VisibleProgress(RequestContext request, AccessScope to) {
   /** Returns those of the projected reviews that the caller may see, in the same order. */
   public List<Review> check(List<ReviewItem> items) {
     Map<String, CaseProgress> replayed =
-        replay(items.stream().filter(item -> !isReliable(item)).map(ReviewItem::inCase).distinct().toList());
+        replay(
+            items.stream()
+                .filter(item -> !isReliable(item))
+                .map(ReviewItem::inCase)
+                .distinct()
+                .toList());
     List<OpenTaskItem> tasks =
-        repository().tasksOf(request.partnership(), ids(items.stream().filter(this::isReliable).map(ReviewItem::inCase).toList()));
+        repository()
+            .tasksOf(
+                request.partnership(),
+                ids(items.stream().filter(this::isReliable).map(ReviewItem::inCase).toList()));
     List<Review> reviews = new ArrayList<>();
     for (ReviewItem item : items) {
       String caseId = item.inCase().id();
@@ -71,8 +82,13 @@ public record VisibleProgress(RequestContext request, AccessScope to) {
               caseId,
               new CaseProgress(
                   isReliable(item) ? List.of(item.row()) : List.of(),
-                  tasks.stream().filter(task -> task.caseId().equals(caseId)).map(OpenTaskItem::row).toList()));
-      progress.review(review).ifPresent(row -> reviews.add(new Review(item.inCase(), row, progress.tasksOf(review))));
+                  tasks.stream()
+                      .filter(task -> task.caseId().equals(caseId))
+                      .map(OpenTaskItem::row)
+                      .toList()));
+      progress
+          .review(review)
+          .ifPresent(row -> reviews.add(new Review(item.inCase(), row, progress.tasksOf(review))));
     }
     return reviews;
   }

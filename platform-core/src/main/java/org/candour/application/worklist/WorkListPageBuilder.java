@@ -60,7 +60,8 @@ record WorkListPageBuilder(
                     .map(
                         task ->
                             new LazyRow(
-                                row(task, CaseSubject.unknown(), request), () -> displayRow(task, request))))
+                                row(task, CaseSubject.unknown(), request),
+                                () -> displayRow(task, request))))
             .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))
             .toList());
   }
@@ -69,12 +70,12 @@ record WorkListPageBuilder(
     RequestContext request = actions.request();
     return actions
         .summarise(item)
-        .map(
-            summary -> row(item, summary.what(), summary.about(), request))
+        .map(summary -> row(item, summary.what(), summary.about(), request))
         .orElseGet(() -> row(item, "An action", CaseSubject.unknown(), request));
   }
 
-  private static WorkRow row(ActionItem item, String what, CaseSubject about, RequestContext request) {
+  private static WorkRow row(
+      ActionItem item, String what, CaseSubject about, RequestContext request) {
     boolean waits = item.row().state().waits();
     Instant end = LondonTime.endOf(item.row().by());
     return row(
@@ -115,7 +116,12 @@ record WorkListPageBuilder(
   }
 
   private static Task task(Task.Kind kind, String id, CaseSubject about, RequestContext request) {
-    return new Task(kind, Optional.empty(), id, WorkRowMapper.initials(request, about), SubjectLabels.of(request, about));
+    return new Task(
+        kind,
+        Optional.empty(),
+        id,
+        WorkRowMapper.initials(request, about),
+        SubjectLabels.of(request, about));
   }
 
   private RequestContext request() {

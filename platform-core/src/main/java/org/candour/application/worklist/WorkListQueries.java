@@ -1,6 +1,5 @@
 package org.candour.application.worklist;
 
-import org.candour.application.store.progress.ReviewProgressRow;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -23,6 +22,7 @@ import org.candour.application.store.DueDateRepository;
 import org.candour.application.store.DueFilter;
 import org.candour.application.store.DueItem;
 import org.candour.application.store.PageOfCases;
+import org.candour.application.store.progress.ReviewProgressRow;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
@@ -128,7 +128,9 @@ public record WorkListQueries(RequestContext request) {
 
   /** Returns the first of the caller's own dated tasks and actions, with a capped total. */
   public ListRows.Page<ListRows.WorkRow> firstTasks(AccessScope to, int most) {
-    return WorkListPageBuilder.of(request, new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL)).page(to, 1, most);
+    return WorkListPageBuilder.of(
+            request, new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL))
+        .page(to, 1, most);
   }
 
   /** Returns the meeting records that the caller has yet to confirm. */
@@ -290,10 +292,13 @@ public record WorkListQueries(RequestContext request) {
   /** The maximum number of changed cases in one response. */
   private static final int MAX_CHANGES = 100;
 
-  ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> casesWithCursor(String text, CaseListFilter filter, int page) {
+  ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> casesWithCursor(
+      String text, CaseListFilter filter, int page) {
     ChangedCases newest = request.tx().changes().newest(partnership());
     return new ListRows.WithCursor<>(
-        new FilteredCaseQuery(this).page(text, filter, page), ChangeCursor.at(newest.upTo(), to(), newest.began()).encode(), false);
+        new FilteredCaseQuery(this).page(text, filter, page),
+        ChangeCursor.at(newest.upTo(), to(), newest.began()).encode(),
+        false);
   }
 
   ListRows.WithCursor<List<ListRows.CaseRow>> changed(ChangeCursor since) {
@@ -323,7 +328,10 @@ public record WorkListQueries(RequestContext request) {
     return rows(cases, found, new VisibleProgress(request, to()).reviewsOf(cases));
   }
 
-  private List<ListRows.CaseRow> rows(List<CaseRow> cases, Map<String, ListRows.Found> found, Map<String, List<ReviewProgressRow>> reviews) {
+  private List<ListRows.CaseRow> rows(
+      List<CaseRow> cases,
+      Map<String, ListRows.Found> found,
+      Map<String, List<ReviewProgressRow>> reviews) {
     boolean seesAll = request.caller().maySeeAccessLog();
     Map<String, Instant> visible =
         seesAll
@@ -344,7 +352,10 @@ public record WorkListQueries(RequestContext request) {
   }
 
   private ListRows.CaseRow row(
-      CaseRow row, Optional<Instant> nextDue, List<ReviewProgressRow> reviews, Optional<ListRows.Found> found) {
+      CaseRow row,
+      Optional<Instant> nextDue,
+      List<ReviewProgressRow> reviews,
+      Optional<ListRows.Found> found) {
     return new ListRows.CaseRow(
         row.reference(),
         "Case " + row.reference(),
@@ -354,7 +365,9 @@ public record WorkListQueries(RequestContext request) {
         nextDue,
         WorkRowMapper.initials(request, row.about()),
         SubjectLabels.of(request, row.about()),
-        reviews.stream().map(review -> new ListRows.ReviewLine(typeName(review.type()), review)).toList(),
+        reviews.stream()
+            .map(review -> new ListRows.ReviewLine(typeName(review.type()), review))
+            .toList(),
         found);
   }
 

@@ -72,7 +72,11 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
         ? row
         : row.of(
             new ListRows.Task(
-                ListRows.Task.Kind.STEP, item.row().review(), item.row().step(), initials(request, item.about()), SubjectLabels.of(request, item.about())));
+                ListRows.Task.Kind.STEP,
+                item.row().review(),
+                item.row().step(),
+                initials(request, item.about()),
+                SubjectLabels.of(request, item.about())));
   }
 
   private ListRows.WorkRow row(DueItem item) {

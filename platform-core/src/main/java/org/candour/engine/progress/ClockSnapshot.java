@@ -1,9 +1,10 @@
 package org.candour.engine.progress;
-import org.candour.domain.time.WorkingCalendar;
-import org.candour.domain.time.LondonTime;
-import java.time.LocalDate;
+
 import java.time.Instant;
+import java.time.LocalDate;
 import org.candour.domain.time.DeadlineCalculation;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.WorkingCalendar;
 
 /**
  * The parts of a {@link StatutoryClock} that do not change as time passes, so that a list can store
@@ -14,7 +15,13 @@ import org.candour.domain.time.DeadlineCalculation;
  * @param countsClosures whether days on which only the office is closed count as working days
  */
 public record ClockSnapshot(
-    String caption, LocalDate start, Instant dueBefore, StatutoryClock.Unit unit, int length, boolean target, boolean countsClosures) {
+    String caption,
+    LocalDate start,
+    Instant dueBefore,
+    StatutoryClock.Unit unit,
+    int length,
+    boolean target,
+    boolean countsClosures) {
 
   /** Takes the snapshot of a running clock. */
   public static ClockSnapshot of(StatutoryClock clock) {
@@ -36,7 +43,8 @@ public record ClockSnapshot(
   /** Reads the clock at an instant. */
   public Reading at(Instant now, WorkingCalendar calendar) {
     ClockScale scale =
-        new ClockScale(start, due(), unit, length, countsClosures ? calendar.withOfficeOpen() : calendar);
+        new ClockScale(
+            start, due(), unit, length, countsClosures ? calendar.withOfficeOpen() : calendar);
     LocalDate today = LondonTime.dayOf(now);
     return new Reading(this, scale.position(today), scale.elapsed(today), !now.isBefore(dueBefore));
   }

@@ -1,13 +1,14 @@
 package org.candour.engine.progress;
-import org.candour.domain.pathway.ReviewType;
-import org.candour.engine.assessment.ReviewStatus;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashMap;
+
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.AtInstant;
+import org.candour.engine.assessment.ReviewStatus;
 
 /** The stages and outcomes that a review type can have, for filtering lists. */
 public final class ProgressOptions {
@@ -16,7 +17,18 @@ public final class ProgressOptions {
   /** Returns the names of the stages that can be current, in order. */
   public static List<String> stages(ReviewType type) {
     ReviewStatus blank =
-        new ReviewStatus("", type, 0, new AtInstant(Instant.EPOCH), "", List.of(), List.of(), List.of(), Optional.empty(), Optional.empty(), List.of());
+        new ReviewStatus(
+            "",
+            type,
+            0,
+            new AtInstant(Instant.EPOCH),
+            "",
+            List.of(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of());
     return new StageCalculator(blank, Optional.empty())
         .stages().stream().skip(1).map(ReviewStage::name).toList(); // the referral is never current
   }

@@ -1,12 +1,13 @@
 package org.candour.engine.progress;
-import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.assessment.StepDeadline;
-import org.candour.engine.assessment.ReviewStatus;
-import java.util.Optional;
+
 import java.time.LocalDate;
-import java.util.List;
-import org.candour.domain.time.EventTime;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
 
 /**
  * Whether a review met its first time limit.
@@ -16,21 +17,26 @@ import java.util.Comparator;
 public record ReviewTimeliness(LocalDate concluded, boolean onTime) {
 
   /**
-   * Measures the steps of the first clock or, if the framework names none, the decision. Empty until
-   * they are completed, and if they have no binding deadline.
+   * Measures the steps of the first clock or, if the framework names none, the decision. Empty
+   * until they are completed, and if they have no binding deadline.
    */
   public static Optional<ReviewTimeliness> of(ReviewStatus review, ReviewProgress progress) {
     Optional<String> clock =
         review.type().steps().stream().flatMap(step -> step.labels().clock().stream()).findFirst();
     List<StepStatus> steps =
         clock.isPresent()
-            ? review.steps().stream().filter(status -> status.step().labels().clock().equals(clock)).toList()
+            ? review.steps().stream()
+                .filter(status -> status.step().labels().clock().equals(clock))
+                .toList()
             : progress.outcome().map(ReviewOutcome::decision).stream().toList();
     List<StepDeadline> met =
         steps.stream()
             .flatMap(status -> status.due().stream())
             .filter(due -> !due.target() && due.dueBefore().isPresent())
-            .filter(due -> due.state() == StepDeadline.State.MET || due.state() == StepDeadline.State.MET_LATE)
+            .filter(
+                due ->
+                    due.state() == StepDeadline.State.MET
+                        || due.state() == StepDeadline.State.MET_LATE)
             .toList();
     if (met.isEmpty() || !steps.stream().allMatch(StepStatus::isDone)) {
       return Optional.empty();

@@ -1,33 +1,50 @@
 package org.candour.persistence.sql;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Timestamp;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.progress.OpenTaskItem;
+import org.candour.application.store.progress.OpenTaskRow;
+import org.candour.application.store.progress.ReviewItem;
+import org.candour.application.store.progress.ReviewProgressRow;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.progress.ClockSnapshot;
+import org.candour.engine.progress.ReviewTimeliness;
 import org.candour.engine.progress.StatutoryClock;
 import org.candour.persistence.jpa.SqlTimestamps;
-import java.sql.SQLException;
-import org.candour.engine.progress.ReviewTimeliness;
-import org.candour.application.store.progress.ReviewProgressRow;
-import org.candour.application.store.progress.ReviewItem;
-import java.sql.ResultSet;
-import org.candour.domain.tenancy.PartnershipId;
-import java.util.Optional;
-import org.candour.application.store.progress.OpenTaskRow;
-import org.candour.application.store.progress.OpenTaskItem;
-import org.jspecify.annotations.Nullable;
-import java.util.Locale;
-import java.time.LocalDate;
-import java.util.List;
-import org.candour.engine.progress.ClockSnapshot;
 import org.candour.proof.ByteString;
-import java.util.Arrays;
-import org.candour.application.store.CaseRow;
+import org.jspecify.annotations.Nullable;
 
 /** Maps the rows of {@code review_progress} and {@code open_task} to and from their columns. */
 final class ProgressColumns {
   /** The columns of {@code review_progress} after its key. */
   static final List<String> REVIEW =
-      List.of("case_tag", "calendar", "review_type", "phase", "urgent_at", "stage", "outcome", "outcome_name",
-          "returns_requested", "returns_received", "clock_caption", "clock_start", "clock_due_at", "clock_unit",
-          "clock_length", "clock_target", "clock_counts_closures", "concluded_on", "concluded_on_time");
+      List.of(
+          "case_tag",
+          "calendar",
+          "review_type",
+          "phase",
+          "urgent_at",
+          "stage",
+          "outcome",
+          "outcome_name",
+          "returns_requested",
+          "returns_received",
+          "clock_caption",
+          "clock_start",
+          "clock_due_at",
+          "clock_unit",
+          "clock_length",
+          "clock_target",
+          "clock_counts_closures",
+          "concluded_on",
+          "concluded_on_time");
 
   /** The columns of {@code open_task} after its key. */
   static final List<String> TASK = List.of("kind", "priority", "name", "due_at", "target");
@@ -42,12 +59,23 @@ final class ProgressColumns {
     return Enum.valueOf(type, code.toUpperCase(Locale.ROOT));
   }
 
-  static List<@Nullable Object> values(PartnershipId partnership, CaseRow inCase, ReviewProgressRow row) {
+  static List<@Nullable Object> values(
+      PartnershipId partnership, CaseRow inCase, ReviewProgressRow row) {
     Optional<ClockSnapshot> clock = row.clock();
     return Arrays.<@Nullable Object>asList(
-        partnership.value(), inCase.id(), row.review(), inCase.tag().array(), inCase.calendar(), row.type(),
-        code(row.phase()), SqlTimestamps.forStorage(row.urgentAt()), row.stage(), row.outcome(), row.outcomeName(),
-        row.returnsRequested(), row.returnsReceived(),
+        partnership.value(),
+        inCase.id(),
+        row.review(),
+        inCase.tag().array(),
+        inCase.calendar(),
+        row.type(),
+        code(row.phase()),
+        SqlTimestamps.forStorage(row.urgentAt()),
+        row.stage(),
+        row.outcome(),
+        row.outcomeName(),
+        row.returnsRequested(),
+        row.returnsReceived(),
         clock.map(ClockSnapshot::caption).orElse(null),
         clock.map(ClockSnapshot::start).orElse(null),
         clock.map(ClockSnapshot::dueBefore).map(SqlTimestamps::forStorage).orElse(null),
@@ -61,8 +89,16 @@ final class ProgressColumns {
 
   static List<@Nullable Object> values(PartnershipId partnership, String caseId, OpenTaskRow row) {
     return Arrays.<@Nullable Object>asList(
-        partnership.value(), caseId, row.review(), row.step(), row.owes(), code(row.kind()), row.priority(), row.name(),
-        row.dueAt().map(SqlTimestamps::forStorage).orElse(null), row.target());
+        partnership.value(),
+        caseId,
+        row.review(),
+        row.step(),
+        row.owes(),
+        code(row.kind()),
+        row.priority(),
+        row.name(),
+        row.dueAt().map(SqlTimestamps::forStorage).orElse(null),
+        row.target());
   }
 
   static ReviewItem reviewItem(ResultSet row) throws SQLException {
@@ -70,7 +106,8 @@ final class ProgressColumns {
     return new ReviewItem(
         inCase,
         review(row),
-        ByteString.of(row.getBytes("case_tag")).equals(inCase.tag()) && row.getString("calendar").equals(inCase.calendar()));
+        ByteString.of(row.getBytes("case_tag")).equals(inCase.tag())
+            && row.getString("calendar").equals(inCase.calendar()));
   }
 
   private static ReviewProgressRow review(ResultSet row) throws SQLException {
@@ -86,7 +123,9 @@ final class ProgressColumns {
         row.getInt("returns_requested"),
         row.getInt("returns_received"),
         clock(row),
-        concluded == null ? Optional.empty() : Optional.of(new ReviewTimeliness(concluded, row.getBoolean("concluded_on_time"))));
+        concluded == null
+            ? Optional.empty()
+            : Optional.of(new ReviewTimeliness(concluded, row.getBoolean("concluded_on_time"))));
   }
 
   private static Optional<ClockSnapshot> clock(ResultSet row) throws SQLException {
@@ -105,13 +144,22 @@ final class ProgressColumns {
   }
 
   static OpenTaskItem taskItem(ResultSet row) throws SQLException {
-    return new OpenTaskItem(row.getString("subject"), row.getString("reference"), SqlCaseRepository.parseSubject(row.getString("about")), task(row));
+    return new OpenTaskItem(
+        row.getString("subject"),
+        row.getString("reference"),
+        SqlCaseRepository.parseSubject(row.getString("about")),
+        task(row));
   }
 
   static OpenTaskRow task(ResultSet row) throws SQLException {
     return new OpenTaskRow(
-        row.getString("review"), row.getString("step"), row.getString("owes"),
-        constant(OpenTaskRow.Kind.class, row.getString("kind")), row.getInt("priority"), row.getString("name"),
-        Optional.ofNullable(row.getTimestamp("due_at")).map(Timestamp::toInstant), row.getBoolean("target"));
+        row.getString("review"),
+        row.getString("step"),
+        row.getString("owes"),
+        constant(OpenTaskRow.Kind.class, row.getString("kind")),
+        row.getInt("priority"),
+        row.getString("name"),
+        Optional.ofNullable(row.getTimestamp("due_at")).map(Timestamp::toInstant),
+        row.getBoolean("target"));
   }
 }

@@ -1,75 +1,104 @@
 package org.candour.persistence.sql;
 
-import java.util.TreeSet;
-import org.candour.persistence.jpa.SqlTimestamps;
-import org.candour.application.store.progress.ReviewProgressRow;
-import org.candour.application.store.progress.ReviewItem;
-import org.candour.application.store.progress.ReviewFilter;
-import org.candour.application.store.progress.ProgressRepository;
-import org.candour.domain.tenancy.PartnershipId;
-import org.candour.application.store.progress.OpenTaskRow;
-import org.candour.application.store.progress.OpenTaskItem;
-import org.jspecify.annotations.Nullable;
-import java.time.LocalDate;
-import java.util.List;
-import org.candour.application.journal.JournalWriter;
 import java.time.Instant;
-import java.util.stream.Collectors;
-import org.candour.application.store.CaseFilter;
-import org.candour.persistence.jpa.AsciiKeys;
+import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.candour.application.journal.JournalWriter;
 import org.candour.application.store.AccessScope;
+import org.candour.application.store.CaseFilter;
 import org.candour.application.store.CaseRow;
+import org.candour.application.store.progress.OpenTaskItem;
+import org.candour.application.store.progress.OpenTaskRow;
+import org.candour.application.store.progress.ProgressRepository;
+import org.candour.application.store.progress.ReviewFilter;
+import org.candour.application.store.progress.ReviewItem;
+import org.candour.application.store.progress.ReviewProgressRow;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.persistence.jpa.AsciiKeys;
+import org.candour.persistence.jpa.SqlTimestamps;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The JDBC repository for review progress and open tasks. The home page's queries each read one index
- * range up to a limit and join the case afterwards, so their cost does not grow with the number of
- * cases.
+ * The JDBC repository for review progress and open tasks. The home page's queries each read one
+ * index range up to a limit and join the case afterwards, so their cost does not grow with the
+ * number of cases.
  */
 public record SqlProgressRepository(Sql sql) implements ProgressRepository {
-  private static final String CASE_OF_ROW = " join review_case c on c.partnership = r.partnership and c.id = r.subject";
+  private static final String CASE_OF_ROW =
+      " join review_case c on c.partnership = r.partnership and c.id = r.subject";
 
   @Override
-  public void replaceReviews(PartnershipId partnership, CaseRow inCase, List<ReviewProgressRow> reviews) {
+  public void replaceReviews(
+      PartnershipId partnership, CaseRow inCase, List<ReviewProgressRow> reviews) {
     // Deleting by key, not by range, takes no gap locks that would block new cases.
     for (String stored :
-        sql.query("select review from review_progress where partnership = ? and subject = ?",
-            row -> row.getString(1), List.of(partnership.value(), inCase.id()))) {
+        sql.query(
+            "select review from review_progress where partnership = ? and subject = ?",
+            row -> row.getString(1),
+            List.of(partnership.value(), inCase.id()))) {
       if (reviews.stream().noneMatch(row -> row.review().equals(stored))) {
-        sql.update("delete from review_progress where partnership = ? and subject = ? and review = ?", partnership.value(), inCase.id(), stored);
+        sql.update(
+            "delete from review_progress where partnership = ? and subject = ? and review = ?",
+            partnership.value(),
+            inCase.id(),
+            stored);
       }
     }
-    upsert("review_progress (partnership, subject, review, ", ProgressColumns.REVIEW,
+    upsert(
+        "review_progress (partnership, subject, review, ",
+        ProgressColumns.REVIEW,
         reviews.stream().map(row -> ProgressColumns.values(partnership, inCase, row)).toList());
   }
 
   @Override
   public void replaceTasks(PartnershipId partnership, String caseId, List<OpenTaskRow> tasks) {
     List<OpenTaskRow> stored =
-        sql.query("select * from open_task where partnership = ? and subject = ?", ProgressColumns::task, List.of(partnership.value(), caseId));
+        sql.query(
+            "select * from open_task where partnership = ? and subject = ?",
+            ProgressColumns::task,
+            List.of(partnership.value(), caseId));
     List<List<String>> wanted = tasks.stream().map(SqlProgressRepository::key).toList();
-    List<List<String>> gone = stored.stream().map(SqlProgressRepository::key).filter(key -> !wanted.contains(key)).toList();
+    List<List<String>> gone =
+        stored.stream()
+            .map(SqlProgressRepository::key)
+            .filter(key -> !wanted.contains(key))
+            .toList();
     if (!gone.isEmpty()) {
       List<Object> values = new ArrayList<>(List.of(partnership.value(), caseId));
       gone.forEach(values::addAll);
       sql.update(
           "delete from open_task where partnership = ? and subject = ? and "
-              + gone.stream().map(key -> "(review = ? and step = ? and owes = ?)").collect(Collectors.joining(" or ", "(", ")")),
+              + gone.stream()
+                  .map(key -> "(review = ? and step = ? and owes = ?)")
+                  .collect(Collectors.joining(" or ", "(", ")")),
           values.toArray());
     }
-    upsert("open_task (partnership, subject, review, step, owes, ", ProgressColumns.TASK,
-        tasks.stream().filter(task -> !stored.contains(task)).map(task -> ProgressColumns.values(partnership, caseId, task)).toList());
+    upsert(
+        "open_task (partnership, subject, review, step, owes, ",
+        ProgressColumns.TASK,
+        tasks.stream()
+            .filter(task -> !stored.contains(task))
+            .map(task -> ProgressColumns.values(partnership, caseId, task))
+            .toList());
   }
 
   private static List<String> key(OpenTaskRow task) {
     return List.of(task.review(), task.step(), task.owes());
   }
 
-  private void upsert(String tableAndKey, List<String> columns, List<? extends List<? extends @Nullable Object>> rows) {
+  private void upsert(
+      String tableAndKey,
+      List<String> columns,
+      List<? extends List<? extends @Nullable Object>> rows) {
     sql.insert(
         tableAndKey + String.join(", ", columns) + ")",
         rows,
-        columns.stream().map(column -> column + " = values(" + column + ")").collect(Collectors.joining(", ", " on duplicate key update ", "")));
+        columns.stream()
+            .map(column -> column + " = values(" + column + ")")
+            .collect(Collectors.joining(", ", " on duplicate key update ", "")));
   }
 
   @Override
@@ -86,68 +115,128 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
   public List<ReviewItem> ofCases(PartnershipId partnership, AccessScope to, List<String> caseIds) {
     return caseIds.isEmpty()
         ? List.of()
-        : reviews(new Range(partnership, to, "primary", "r.subject in (" + Sql.placeholders(caseIds) + ")", caseIds), "r.subject, r.review", Integer.MAX_VALUE);
+        : reviews(
+            new Range(
+                partnership,
+                to,
+                "primary",
+                "r.subject in (" + Sql.placeholders(caseIds) + ")",
+                caseIds),
+            "r.subject, r.review",
+            Integer.MAX_VALUE);
   }
 
   @Override
-  public List<ReviewItem> mostUrgent(PartnershipId partnership, AccessScope to, ReviewProgressRow.Phase phase, int most) {
+  public List<ReviewItem> mostUrgent(
+      PartnershipId partnership, AccessScope to, ReviewProgressRow.Phase phase, int most) {
     return reviews(inPhase(partnership, to, phase), "r.urgent_at, r.subject, r.review", most);
   }
 
   @Override
-  public long count(PartnershipId partnership, AccessScope to, ReviewProgressRow.Phase phase, long most) {
+  public long count(
+      PartnershipId partnership, AccessScope to, ReviewProgressRow.Phase phase, long most) {
     return countUpTo("review_progress", inPhase(partnership, to, phase), most);
   }
 
-  private static Range inPhase(PartnershipId partnership, AccessScope to, ReviewProgressRow.Phase phase) {
-    return new Range(partnership, to, "review_progress_urgency", "r.phase = ?", List.of(ProgressColumns.code(phase)));
+  private static Range inPhase(
+      PartnershipId partnership, AccessScope to, ReviewProgressRow.Phase phase) {
+    return new Range(
+        partnership,
+        to,
+        "review_progress_urgency",
+        "r.phase = ?",
+        List.of(ProgressColumns.code(phase)));
   }
 
   @Override
-  public List<ReviewItem> clocksEnding(PartnershipId partnership, AccessScope to, Instant from, Instant until, int most) {
+  public List<ReviewItem> clocksEnding(
+      PartnershipId partnership, AccessScope to, Instant from, Instant until, int most) {
     return reviews(
-        new Range(partnership, to, "review_progress_clock", "r.clock_due_at > ? and r.clock_due_at <= ?",
+        new Range(
+            partnership,
+            to,
+            "review_progress_clock",
+            "r.clock_due_at > ? and r.clock_due_at <= ?",
             List.of(SqlTimestamps.forComparison(from), SqlTimestamps.forComparison(until))),
-        "r.clock_due_at, r.subject, r.review", most);
+        "r.clock_due_at, r.subject, r.review",
+        most);
   }
 
   @Override
   public long countClocksPassed(PartnershipId partnership, AccessScope to, Instant now, long most) {
-    return countUpTo("review_progress",
-        new Range(partnership, to, "review_progress_clock", "r.clock_due_at <= ?", List.of(SqlTimestamps.forComparison(now))), most);
+    return countUpTo(
+        "review_progress",
+        new Range(
+            partnership,
+            to,
+            "review_progress_clock",
+            "r.clock_due_at <= ?",
+            List.of(SqlTimestamps.forComparison(now))),
+        most);
   }
 
   @Override
-  public List<ReviewItem> concludedSince(PartnershipId partnership, AccessScope to, LocalDate day, int most) {
-    return reviews(new Range(partnership, to, "review_progress_concluded", "r.concluded_on >= ?", List.of(day)), "r.concluded_on desc", most);
+  public List<ReviewItem> concludedSince(
+      PartnershipId partnership, AccessScope to, LocalDate day, int most) {
+    return reviews(
+        new Range(
+            partnership, to, "review_progress_concluded", "r.concluded_on >= ?", List.of(day)),
+        "r.concluded_on desc",
+        most);
   }
 
   @Override
-  public long countOverdueReturns(PartnershipId partnership, AccessScope to, Instant now, long most) {
-    return countUpTo("open_task",
-        new Range(partnership, to, "open_task_kind", "r.kind = ? and r.due_at <= ? and not r.target",
-            List.of(ProgressColumns.code(OpenTaskRow.Kind.RETURN), SqlTimestamps.forComparison(now))), most);
+  public long countOverdueReturns(
+      PartnershipId partnership, AccessScope to, Instant now, long most) {
+    return countUpTo(
+        "open_task",
+        new Range(
+            partnership,
+            to,
+            "open_task_kind",
+            "r.kind = ? and r.due_at <= ? and not r.target",
+            List.of(
+                ProgressColumns.code(OpenTaskRow.Kind.RETURN), SqlTimestamps.forComparison(now))),
+        most);
   }
 
   /** A range of one index, limited to the reviews that a person reads in full. */
-  private record Range(PartnershipId partnership, AccessScope to, String index, String condition, List<?> parameters) {
+  private record Range(
+      PartnershipId partnership,
+      AccessScope to,
+      String index,
+      String condition,
+      List<?> parameters) {
     String from(String table, List<Object> values) {
       values.add(partnership.value());
       values.addAll(parameters);
-      return " from " + table + " r force index (" + index + ") where r.partnership = ? and " + condition + readable(partnership, to, values);
+      return " from "
+          + table
+          + " r force index ("
+          + index
+          + ") where r.partnership = ? and "
+          + condition
+          + readable(partnership, to, values);
     }
   }
 
   private static String readable(PartnershipId partnership, AccessScope to, List<Object> values) {
     CaseAccessSql access = new CaseAccessSql(partnership, to);
-    return " and " + access.reads("r.subject", "r.review", values) + " and " + access.notExcluded("r.subject", values);
+    return " and "
+        + access.reads("r.subject", "r.review", values)
+        + " and "
+        + access.notExcluded("r.subject", values);
   }
 
   private List<ReviewItem> reviews(Range range, String order, int most) {
     List<Object> values = new ArrayList<>();
-    String rows = "select r.*" + range.from("review_progress", values) + " order by " + order + " limit ?";
+    String rows =
+        "select r.*" + range.from("review_progress", values) + " order by " + order + " limit ?";
     values.add(most);
-    return sql.query("select r.*, c.* from (" + rows + ") r" + CASE_OF_ROW + " order by " + order, ProgressColumns::reviewItem, values);
+    return sql.query(
+        "select r.*, c.* from (" + rows + ") r" + CASE_OF_ROW + " order by " + order,
+        ProgressColumns::reviewItem,
+        values);
   }
 
   private long countUpTo(String table, Range range, long most) {
@@ -165,30 +254,41 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     values.addAll(caseIds);
     return sql.query(
-        "select r.*, c.reference, c.about from open_task r" + CASE_OF_ROW + " where r.partnership = ? and r.subject in (" + Sql.placeholders(caseIds) + ")",
-        ProgressColumns::taskItem, values);
+        "select r.*, c.reference, c.about from open_task r"
+            + CASE_OF_ROW
+            + " where r.partnership = ? and r.subject in ("
+            + Sql.placeholders(caseIds)
+            + ")",
+        ProgressColumns::taskItem,
+        values);
   }
 
   @Override
-  public List<OpenTaskItem> undatedTasks(PartnershipId partnership, AccessScope to, boolean own, int most) {
+  public List<OpenTaskItem> undatedTasks(
+      PartnershipId partnership, AccessScope to, boolean own, int most) {
     String undated = "r.due_at is null and r.kind <> 'meeting'";
     if (own || !to.everyCase()) {
       return ownTasks(partnership, to, undated, "r.subject, r.review, r.step", most);
     }
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     String rows =
-        "select r.* from open_task r where r.partnership = ? and " + undated + new CaseAccessSql(partnership, to).and("r.subject", values) + " order by r.subject limit ?";
+        "select r.* from open_task r where r.partnership = ? and "
+            + undated
+            + new CaseAccessSql(partnership, to).and("r.subject", values)
+            + " order by r.subject limit ?";
     values.add(most);
     return tasks(rows, "r.subject, r.review, r.step", most, values);
   }
 
   @Override
   public List<OpenTaskItem> approvals(PartnershipId partnership, AccessScope to, int most) {
-    return ownTasks(partnership, to, "r.kind = 'approval'", "r.due_at is null, r.due_at, r.subject", most);
+    return ownTasks(
+        partnership, to, "r.kind = 'approval'", "r.due_at is null, r.due_at, r.subject", most);
   }
 
   /** Queries each owner's index range separately, because an IN list would be sorted in full. */
-  private List<OpenTaskItem> ownTasks(PartnershipId partnership, AccessScope to, String condition, String order, int most) {
+  private List<OpenTaskItem> ownTasks(
+      PartnershipId partnership, AccessScope to, String condition, String order, int most) {
     List<Object> values = new ArrayList<>();
     List<String> parts = new ArrayList<>();
     for (String owes : new TreeSet<>(to.owes())) {
@@ -196,19 +296,38 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
       values.add(owes);
       parts.add(
           "(select r.* from open_task r force index (open_task_owner) where r.partnership = ? and r.owes = ? and "
-              + condition + new CaseAccessSql(partnership, to).and("r.subject", values) + " order by r.due_at, r.subject limit ?)");
+              + condition
+              + new CaseAccessSql(partnership, to).and("r.subject", values)
+              + " order by r.due_at, r.subject limit ?)");
       values.add(most);
     }
-    return parts.isEmpty() ? List.of() : tasks(String.join(" union all ", parts), order, most, values);
+    return parts.isEmpty()
+        ? List.of()
+        : tasks(String.join(" union all ", parts), order, most, values);
   }
 
   private List<OpenTaskItem> tasks(String rows, String order, int most, List<Object> values) {
     values.add(most);
-    return sql.query("select r.*, c.reference, c.about from (" + rows + ") r" + CASE_OF_ROW + " order by " + order + " limit ?", ProgressColumns::taskItem, values);
+    return sql.query(
+        "select r.*, c.reference, c.about from ("
+            + rows
+            + ") r"
+            + CASE_OF_ROW
+            + " order by "
+            + order
+            + " limit ?",
+        ProgressColumns::taskItem,
+        values);
   }
 
   @Override
-  public List<CaseRow> matching(PartnershipId partnership, AccessScope to, CaseFilter cases, ReviewFilter reviews, long skip, int most) {
+  public List<CaseRow> matching(
+      PartnershipId partnership,
+      AccessScope to,
+      CaseFilter cases,
+      ReviewFilter reviews,
+      long skip,
+      int most) {
     if (!isValid(cases, reviews)) {
       return List.of();
     }
@@ -216,23 +335,36 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
     String from = matchingCases(partnership, to, cases, reviews, values);
     values.add(most);
     values.add(skip);
-    return sql.query("select c.*" + from + " order by c.id desc limit ? offset ?", SqlCaseRepository::row, values);
+    return sql.query(
+        "select c.*" + from + " order by c.id desc limit ? offset ?",
+        SqlCaseRepository::row,
+        values);
   }
 
   @Override
-  public long countMatching(PartnershipId partnership, AccessScope to, CaseFilter cases, ReviewFilter reviews) {
+  public long countMatching(
+      PartnershipId partnership, AccessScope to, CaseFilter cases, ReviewFilter reviews) {
     if (!isValid(cases, reviews)) {
       return 0;
     }
     List<Object> values = new ArrayList<>();
-    return sql.query("select count(*)" + matchingCases(partnership, to, cases, reviews, values), row -> row.getLong(1), values).get(0);
+    return sql.query(
+            "select count(*)" + matchingCases(partnership, to, cases, reviews, values),
+            row -> row.getLong(1),
+            values)
+        .get(0);
   }
 
   private static boolean isValid(CaseFilter cases, ReviewFilter reviews) {
     return SqlCaseRepository.isValidFilter(cases) && AsciiKeys.allValid(reviews.type());
   }
 
-  private static String matchingCases(PartnershipId partnership, AccessScope to, CaseFilter cases, ReviewFilter reviews, List<Object> values) {
+  private static String matchingCases(
+      PartnershipId partnership,
+      AccessScope to,
+      CaseFilter cases,
+      ReviewFilter reviews,
+      List<Object> values) {
     values.add(partnership.value());
     return SqlCaseRepository.where(cases, values)
         + " and (select 1 from review_progress r where r.partnership = c.partnership and r.subject = c.id"

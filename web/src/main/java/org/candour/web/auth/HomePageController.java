@@ -14,8 +14,10 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.application.Casework;
 import org.candour.application.admin.OperatorAccessService;
+import org.candour.application.command.TenantUser;
 import org.candour.application.comparison.ScrutinyStatisticsService;
 import org.candour.application.request.ListRows.Membership;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.admin.OperatorController;
 import org.candour.web.common.Link;
@@ -26,7 +28,7 @@ import org.candour.web.common.Urls;
 import org.candour.web.common.savedforms.SavedForms;
 
 /**
- * Handles the home page. Redirects a user with one partnership to its work list and shows other
+ * Handles the home page. Redirects a user with one partnership to its home page and shows other
  * users a choice. Any form saved when the user's session ended is offered first.
  */
 @Path("")
@@ -54,12 +56,12 @@ public class HomePageController {
       return PageResponses.redirectTo(OperatorController.ADDRESS);
     }
     return all.size() == 1 && !operates
-        ? PageResponses.redirectTo(workUrl(all.get(0)))
+        ? PageResponses.redirectTo(landingUrl(all.get(0), person))
         : pages.show(
             "auth/choose.vm",
             Page.plain("Choose a partnership"),
             new Choices(
-                all.stream().map(m -> Link.to(m.name(), workUrl(m))).toList(),
+                all.stream().map(m -> Link.to(m.name(), landingUrl(m, person))).toList(),
                 scrutiny.scrutinises(person),
                 operates));
   }
@@ -72,7 +74,12 @@ public class HomePageController {
    */
   public record Choices(List<Link> partnerships, boolean scrutinises, boolean operates) {}
 
-  private static String workUrl(Membership in) {
-    return Urls.of("p", in.partnership(), "work");
+  /** An agency contact with one request goes straight to it. */
+  private String landingUrl(Membership in, PersonId person) {
+    return casework
+        .home()
+        .soleRequest(new TenantUser(new PartnershipId(in.partnership()), person))
+        .map(reference -> Urls.of("p", in.partnership(), "cases", reference))
+        .orElse(Urls.of("p", in.partnership(), "work"));
   }
 }

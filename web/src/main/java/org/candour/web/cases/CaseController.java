@@ -11,14 +11,18 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.request.Caller;
+import org.candour.application.returns.ReturnView;
 import org.candour.application.store.ReadKind;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
@@ -52,7 +56,7 @@ public class CaseController {
     }
     Page frame = CaseHeader.page(caller, view.title()).withBanner(FlashMessage.textFor(done));
     if (view.isLimited()) {
-      return pages.show("cases/limited.vm", frame, LimitedCasePage.of(view));
+      return showLimited(view, done);
     }
     CaseHeader head =
         CaseHeader.of(view, "")
@@ -64,6 +68,29 @@ public class CaseController {
         "cases/case.vm",
         frame,
         new CaseOverviewBuilder(view, head).page(verified.holds(), review, Map::of));
+  }
+
+  /** An agency contact whose only request this is gets no menu. */
+  private Response showLimited(CaseView view, @Nullable String done) {
+    Caller caller = view.caller();
+    List<ReturnView> requests =
+        AgencyRequestCard.outstanding(view).stream()
+            .flatMap(at -> casework.returns().view(caller.who(), at).stream())
+            .toList();
+    Page frame =
+        Page.of(
+                caller,
+                MenuSection.CASES,
+                requests.isEmpty() ? view.title() : "Information request")
+            .withBanner(FlashMessage.textFor(done));
+    boolean only =
+        frame.agencyContact()
+            && casework.home().soleRequest(caller.who()).equals(Optional.of(view.reference()));
+    return pages.show(
+        "cases/limited.vm",
+        only ? frame.withoutNavigation() : frame,
+        LimitedCasePage.of(
+            view, requests, casework.home().contact(caller.who(), view.reference())));
   }
 
   /** Shows every step of the case's reviews. */

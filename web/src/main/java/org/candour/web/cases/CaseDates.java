@@ -4,8 +4,8 @@ import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** The short date formats of the case page. Some omit the year of a date that is near. */
-final class CaseDates {
+/** The short date formats of the case and home pages. Some omit the year of a date that is near. */
+public final class CaseDates {
   private static final DateTimeFormatter DAY_MONTH = pattern("d MMM");
   private static final DateTimeFormatter WEEKDAY = pattern("EEEE d MMMM");
 
@@ -17,22 +17,22 @@ final class CaseDates {
   }
 
   /** Formats as "5 Jan 2027". */
-  static String brief(LocalDate day) {
+  public static String brief(LocalDate day) {
     return dayAndMonth(day) + " " + day.getYear();
   }
 
   /** Formats as "5 Jan". */
-  static String dayAndMonth(LocalDate day) {
+  public static String dayAndMonth(LocalDate day) {
     return DAY_MONTH.format(day);
   }
 
   /** Formats as "5 Jan", with the year unless the date is within a few months of today. */
-  static String brief(LocalDate day, LocalDate today) {
+  public static String brief(LocalDate day, LocalDate today) {
     return isNear(day, today) ? dayAndMonth(day) : brief(day);
   }
 
   /** Formats as "Tuesday 5 January", with the year unless the date is near. */
-  static String full(LocalDate day, LocalDate today) {
+  public static String full(LocalDate day, LocalDate today) {
     return WEEKDAY.format(day) + (isNear(day, today) ? "" : " " + day.getYear());
   }
 

@@ -15,6 +15,8 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.application.Casework;
 import org.candour.application.request.Caller;
+import org.candour.application.search.SearchResults;
+import org.candour.application.worklist.CaseListFilter;
 import org.candour.http.Heavy;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
@@ -41,10 +43,19 @@ public class CaseListController {
   public Response list(
       @PathParam("partnership") String partnership,
       @QueryParam("text") @DefaultValue("") String text,
+      @QueryParam("status") @DefaultValue("") String status,
+      @QueryParam("type") @DefaultValue("") String type,
+      @QueryParam("stage") @DefaultValue("") String stage,
+      @QueryParam("outcome") @DefaultValue("") String outcome,
       @QueryParam("page") @DefaultValue("1") int page,
       @QueryParam("done") @Nullable String done,
       @Context SecurityContext security) {
-    return show(callers.requireCaller(partnership, security), text, page, done);
+    return show(
+        callers.requireCaller(partnership, security),
+        text,
+        text.isBlank() ? CaseListFilters.parse(status, type, stage, outcome) : CaseListFilter.NONE,
+        page,
+        done);
   }
 
   /** Searches by POST, because the text may be a name and URLs are stored by browsers and logs. */
@@ -56,18 +67,24 @@ public class CaseListController {
       @FormParam("text") @DefaultValue("") String text,
       @FormParam("page") @DefaultValue("1") int page,
       @Context SecurityContext security) {
-    return show(callers.requireCaller(partnership, security), text, page, null);
+    return show(
+        callers.requireCaller(partnership, security), text, CaseListFilter.NONE, page, null);
   }
 
-  private Response show(Caller caller, String text, int page, @Nullable String done) {
+  private Response show(
+      Caller caller, String text, CaseListFilter filter, int page, @Nullable String done) {
     String wanted = text.strip().substring(0, Math.min(MAX_TEXT_LENGTH, text.strip().length()));
     return pages.show(
         "cases/cases.vm",
         Page.of(caller, MenuSection.CASES, "Cases").withBanner(FlashMessage.textFor(done)),
         CaseListPage.of(
-            casework.lists().search(caller.who(), wanted, Math.max(1, page)),
+            filter.isEmpty()
+                ? casework.lists().search(caller.who(), wanted, Math.max(1, page))
+                : SearchResults.listing(
+                    casework.lists().cases(caller.who(), filter, Math.max(1, page))),
             caller,
             wanted,
+            filter,
             now.instant()));
   }
 }

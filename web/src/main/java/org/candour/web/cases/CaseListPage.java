@@ -4,9 +4,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.candour.application.journal.JournalWriter;
 import org.candour.application.request.Caller;
 import org.candour.application.request.ListRows;
 import org.candour.application.search.SearchResults;
+import org.candour.application.worklist.CaseListFilter;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Badge;
 import org.candour.web.common.FormPager;
@@ -25,6 +27,7 @@ import org.candour.web.common.Urls;
 public record CaseListPage(
     String base,
     String text,
+    CaseListFilters filters,
     List<Row> rows,
     Pager pager,
     FormPager searchPager,
@@ -37,7 +40,9 @@ public record CaseListPage(
   /**
    * One case.
    *
-   * @param initials the subject's initials; empty until a name is known
+   * @param title the subject's name for the business unit, otherwise the reference and initials
+   * @param reference the reference, if the title does not give it
+   * @param reviews the type, stage and outcome of each review that the user may see
    * @param found the entry in which the search text matched; empty if the match was not on entry
    *     text
    * @param foundAt the URL of that entry
@@ -46,29 +51,33 @@ public record CaseListPage(
       String title,
       String reference,
       String href,
-      String initials,
       String found,
       String foundAt,
-      String type,
-      String status,
+      List<Review> reviews,
       String received,
       Badge badge,
       String day) {}
 
-  static CaseListPage of(SearchResults results, Caller caller, String text, Instant now) {
+  /** One review of a case. The outcome is empty if there is none to show. */
+  public record Review(String type, String stage, String outcome) {}
+
+  static CaseListPage of(
+      SearchResults results, Caller caller, String text, CaseListFilter filter, Instant now) {
     String base = Urls.of("p", caller.who().partnership().value());
     ListRows.Page<ListRows.CaseRow> page = results.cases();
-    boolean onlyThisPage = !results.notSearched().isEmpty() && page.pages() > 1;
+    boolean onlyThisPage =
+        (!results.notSearched().isEmpty() || !filter.isEmpty()) && page.pages() > 1;
     return new CaseListPage(
         base,
         text,
-        page.rows().stream().map(r -> row(r, base, now)).toList(),
-        Pager.of(page, base + "/cases?page="),
+        CaseListFilters.of(caller, filter),
+        page.rows().stream().map(r -> row(r, base, caller.runs(), now)).toList(),
+        Pager.of(page, base + "/cases?" + CaseListFilters.query(filter) + "page="),
         FormPager.of(results.longerList()),
         results.meetings().rows().stream().map(meeting -> link(meeting, base)).toList(),
         FormPager.of(results.meetings()).shown(),
         results.notSearched(),
-        base + "/spreadsheets/cases?" + spreadsheetQuery(page.rows(), text),
+        base + "/spreadsheets/cases?" + spreadsheetQuery(page.rows(), text, filter),
         onlyThisPage ? "Download this page as a spreadsheet" : "Download as a spreadsheet",
         caller.runs());
   }
@@ -97,11 +106,12 @@ public record CaseListPage(
   }
 
   /**
-   * Builds the spreadsheet query. Results of a name or text search are requested by reference, so
-   * that no name appears in a URL.
+   * Builds the spreadsheet query. Filtered lists and the results of a search are requested by
+   * reference, so that no name appears in a URL.
    */
-  private static String spreadsheetQuery(List<ListRows.CaseRow> rows, String text) {
-    return rows.stream().allMatch(row -> row.found().isEmpty())
+  private static String spreadsheetQuery(
+      List<ListRows.CaseRow> rows, String text, CaseListFilter filter) {
+    return filter.isEmpty() && rows.stream().allMatch(row -> row.found().isEmpty())
         ? "text=" + Urls.encode(text)
         : rows.stream()
             .map(row -> "case=" + Urls.encode(row.reference()))
@@ -117,18 +127,36 @@ public record CaseListPage(
     return badge.look() == Badge.Look.OVER ? new Badge(badge.look(), "Overdue") : badge;
   }
 
-  private static Row row(ListRows.CaseRow row, String base, Instant now) {
+  /** Falls back to the case's status for a reader who may see no review's progress. */
+  private static List<Review> reviews(ListRows.CaseRow row) {
+    if (row.reviews().isEmpty() || row.status().equals(JournalWriter.MISTAKE)) {
+      return List.of(
+          new Review(
+              row.reviewType(), row.status().equals("open") ? "Live" : row.statusLabel(), ""));
+    }
+    return row.reviews().stream()
+        .map(
+            review ->
+                new Review(
+                    review.typeName(),
+                    review.progress().stageLabel(),
+                    review.progress().outcomeName()))
+        .toList();
+  }
+
+  private static Row row(ListRows.CaseRow row, String base, boolean runs, Instant now) {
+    boolean named = runs && !row.subject().isEmpty();
     Optional<Instant> due = row.nextDue();
     return new Row(
-        row.title(),
-        row.title().contains(row.reference()) ? "" : row.reference(),
+        named
+            ? row.subject()
+            : row.title() + (row.subject().isEmpty() ? "" : " (" + row.subject() + ")"),
+        named ? row.reference() : "",
         base + Urls.of("cases", row.reference()),
-        row.initials(),
         row.found().map(ListRows.Found::title).orElse(""),
         row.found().map(found -> href(found, base, row.reference())).orElse(""),
-        row.reviewType(),
-        row.statusLabel(),
-        row.received().words(),
+        reviews(row),
+        LondonTime.format(row.received().day()),
         due.map(d -> badge(d, now)).orElse(new Badge(Badge.Look.REST, "Nothing due")),
         due.map(d -> LondonTime.format(Badge.lastDay(d))).orElse(""));
   }

@@ -1,63 +1,193 @@
 package org.candour.web.cases;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.home.BusinessUnitContact;
 import org.candour.application.request.Caller;
+import org.candour.application.returns.ReturnView;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyMember;
 import org.candour.engine.validation.KnownEntry;
+import org.candour.web.common.ContactCard;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.form.AnswerLine;
 
 /**
- * The case page for a person who reads no review in full, such as an agency contact: who the case
- * is about, their own tasks, returns and actions, and the outcome once they have been notified.
+ * The case page for a person who reads no review in full, such as an agency contact: what is asked
+ * of them, who it is about, what they have sent, and the outcome once they have been notified.
  *
+ * @param caption the agency that is asked, or else the case reference
+ * @param purpose why they are being asked; empty if there is no request
+ * @param people the subject and their brothers and sisters
+ * @param adults the other relatives and the addresses, which are folded away
+ * @param details the other case details that they may see
+ * @param tasks their tasks other than the requests
  * @param sent what they or their agency have sent, each linked to where it can be read
  * @param actions their agency's actions
+ * @param colleagues the URL for giving a colleague access; empty if they may not
  */
 public record LimitedCasePage(
     CaseHeader head,
+    String caption,
+    String heading,
+    String purpose,
+    List<AgencyRequestCard> requests,
+    List<Person> people,
+    List<Person> adults,
     List<AnswerLine> details,
-    List<ToDo> todo,
-    List<ReviewPanel.Finished> outcomes,
+    List<ToDo> tasks,
+    List<Outcome> outcomes,
     List<Link> sent,
     List<Link> actions,
+    String colleagues,
+    List<ContactCard> contact,
     List<Link> more) {
 
-  static LimitedCasePage of(CaseView view) {
+  /** A person to look up in the agency's records. Unknown details are empty. */
+  public record Person(String name, String born, String description) {}
+
+  /** A decision that they have been notified of. */
+  public record Outcome(String label, String decided) {}
+
+  static LimitedCasePage of(
+      CaseView view, List<ReturnView> returns, Optional<BusinessUnitContact> contact) {
     CaseHeader head = CaseHeader.of(view, "");
+    List<AgencyRequestCard> requests = returns.stream().map(AgencyRequestCard::of).toList();
+    List<String> agencies = requests.stream().map(AgencyRequestCard::agency).distinct().toList();
+    Family family = view.family();
+    String subject = subjectName(view).orElse(requests.isEmpty() ? view.title() : "this person");
+    LocalDate today = LondonTime.dayOf(view.assessment().about());
     return new LimitedCasePage(
         head,
-        KnownFactsPage.of(view).facts(),
-        new CaseOverviewBuilder(view).todo(),
+        agencies.isEmpty() ? "Case " + view.reference() : Sentence.and(agencies),
+        requests.isEmpty()
+            ? subject
+            : "Tell us what you know about "
+                + subject
+                + (family.relatives().isEmpty() ? "" : " and their family"),
+        returns.stream().findFirst().map(LimitedCasePage::purpose).orElse(""),
+        requests,
+        Stream.concat(
+                subject(view).stream(),
+                family.householdFirst().stream()
+                    .filter(member -> isChild(member, today))
+                    .map(member -> person(member, family)))
+            .toList(),
+        family.householdFirst().stream()
+            .filter(member -> !isChild(member, today))
+            .map(member -> person(member, family))
+            .toList(),
+        details(view),
+        new CaseOverviewBuilder(view)
+            .todo().stream()
+                .filter(
+                    task ->
+                        requests.stream()
+                            .noneMatch(request -> request.href().startsWith(task.href())))
+                .toList(),
         view.assessment().reviews().stream().flatMap(LimitedCasePage::outcomes).toList(),
         sent(view, head.base()),
         view.assessment().plan().actions().stream()
             .map(action -> link(action, head.base()))
             .toList(),
+        view.keeping().keeps() ? head.base() + "/access" : "",
+        ContactCard.of(contact),
         more(view, head.base()));
   }
 
-  private static Stream<ReviewPanel.Finished> outcomes(ReviewStatus review) {
+  private static Optional<String> subjectName(CaseView view) {
+    return CaseSubject.of(view.assessment().facts()).names().stream().findFirst();
+  }
+
+  private static String purpose(ReturnView request) {
+    CaseView view = request.inCase();
+    return view.caller().framework().name()
+        + " is carrying out a review"
+        + view.assessment()
+            .review(request.at().review())
+            .map(review -> " (" + review.type().name() + ")")
+            .orElse("")
+        + ". Its purpose is to learn, not to apportion blame.";
+  }
+
+  private static Optional<Person> subject(CaseView view) {
+    CaseSubject subject = CaseSubject.of(view.assessment().facts());
+    return subjectName(view)
+        .map(
+            name ->
+                new Person(
+                    name,
+                    subject.born().map(day -> "born " + day).orElse(""),
+                    "The subject of the review"
+                        + subject.names().stream()
+                            .skip(1)
+                            .map(other -> ". Also known as " + other)
+                            .collect(Collectors.joining())
+                        + view.family()
+                            .subject()
+                            .address()
+                            .map(address -> ". " + address)
+                            .orElse("")));
+  }
+
+  private static boolean isChild(FamilyMember member, LocalDate today) {
+    return member.isUnborn()
+        || member
+            .born()
+            .flatMap(Value::knownDay)
+            .filter(born -> born.last().plusYears(18).isAfter(today))
+            .isPresent();
+  }
+
+  private static Person person(FamilyMember member, Family family) {
+    return new Person(
+        member.displayName(),
+        member.born().map(day -> (member.isUnborn() ? "due " : "born ") + day.words()).orElse(""),
+        family.relationshipOf(member)
+            + member.otherNames().map(names -> ". Also known as " + names).orElse("")
+            + member.address().map(address -> ". " + address).orElse(""));
+  }
+
+  /** Omits the names and date of birth, which the page already shows. */
+  private static List<AnswerLine> details(CaseView view) {
+    CaseSubject subject = CaseSubject.of(view.assessment().facts());
+    return KnownFactsPage.of(view).facts().stream()
+        .filter(
+            line ->
+                subject.names().isEmpty()
+                    || !(subject.names().contains(line.answer().strip())
+                        || subject.born().equals(Optional.of(line.answer()))))
+        .toList();
+  }
+
+  private static Stream<Outcome> outcomes(ReviewStatus review) {
     return review.steps().stream()
         .filter(step -> step.step() instanceof Step.Decision && step.outcomeLabel().isPresent())
         .map(
             step ->
-                new ReviewPanel.Finished(
-                    step.step().name(),
+                new Outcome(
                     step.outcomeLabel().orElseThrow(),
-                    step.met().map(met -> LondonTime.format(met.day())).orElse("")));
+                    step.met()
+                        .map(met -> "Decided on " + LondonTime.format(met.day()))
+                        .orElse("")));
   }
 
   private static List<Link> sent(CaseView view, String base) {
@@ -120,11 +250,12 @@ public record LimitedCasePage(
     if (view.papers().stream().anyMatch(paper -> paper.against().isEmpty())) {
       links.add(Link.to("Papers shared with you", base + "/papers"));
     }
+    links.add(Link.to("Files", base + "/files"));
     links.add(Link.to("Your notes and tasks", base + "/notes"));
-    if (view.keeping().keeps()) {
-      links.add(Link.to("Give a colleague access", base + "/access"));
-    }
+    links.add(Link.to("History", base + "/history"));
     links.add(Link.to("Declare a conflict of interest", base + "/conflict"));
+    links.add(
+        Link.to("Refer a case", Urls.of("p", view.caller().who().partnership().value(), "refer")));
     return links;
   }
 }

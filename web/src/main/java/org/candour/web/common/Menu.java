@@ -29,7 +29,13 @@ record Menu(String base, MenuSection current) {
               meetings,
               actions,
               policy);
-      case CHAIR -> List.of(link("Overview", MenuSection.WORK), cases, meetings, actions);
+      case CHAIR ->
+          List.of(
+              link("Overview", MenuSection.WORK),
+              link("Approvals", MenuSection.APPROVALS),
+              cases,
+              meetings,
+              actions);
       case MEMBER -> List.of(home, meetings, cases, actions);
       case AGENCY_CONTACT -> List.of(link("Requests", MenuSection.WORK), actions);
     };

@@ -64,6 +64,7 @@ public class TemplateRenderer {
             ROOT + "family/parts.vm",
             ROOT + "subjectaccess/parts.vm",
             ROOT + "actions/parts.vm",
+            ROOT + "worklist/parts.vm",
             ROOT + "meetings/parts.vm",
             ROOT + "admin/fields.vm",
             ROOT + "people/fields.vm",

@@ -34,6 +34,7 @@ class WorkPageTest {
         Page.of(caller, MenuSection.WORK, "Work"),
         WorkPage.of(
             work,
+            List.of(),
             caller,
             new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL),
             CasePageFixture.NOW));
@@ -107,6 +108,6 @@ class WorkPageTest {
 
   @Test
   void says_so_when_nothing_is_due() {
-    assertTrue(render(0).contains("Nothing is due."));
+    assertTrue(render(0).contains("There are no tasks to show."));
   }
 }

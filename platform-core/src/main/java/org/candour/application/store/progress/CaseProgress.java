@@ -1,6 +1,7 @@
 package org.candour.application.store.progress;
-import java.util.Optional;
+
 import java.util.List;
+import java.util.Optional;
 
 /** The projected reviews and open tasks of one case. */
 public record CaseProgress(List<ReviewProgressRow> reviews, List<OpenTaskRow> tasks) {

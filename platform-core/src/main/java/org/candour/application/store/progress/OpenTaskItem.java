@@ -1,4 +1,5 @@
 package org.candour.application.store.progress;
+
 import org.candour.domain.criteria.CaseSubject;
 
 /** An open task with the case that it belongs to. */

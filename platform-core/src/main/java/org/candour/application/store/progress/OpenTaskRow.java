@@ -1,6 +1,7 @@
 package org.candour.application.store.progress;
-import java.util.Optional;
+
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * A task that can be done now. A step that several agencies owe has a row for each.
@@ -11,7 +12,14 @@ import java.time.Instant;
  * @param target whether the due date is only a target
  */
 public record OpenTaskRow(
-    String review, String step, String owes, Kind kind, int priority, String name, Optional<Instant> dueAt, boolean target) {
+    String review,
+    String step,
+    String owes,
+    Kind kind,
+    int priority,
+    String name,
+    Optional<Instant> dueAt,
+    boolean target) {
 
   /** What a task involves. */
   public enum Kind {

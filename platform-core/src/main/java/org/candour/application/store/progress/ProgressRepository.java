@@ -1,19 +1,19 @@
 package org.candour.application.store.progress;
 
-import org.candour.domain.tenancy.PartnershipId;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import java.time.Instant;
-import org.candour.application.store.CaseFilter;
 import org.candour.application.store.AccessScope;
+import org.candour.application.store.CaseFilter;
 import org.candour.application.store.CaseRow;
+import org.candour.domain.tenancy.PartnershipId;
 
 /**
  * The projection of review progress and open tasks.
  *
  * <p>A query for reviews returns those that the scope reads in full. It does not apply outstanding
- * declarations or limits on papers, so check its rows against the case before showing them to anyone
- * outside the business unit and scrutiny.
+ * declarations or limits on papers, so check its rows against the case before showing them to
+ * anyone outside the business unit and scrutiny.
  */
 public interface ProgressRepository {
   /** Stores the reviews of a case, marked with the row's tag and calendar. */
@@ -29,19 +29,24 @@ public interface ProgressRepository {
   List<ReviewItem> ofCases(PartnershipId partnership, AccessScope to, List<String> caseIds);
 
   /** Returns the reviews in a phase, most urgent first. */
-  List<ReviewItem> mostUrgent(PartnershipId partnership, AccessScope to, ReviewProgressRow.Phase phase, int most);
+  List<ReviewItem> mostUrgent(
+      PartnershipId partnership, AccessScope to, ReviewProgressRow.Phase phase, int most);
 
   /** Counts the reviews in a phase, stopping at {@code most}. */
   long count(PartnershipId partnership, AccessScope to, ReviewProgressRow.Phase phase, long most);
 
-  /** Returns the reviews whose clock ends after {@code from} and by {@code until}, soonest first. */
-  List<ReviewItem> clocksEnding(PartnershipId partnership, AccessScope to, Instant from, Instant until, int most);
+  /**
+   * Returns the reviews whose clock ends after {@code from} and by {@code until}, soonest first.
+   */
+  List<ReviewItem> clocksEnding(
+      PartnershipId partnership, AccessScope to, Instant from, Instant until, int most);
 
   /** Counts the reviews whose clock has run out, stopping at {@code most}. */
   long countClocksPassed(PartnershipId partnership, AccessScope to, Instant now, long most);
 
   /** Returns the reviews whose first time limit was concluded on or after a day, latest first. */
-  List<ReviewItem> concludedSince(PartnershipId partnership, AccessScope to, LocalDate day, int most);
+  List<ReviewItem> concludedSince(
+      PartnershipId partnership, AccessScope to, LocalDate day, int most);
 
   /** Returns the open tasks of the given cases, without checking access. */
   List<OpenTaskItem> tasksOf(PartnershipId partnership, List<String> caseIds);
@@ -61,8 +66,15 @@ public interface ProgressRepository {
   long countOverdueReturns(PartnershipId partnership, AccessScope to, Instant now, long most);
 
   /** Returns the cases with a matching review, newest first. */
-  List<CaseRow> matching(PartnershipId partnership, AccessScope to, CaseFilter cases, ReviewFilter reviews, long skip, int most);
+  List<CaseRow> matching(
+      PartnershipId partnership,
+      AccessScope to,
+      CaseFilter cases,
+      ReviewFilter reviews,
+      long skip,
+      int most);
 
   /** Counts the cases that {@link #matching} finds. */
-  long countMatching(PartnershipId partnership, AccessScope to, CaseFilter cases, ReviewFilter reviews);
+  long countMatching(
+      PartnershipId partnership, AccessScope to, CaseFilter cases, ReviewFilter reviews);
 }

@@ -1,8 +1,9 @@
 package org.candour.application.store.progress;
-import org.candour.engine.progress.ReviewTimeliness;
-import java.util.Optional;
+
 import java.time.Instant;
+import java.util.Optional;
 import org.candour.engine.progress.ClockSnapshot;
+import org.candour.engine.progress.ReviewTimeliness;
 
 /**
  * The projected progress of one review. All its text comes from the framework.
@@ -13,8 +14,17 @@ import org.candour.engine.progress.ClockSnapshot;
  * @param returnsRequested the number of agencies in the latest request for returns
  */
 public record ReviewProgressRow(
-    String review, String type, Phase phase, Instant urgentAt, String stage, String outcome, String outcomeName,
-    int returnsRequested, int returnsReceived, Optional<ClockSnapshot> clock, Optional<ReviewTimeliness> timeliness) {
+    String review,
+    String type,
+    Phase phase,
+    Instant urgentAt,
+    String stage,
+    String outcome,
+    String outcomeName,
+    int returnsRequested,
+    int returnsReceived,
+    Optional<ClockSnapshot> clock,
+    Optional<ReviewTimeliness> timeliness) {
 
   /**
    * The broad position of a review. The home page ranks each phase separately, so that long-overdue

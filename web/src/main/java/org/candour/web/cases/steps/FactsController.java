@@ -45,7 +45,9 @@ public class FactsController {
       @PathParam("reference") String reference,
       @Context SecurityContext security) {
     CaseView view = callers.openCase(partnership, reference, security);
-    return show(200, view, FormData.empty(), List.of());
+    return view.isLimited() // an asked agency gives what it knows in its return
+        ? PageResponses.redirectTo(CaseHeader.url(view.caller(), reference))
+        : show(200, view, FormData.empty(), List.of());
   }
 
   @POST

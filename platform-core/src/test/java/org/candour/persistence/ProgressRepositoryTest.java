@@ -1,0 +1,155 @@
+package org.candour.persistence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.CaseFilter;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.progress.OpenTaskItem;
+import org.candour.application.store.progress.OpenTaskRow;
+import org.candour.application.store.progress.OpenTaskRow.Kind;
+import org.candour.application.store.progress.ProgressRepository;
+import org.candour.application.store.progress.ReviewFilter;
+import org.candour.application.store.progress.ReviewItem;
+import org.candour.application.store.progress.ReviewProgressRow;
+import org.candour.application.store.progress.ReviewProgressRow.Phase;
+import org.candour.engine.progress.ClockSnapshot;
+import org.candour.engine.progress.ReviewTimeliness;
+import org.candour.engine.progress.StatutoryClock;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("The projection of review progress")
+class ProgressRepositoryTest {
+  private static final Instant NOW = TestStore.NOW;
+  private static final LocalDate DAY = LocalDate.of(2026, 1, 5);
+  private static final AccessScope OWNER = TestStore.ALL.owing(Set.of("post:manager"));
+  private static final ReviewProgressRow REVIEW = review("review-1", NOW);
+  private static final List<OpenTaskRow> TASKS =
+      List.of(
+          task("return", "agency:police", Kind.RETURN, Optional.of(NOW)),
+          task("endorse", "post:manager", Kind.APPROVAL, Optional.empty()));
+
+  private static ReviewProgressRow review(String id, Instant urgentAt) {
+    return new ReviewProgressRow(
+        id,
+        "rapid",
+        Phase.INITIAL,
+        urgentAt,
+        "Décision",
+        "review",
+        "A local review",
+        5,
+        3,
+        Optional.of(
+            new ClockSnapshot(
+                "Report due", DAY, NOW, StatutoryClock.Unit.WORKING_DAY, 15, false, true)),
+        Optional.of(new ReviewTimeliness(DAY, true)));
+  }
+
+  private static OpenTaskRow task(String step, String owes, Kind kind, Optional<Instant> due) {
+    return new OpenTaskRow("review-1", step, owes, kind, 0, "A task", due, false);
+  }
+
+  private static <T> T ask(TestStore db, Function<ProgressRepository, T> query) {
+    return db.get(tx -> query.apply(tx.repository(ProgressRepository.class)));
+  }
+
+  private static void store(
+      TestStore db, String id, List<ReviewProgressRow> reviews, List<OpenTaskRow> tasks) {
+    db.run(
+        tx -> {
+          ProgressRepository repository = tx.repository(ProgressRepository.class);
+          repository.replaceReviews(
+              db.here(), tx.cases().byId(db.here(), id).orElseThrow(), reviews);
+          repository.replaceTasks(db.here(), id, tasks);
+        });
+  }
+
+  /** Sends every kind of write, and returns arguments with which each query finds something. */
+  static Map<String, List<Object>> fill(TestStore db, String id) {
+    store(
+        db,
+        id,
+        List.of(review("review-2", NOW)),
+        List.of(task("old", "post:manager", Kind.OTHER, Optional.empty())));
+    store(db, id, List.of(REVIEW), TASKS);
+    Map<String, List<Object>> questions = new HashMap<>();
+    questions.put("ProgressRepository.outdated", List.of("", 5));
+    questions.put("ProgressRepository.ofCases", List.of(OWNER, List.of(id)));
+    questions.put("ProgressRepository.mostUrgent", List.of(OWNER, Phase.INITIAL, 5));
+    questions.put("ProgressRepository.count", List.of(OWNER, Phase.INITIAL, 5L));
+    questions.put("ProgressRepository.clocksEnding", List.of(OWNER, NOW.minusSeconds(1), NOW, 5));
+    questions.put("ProgressRepository.countClocksPassed", List.of(OWNER, NOW, 5L));
+    questions.put("ProgressRepository.concludedSince", List.of(OWNER, DAY, 5));
+    questions.put("ProgressRepository.tasksOf", List.of(List.of(id)));
+    questions.put("ProgressRepository.undatedTasks", List.of(OWNER, true, 5));
+    questions.put("ProgressRepository.approvals", List.of(OWNER, 5));
+    questions.put("ProgressRepository.countOverdueReturns", List.of(OWNER, NOW, 5L));
+    questions.put(
+        "ProgressRepository.matching", List.of(OWNER, CaseFilter.all(), ReviewFilter.NONE, 0L, 5));
+    questions.put(
+        "ProgressRepository.countMatching", List.of(OWNER, CaseFilter.all(), ReviewFilter.NONE));
+    return questions;
+  }
+
+  @Test
+  void holds_only_the_reviews_and_tasks_last_stored(TestStore db) {
+    String id = db.openCase(db.here());
+    fill(db, id);
+
+    List<ReviewItem> reviews = ask(db, progress -> progress.ofCases(db.here(), OWNER, List.of(id)));
+    List<OpenTaskItem> tasks = ask(db, progress -> progress.tasksOf(db.here(), List.of(id)));
+
+    assertThat(reviews).extracting(ReviewItem::row).containsExactly(REVIEW);
+    assertThat(tasks).extracting(OpenTaskItem::row).containsExactlyInAnyOrderElementsOf(TASKS);
+  }
+
+  @Test
+  void ranks_by_urgency_and_stops_at_the_limit(TestStore db) {
+    List<String> ids = new ArrayList<>();
+    for (int hours : new int[] {3, 1, 2}) {
+      ids.add(db.openCase(db.here()));
+      store(
+          db,
+          ids.get(ids.size() - 1),
+          List.of(review("review-1", NOW.plus(Duration.ofHours(hours)))),
+          List.of());
+    }
+
+    List<ReviewItem> urgent =
+        ask(db, progress -> progress.mostUrgent(db.here(), OWNER, Phase.INITIAL, 2));
+    long counted = ask(db, progress -> progress.count(db.here(), OWNER, Phase.INITIAL, 2));
+
+    assertThat(urgent)
+        .extracting(item -> item.inCase().id())
+        .containsExactly(ids.get(1), ids.get(2));
+    assertThat(counted).isEqualTo(2);
+  }
+
+  @Test
+  void finds_nothing_for_a_filter_that_no_row_could_hold(TestStore db) {
+    fill(db, db.openCase(db.here()));
+
+    for (ReviewFilter filter :
+        List.of(
+            new ReviewFilter("räpid", "", ""),
+            new ReviewFilter("", "😀", ""),
+            new ReviewFilter("", "", "%"))) {
+      List<CaseRow> found =
+          ask(db, progress -> progress.matching(db.here(), OWNER, CaseFilter.all(), filter, 0, 5));
+      assertThat(found).isEmpty();
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package org.candour.web.cases;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.returns.ReturnLocator;
+import org.candour.application.returns.ReturnView;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.web.common.Urls;
+
+/**
+ * View model of one outstanding request for a return.
+ *
+ * @param deadline the instruction, such as "Reply by 5pm tomorrow"
+ * @param date the due date in full; empty if there is none or the instruction gives it
+ * @param message the business unit's covering message; may be empty
+ * @param started whether a draft has been saved
+ * @param nilReturn the URL that asks them to confirm a nil return; empty if the step has none
+ */
+public record AgencyRequestCard(
+    String agency,
+    String task,
+    String deadline,
+    String date,
+    boolean overdue,
+    String needed,
+    String message,
+    String readers,
+    String href,
+    boolean started,
+    String nilReturn) {
+
+  /** Returns the returns that the caller's agencies owe now. */
+  static List<ReturnLocator> outstanding(CaseView view) {
+    List<ReturnLocator> owed = new ArrayList<>();
+    for (ReviewStatus review : view.assessment().reviews()) {
+      for (StepStatus step : review.steps()) {
+        if (step.state() == StepStatus.State.OPEN
+            && step.step().owner() instanceof Owner.ByAgency) {
+          step.due().stream()
+              .filter(StepDeadline::isOpen)
+              .flatMap(due -> due.agency().stream())
+              .filter(view.caller().agencies()::contains)
+              .distinct()
+              .forEach(
+                  agency ->
+                      owed.add(
+                          new ReturnLocator(
+                              view.reference(), review.review(), step.step().id(), agency)));
+        }
+      }
+    }
+    return owed;
+  }
+
+  static AgencyRequestCard of(ReturnView request) {
+    CaseView view = request.inCase();
+    ReturnLocator at = request.at();
+    Instant now = view.assessment().about();
+    LocalDate today = LondonTime.dayOf(now);
+    Optional<Instant> due =
+        request.standing().due().stream()
+            .filter(StepDeadline::isOpen)
+            .flatMap(deadline -> deadline.dueBefore().stream())
+            .min(Comparator.naturalOrder());
+    boolean overdue = due.filter(before -> !now.isBefore(before)).isPresent();
+    String href =
+        CaseHeader.stepsUrl(CaseHeader.url(view.caller(), at.reference()), at.review())
+            + Urls.of(at.step(), "return", at.agency());
+    Step.Obligation duty = request.duty();
+    return new AgencyRequestCard(
+        request.agencyName(),
+        duty.taskName(),
+        overdue
+            ? "Your reply is overdue"
+            : due.map(before -> deadline(before, today)).orElse("Please reply as soon as you can"),
+        due.map(LondonTime::lastDay)
+            .filter(day -> !day.isAfter(today.plusDays(1)))
+            .map(
+                day ->
+                    overdue
+                        ? "It was due on " + CaseDates.full(day, today) + ". Please send it today."
+                        : CaseDates.full(day, today))
+            .orElse(""),
+        overdue,
+        needed(request),
+        request.words().orElse(""),
+        Sentence.capitalise(Sentence.and(request.readers())),
+        href,
+        request.saved().stream().anyMatch(ReturnView.Saved::says),
+        duty.answers().stream()
+            .filter(answer -> !duty.agreedFirst() && duty.needsNoDetails(answer.id()))
+            .findFirst()
+            .map(answer -> href + "?nil=" + Urls.encode(answer.id()))
+            .orElse(""));
+  }
+
+  private static String deadline(Instant dueBefore, LocalDate today) {
+    LocalDate day = LondonTime.lastDay(dueBefore);
+    Instant minute = dueBefore.truncatedTo(ChronoUnit.MINUTES);
+    boolean timed = !dueBefore.equals(LondonTime.endOf(day));
+    String by = timed ? "Reply by " + LondonTime.formatTime(minute) + " " : "Reply by ";
+    if (day.equals(today)) {
+      return timed ? by + "today" : "Reply today";
+    }
+    return by
+        + (day.equals(today.plusDays(1))
+            ? "tomorrow"
+            : (timed ? "on " : "") + CaseDates.full(day, today));
+  }
+
+  private static String needed(ReturnView request) {
+    long chronologies =
+        request.asks().stream().filter(ask -> ask.field().kind() == FieldKind.CHRONOLOGY).count();
+    long questions = request.asks().size() - chronologies;
+    List<String> parts = new ArrayList<>();
+    if (questions > 0) {
+      parts.add("answer " + (questions == 1 ? "1 question" : "up to " + questions + " questions"));
+    }
+    if (chronologies > 0) {
+      parts.add("give a chronology of your contact");
+    }
+    return parts.isEmpty()
+        ? "Tell us whether your service has been involved. You can attach files."
+        : Sentence.capitalise(Sentence.and(parts)) + ". You can save as you go.";
+  }
+}

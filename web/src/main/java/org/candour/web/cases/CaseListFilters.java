@@ -1,0 +1,89 @@
+package org.candour.web.cases;
+
+import java.util.Collection;
+import java.util.List;
+import org.candour.application.journal.JournalWriter;
+import org.candour.application.request.Caller;
+import org.candour.application.request.PrimaryRole;
+import org.candour.application.store.progress.ReviewFilter;
+import org.candour.application.worklist.CaseListFilter;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.progress.ProgressOptions;
+import org.candour.web.common.Urls;
+import org.candour.web.form.Question.Pick;
+
+/** View model of the case list's filters. Their options come from the framework in force. */
+public record CaseListFilters(
+    List<Pick> statuses,
+    List<Pick> types,
+    List<Pick> stages,
+    List<OutcomeGroup> outcomes,
+    boolean applied) {
+
+  /** The outcomes of one review type. Their values are written "type:option". */
+  public record OutcomeGroup(String type, List<Pick> options) {}
+
+  /** Parses the query parameters. An outcome names its own review type. */
+  static CaseListFilter parse(String status, String type, String stage, String outcome) {
+    int colon = outcome.indexOf(':');
+    return new CaseListFilter(
+        status,
+        new ReviewFilter(
+            colon < 0 ? type : outcome.substring(0, colon), stage, outcome.substring(colon + 1)));
+  }
+
+  /** Formats a filter as a query string that ends with "&", or is empty. */
+  static String query(CaseListFilter filter) {
+    ReviewFilter reviews = filter.reviews();
+    return parameter("status", filter.status())
+        + parameter("type", reviews.type())
+        + parameter("stage", reviews.stage())
+        + parameter("outcome", reviews.outcome());
+  }
+
+  private static String parameter(String name, String value) {
+    return value.isEmpty() ? "" : name + "=" + Urls.encode(value) + "&";
+  }
+
+  /** An agency contact reads no review in full, and so can filter only by status. */
+  static CaseListFilters of(Caller caller, CaseListFilter filter) {
+    Collection<ReviewType> types =
+        caller.role() == PrimaryRole.AGENCY_CONTACT
+            ? List.of()
+            : caller.framework().reviews().values();
+    ReviewFilter chosen = filter.reviews();
+    return new CaseListFilters(
+        List.of(
+            pick("open", "Live", filter.status()),
+            pick("concluded", "Concluded", filter.status()),
+            pick(JournalWriter.MISTAKE, "Opened by mistake", filter.status())),
+        types.stream().map(type -> pick(type.id(), type.name(), chosen.type())).toList(),
+        types.stream()
+            .flatMap(type -> ProgressOptions.stages(type).stream())
+            .distinct()
+            .map(stage -> pick(stage, stage, chosen.stage()))
+            .toList(),
+        types.stream()
+            .map(type -> outcomes(type, chosen))
+            .filter(group -> !group.options().isEmpty())
+            .toList(),
+        !filter.isEmpty());
+  }
+
+  private static OutcomeGroup outcomes(ReviewType type, ReviewFilter chosen) {
+    return new OutcomeGroup(
+        type.name(),
+        ProgressOptions.outcomes(type).stream()
+            .map(
+                option ->
+                    pick(
+                        type.id() + ":" + option.id(),
+                        option.label(),
+                        chosen.type() + ":" + chosen.outcome()))
+            .toList());
+  }
+
+  private static Pick pick(String value, String label, String chosen) {
+    return new Pick(value, label, value.equals(chosen));
+  }
+}

@@ -1,0 +1,233 @@
+package org.candour.web.worklist;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.Casework;
+import org.candour.application.home.HomeView;
+import org.candour.application.policy.DraftView;
+import org.candour.application.policy.SetupTaskState;
+import org.candour.application.request.Caller;
+import org.candour.application.webhooks.WebhookService;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
+import org.candour.web.policy.ApprovalResponseFormatter;
+import org.candour.web.policy.tasks.OpenQuestions;
+
+/** Finds what needs a user's attention besides their tasks, as links. */
+@ApplicationScoped
+public class AttentionLinks {
+  @Inject Casework casework;
+  @Inject WebhookService callbacks;
+
+  /** Returns everything for the home page: approvals first, then administration. */
+  List<Link> all(Caller caller, HomeView.Pending pending) {
+    return Stream.of(
+            approvals(caller, pending),
+            accessRequests(caller, pending),
+            accounts(caller),
+            returnedDrafts(caller),
+            versionsWithWithdrawnChanges(caller),
+            setupTasks(caller),
+            failedMail(caller),
+            failedWebhooks(caller))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /**
+   * Returns the reports, policy changes, minutes, meeting records and returns that await approval.
+   */
+  List<Link> approvals(Caller caller, HomeView.Pending pending) {
+    return Stream.of(
+            reports(caller, pending),
+            policyVersion(caller, pending),
+            minutes(caller),
+            meetingRecords(caller, pending),
+            returnApprovals(caller))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private static List<Link> reports(Caller caller, HomeView.Pending pending) {
+    return pending.reports().stream()
+        .map(
+            task ->
+                Link.to(
+                    task.name()
+                        + " for case "
+                        + task.reference()
+                        + task.dueDate().map(day -> ", due " + LondonTime.format(day)).orElse(""),
+                    CaseHeader.url(caller, task.reference())
+                        + Urls.of("reviews", task.review(), "report")))
+        .toList();
+  }
+
+  private static List<Link> policyVersion(Caller caller, HomeView.Pending pending) {
+    return pending.policyVersion().stream()
+        .map(
+            version ->
+                Link.to(
+                    "Approve or return version " + version + " of the policy",
+                    Urls.of("p", caller.who().partnership().value(), "policy", "proposals")
+                        + "/"
+                        + version))
+        .toList();
+  }
+
+  private static List<Link> meetingRecords(Caller caller, HomeView.Pending pending) {
+    return pending.records().stream()
+        .map(
+            record ->
+                Link.to(
+                    (record.waits() ? "Confirm" : "Check")
+                        + " the record of the meeting on case "
+                        + record.reference()
+                        + ", recorded on "
+                        + LondonTime.format(LondonTime.dayOf(record.recorded())),
+                    CaseHeader.url(caller, record.reference())
+                        + Urls.of("history", Long.toString(record.place()), "meeting")))
+        .toList();
+  }
+
+  private static List<Link> accessRequests(Caller caller, HomeView.Pending pending) {
+    return pending.accessRequests().stream()
+        .map(
+            request ->
+                Link.to(
+                    request.name() + " has asked for access to case " + request.reference(),
+                    CaseHeader.url(caller, request.reference()) + "/access"))
+        .toList();
+  }
+
+  /** Accounts that used an invitation link and have no access until they are confirmed. */
+  private List<Link> accounts(Caller caller) {
+    int waiting = caller.runs() ? casework.people().accountsToConfirm(caller.who()) : 0;
+    return waiting == 0
+        ? List.of()
+        : List.of(
+            Link.to(
+                "Confirm or decline "
+                    + waiting
+                    + (waiting == 1 ? " account" : " accounts")
+                    + " waiting to join the partnership",
+                Urls.of("p", caller.who().partnership().value(), "people") + "#accounts"));
+  }
+
+  /** Links to minutes awaiting confirmation or returned for changes. */
+  private List<Link> minutes(Caller caller) {
+    return casework.minutes().waiting(caller.who()).stream()
+        .map(
+            waiting ->
+                Link.to(
+                    (waiting.back() ? "Change the returned minutes: " : "Confirm the minutes: ")
+                        + waiting.bodyName()
+                        + ", "
+                        + waiting.startsAt().words(),
+                    Urls.of("p", caller.who().partnership().value(), "meetings")
+                        + Urls.of(waiting.body(), waiting.meeting(), "minutes")))
+        .toList();
+  }
+
+  /** Links to agency returns in manager approval, shown to both the author and the manager. */
+  private List<Link> returnApprovals(Caller caller) {
+    return casework.returns().pendingApprovals(caller.who()).stream()
+        .map(
+            pendingReturnApproval ->
+                Link.to(
+                    pendingReturnApproval.says(),
+                    Urls.of("p", caller.who().partnership().value(), "cases")
+                        + Urls.of(
+                            pendingReturnApproval.at().reference(),
+                            "reviews",
+                            pendingReturnApproval.at().review())
+                        + Urls.of(
+                            "steps",
+                            pendingReturnApproval.at().step(),
+                            "return",
+                            pendingReturnApproval.at().agency())))
+        .toList();
+  }
+
+  /** Links to a returned policy draft, shown to its authors until it is resubmitted. */
+  private List<Link> returnedDrafts(Caller caller) {
+    return (caller.runs() ? casework.drafts().open(caller.who()) : Optional.<DraftView>empty())
+        .filter(draft -> draft.isBy(caller.who().person())).stream()
+            .flatMap(
+                draft ->
+                    ApprovalResponseFormatter.all(draft.returned(), draft.names()).stream()
+                        .limit(1))
+            .map(
+                says ->
+                    Link.to(
+                        "Your policy change was returned. " + says,
+                        Urls.of("p", caller.who().partnership().value(), "policy", "draft")))
+            .toList();
+  }
+
+  /**
+   * Links to policy versions, not yet in force, that still contain the changes of a withdrawn
+   * version.
+   */
+  private List<Link> versionsWithWithdrawnChanges(Caller caller) {
+    return casework.versions().toLookAt(caller.who()).stream()
+        .map(
+            inheritedChanges ->
+                Link.to(
+                    "Version "
+                        + inheritedChanges.of()
+                        + " of the policy was withdrawn. Version "
+                        + inheritedChanges.version()
+                        + " still includes its changes, from "
+                        + LondonTime.format(inheritedChanges.from()),
+                    Urls.of("p", caller.who().partnership().value(), "policy", "proposals")
+                        + "/"
+                        + inheritedChanges.version()))
+        .toList();
+  }
+
+  private List<Link> failedMail(Caller caller) {
+    int failed = caller.runs() ? casework.mail().failed(caller.who()) : 0;
+    return failed == 0
+        ? List.of()
+        : List.of(
+            Link.to(
+                failed + (failed == 1 ? " email" : " emails") + " could not be sent",
+                Urls.of("p", caller.who().partnership().value(), "mail") + "#not-sent"));
+  }
+
+  private List<Link> failedWebhooks(Caller caller) {
+    int failed = caller.runs() ? callbacks.failed(caller.who()) : 0;
+    return failed == 0
+        ? List.of()
+        : List.of(
+            Link.to(
+                failed
+                    + (failed == 1 ? " update" : " updates")
+                    + " could not be sent to an integration",
+                Urls.of("p", caller.who().partnership().value(), "callbacks") + "#not-told"));
+  }
+
+  /** Links to the remaining setup tasks of a partnership that started from a template. */
+  private List<Link> setupTasks(Caller caller) {
+    int open =
+        (caller.runs() ? casework.setupTasks().of(caller.who()) : Optional.<SetupTaskState>empty())
+            .filter(SetupTaskState::begun)
+            .map(
+                setupTaskState ->
+                    OpenQuestions.of(PlainPolicy.of(caller.framework()), setupTaskState.asItIs())
+                        .count())
+            .orElse(0);
+    return open == 0
+        ? List.of()
+        : List.of(
+            Link.to(
+                "Finish setting up your policy: " + open + (open == 1 ? " task" : " tasks"),
+                Urls.of("p", caller.who().partnership().value(), "policy", "tasks")));
+  }
+}

@@ -1,0 +1,37 @@
+package org.candour.web.worklist;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Optional;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.cases.CaseDates;
+
+/**
+ * A short statement of when something is due.
+ *
+ * @param urgency selects its colour: "late", "soon" (today or tomorrow) or empty
+ */
+public record DueLabel(String text, String urgency) {
+  static final DueLabel NONE = new DueLabel("No due date", "");
+
+  /**
+   * Describes a due date.
+   *
+   * @param dueBefore the first instant that counts as late
+   * @param target whether it is only a target, which is never overdue
+   * @param lateBy how late it is, such as "2 working days", if that is known
+   */
+  static DueLabel of(Instant dueBefore, boolean target, Optional<String> lateBy, Instant now) {
+    if (!now.isBefore(dueBefore)) {
+      String late = lateBy.map(by -> by + " ").orElse("") + (target ? "past target" : "overdue");
+      return new DueLabel(Sentence.capitalise(late), target ? "soon" : "late");
+    }
+    LocalDate today = LondonTime.dayOf(now);
+    LocalDate day = LondonTime.lastDay(dueBefore);
+    if (day.isAfter(today.plusDays(1))) {
+      return new DueLabel("Due " + CaseDates.brief(day, today), "");
+    }
+    return new DueLabel(day.equals(today) ? "Due today" : "Due tomorrow", "soon");
+  }
+}
