@@ -1,11 +1,11 @@
 -- Each review's stage, outcome and clock, projected from its case's journal for the home page and the case list.
--- A row is out of date if case_tag or calendar differs from review_case, as after a write by an earlier release.
+-- A row is out of date if case_tag or case_calendar differs from review_case, as after a write by an earlier release.
 create table review_progress (
   partnership varchar(40) not null,
   subject varchar(26) not null,
   review varchar(80) not null,
   case_tag varbinary(64) not null,
-  calendar varchar(60) not null,
+  case_calendar varchar(60) not null,
   review_type varchar(80) not null,
   phase varchar(20) not null,
   urgent_at datetime(6) not null,

@@ -27,7 +27,7 @@ final class ProgressColumns {
   static final List<String> REVIEW =
       List.of(
           "case_tag",
-          "calendar",
+          "case_calendar",
           "review_type",
           "phase",
           "urgent_at",
@@ -107,7 +107,7 @@ final class ProgressColumns {
         inCase,
         review(row),
         ByteString.of(row.getBytes("case_tag")).equals(inCase.tag())
-            && row.getString("calendar").equals(inCase.calendar()));
+            && row.getString("case_calendar").equals(inCase.calendar()));
   }
 
   private static ReviewProgressRow review(ResultSet row) throws SQLException {

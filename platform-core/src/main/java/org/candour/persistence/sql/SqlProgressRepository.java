@@ -106,7 +106,7 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
     return sql.query(
         "select c.* from review_case c where c.partnership = ? and c.id > ? and c.kind <> ?"
             + " and (select 1 from review_progress r where r.partnership = c.partnership and r.subject = c.id"
-            + " and r.case_tag = c.tag and r.calendar = c.reckoned_by limit 1) is null order by c.id limit ?",
+            + " and r.case_tag = c.tag and r.case_calendar = c.reckoned_by limit 1) is null order by c.id limit ?",
         SqlCaseRepository::row,
         List.of(partnership.value(), afterId, JournalWriter.NO_REVIEW, most));
   }
