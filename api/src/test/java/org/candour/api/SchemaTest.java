@@ -61,6 +61,7 @@ import org.candour.api.minutes.MinutesCommandParser;
 import org.candour.api.minutes.MinutesResponse;
 import org.candour.api.notes.PrivateNotesResponse;
 import org.candour.api.notes.PrivateTasksResponse;
+import org.candour.api.notes.SharedNotesResponse;
 import org.candour.api.packs.PackResponse;
 import org.candour.api.packs.PacksResponse;
 import org.candour.api.people.JoinResource;
@@ -77,6 +78,10 @@ import org.candour.api.policy.VersionsResource;
 import org.candour.api.problem.Problem;
 import org.candour.api.problem.ReasonResponse;
 import org.candour.api.problem.RuleResponse;
+import org.candour.api.reports.LetterheadResponse;
+import org.candour.api.reports.ReportCommandParser;
+import org.candour.api.reports.ReportResponse;
+import org.candour.api.reports.ReportTasksResponse;
 import org.candour.api.retention.RetentionResponse;
 import org.candour.api.retention.StoredDataResponse;
 import org.candour.api.returns.AgencyMailsResponse;
@@ -100,6 +105,7 @@ import org.candour.application.home.BusinessUnitContact;
 import org.candour.application.home.HomeView;
 import org.candour.application.meetings.MemberAttendanceRow;
 import org.candour.application.minutes.MinutesView;
+import org.candour.application.reports.ReportTask;
 import org.candour.application.request.PolicyTextService;
 import org.candour.application.search.SearchResults;
 import org.candour.application.store.ReadKind;
@@ -128,6 +134,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.calendar.Closure;
 import org.candour.engine.calendar.MovedDate;
 import org.candour.engine.people.Vacancy;
+import org.candour.engine.reports.ReportStatus;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -294,7 +301,17 @@ class SchemaTest {
           Map.entry("Attendance", MeetingsResource.Attendance.class),
           Map.entry("AttendedRow", MemberAttendanceRow.class),
           Map.entry("Expected", MeetingResponse.ExpectedResponse.class),
-          Map.entry("Minutes", MinutesResponse.class),
+          Map.entry("ReviewReport", ReportResponse.class),
+Map.entry("ReviewReportSection", ReportResponse.SectionResponse.class),
+Map.entry("ReviewReportTable", ReportResponse.TableResponse.class),
+Map.entry("ReviewReportAct", ReportResponse.ActResponse.class),
+Map.entry("ReviewReportSigner", ReportResponse.SignerResponse.class),
+Map.entry("ReportTasks", ReportTasksResponse.class),
+Map.entry("ReportTask", ReportTasksResponse.TaskResponse.class),
+Map.entry("Letterhead", LetterheadResponse.class),
+Map.entry("SharedNotes", SharedNotesResponse.class),
+Map.entry("SharedNote", SharedNotesResponse.NoteResponse.class),
+Map.entry("Minutes", MinutesResponse.class),
           Map.entry("MinutesSending", MinutesResponse.SendingResponse.class),
           Map.entry("MinutesConfirmer", MinutesResponse.ConfirmerResponse.class),
           Map.entry("MinutesPart", MinutesResponse.MinutesPartResponse.class),
@@ -393,6 +410,8 @@ class SchemaTest {
     assertCodes("/Reason/properties/kind", codes(Reason.Kind.class));
     assertCodes("/ReadingRow/properties/what", codes(ReadKind.class));
     assertCodes("/Minutes/properties/state", codes(MinutesView.State.class));
+ assertCodes("/ReviewReport/properties/state", codes(ReportStatus.State.class));
+ assertCodes("/ReportTask/properties/kind", codes(ReportTask.Kind.class));
     assertCodes("/AttachedFile/properties/state", codes(FileView.State.class));
     assertCodes("/Closure/properties/state", codes(Closure.State.class));
     assertCodes("/MovedDate/properties/change", codes(MovedDate.Change.class));
@@ -434,6 +453,13 @@ class SchemaTest {
     Set<String> described = new TreeSet<>();
     SCHEMAS.at("/MinutesEntry/discriminator/mapping").fieldNames().forEachRemaining(described::add);
     assertEquals(MinutesCommandParser.names(), described);
+  }
+
+  @Test
+  void describes_every_report_command_and_no_other() {
+    Set<String> described = new TreeSet<>();
+    SCHEMAS.at("/ReviewReportEntry/discriminator/mapping").fieldNames().forEachRemaining(described::add);
+    assertEquals(ReportCommandParser.names(), described);
   }
 
   private static void assertCodes(String at, Set<String> codes) {

@@ -116,7 +116,7 @@ class FilesIT extends BrowserTest {
     page.navigate(aCase + "/files");
     sends(v, file("Good.pdf", PDF), file("Empty.pdf", new byte[0]));
     v.assertShows("“Empty.pdf” is empty.");
-    v.assertShows("These were attached:");
+    v.assertShows("These files were attached:");
     v.assertShows("Good.pdf");
     page.getByText("Attach a new version").first().click();
     sends(v, file("Better.pdf", PDF));

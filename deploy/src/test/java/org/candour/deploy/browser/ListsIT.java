@@ -105,19 +105,18 @@ class ListsIT extends BrowserTest {
     BrowserUser v = new BrowserUser(page, "mk-together");
     v.signInAs("Grace Adeyemi");
     String aCase = refers(v, "Ottilie Yew");
-    page.navigate(aCase);
-    page.getByText("Letters to finish in Word").click();
+    page.navigate(aCase + "/documents");
     assertAccessible(page);
     screenshot(page, "letters");
     Download download =
-        page.waitForDownload(() -> page.getByText("To whoever referred it").first().click());
+        page.waitForDownload(() -> page.getByText("Word: Reply to the referral").first().click());
     try (InputStream file = download.createReadStream();
         XWPFDocument letter = new XWPFDocument(file);
         XWPFWordExtractor text = new XWPFWordExtractor(letter)) {
       String says = text.getText();
       assertTrue(says.contains(aCase.substring(aCase.lastIndexOf('/') + 1)), says);
       assertTrue(says.contains("(OY)"), says);
-      assertTrue(says.contains("TO FILL IN"), says);
+      assertFalse(says.contains("TO FILL IN"), says);
       assertFalse(says.contains("Ottilie"), says);
     }
   }
@@ -128,12 +127,11 @@ class ListsIT extends BrowserTest {
     BrowserUser v = new BrowserUser(page, "mk-together");
     v.signInAs("Grace Adeyemi");
     String aCase = refers(v, "Wilma Rowan");
-    page.navigate(aCase);
-    page.getByText("Your notes and tasks").click();
+    page.navigate(aCase + "/notes");
     page.locator("#text").fill("Ring the ward about the lead.");
     v.date("by", today().plusDays(2));
     assertAccessible(page);
-    v.press("Keep it");
+    v.press("Save private note");
     v.assertShows("Only you can see it");
     assertAccessible(page);
     screenshot(page, "own-notes");
@@ -147,8 +145,8 @@ class ListsIT extends BrowserTest {
 
     v.signInAs("Grace Adeyemi");
     page.navigate(aCase + "/notes");
-    v.press("Done");
-    v.open("/work?whose=mine");
+    v.press("Mark as completed");
+    v.open("/work");
     assertFalse(page.content().contains("Ring the ward"));
   }
 }

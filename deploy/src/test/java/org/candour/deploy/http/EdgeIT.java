@@ -221,7 +221,7 @@ class EdgeIT extends AbstractHttpTestCase {
     String to = "review-1/referral";
     RawHttpResponse answer =
         sendTruncatedUpload(team, aCase, length, "csrf", team.token(), "to", to);
-    assertSays(422, "Together these files are larger than 4 GB", answer);
+    assertSays(422, "The selected files must total less than 4 GB", answer);
     assertFalse(answer.body().contains("name=\"csrf\" value=\"\""), answer::toString);
     assertTrue(answer.body().contains("value=\"" + to + "\" selected"), answer::toString);
   }

@@ -27,7 +27,7 @@ public record Addressee(LetterKind kind, ReviewStatus review, String agency, Str
       case NATIONAL ->
           (review.type().report().isPresent() ? "Covering letter to the " : "Letter to the ")
               + name;
-      case REFERRER -> "Letter to the referrer, " + name;
+      case REFERRER -> "Reply to the referral from " + name;
       case AGENCY -> "Letter to " + name;
     };
   }

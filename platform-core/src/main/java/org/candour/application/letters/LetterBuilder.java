@@ -133,15 +133,11 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
   /** Adds two sentences. The contact details, which end every letter, are the third. */
   private void coveringLetter(ReportTemplate report, List<Passage> body) {
     String outcome =
-        decisions().stream()
-            .filter(step -> report.decisions().contains(step.step().id()))
-            .reduce((earlier, later) -> later)
-            .map(LetterBuilder::outcome)
-            .orElse("No decision has been recorded yet.");
+        finalDecision().map(LetterBuilder::outcome).orElse("The decision is not final yet.");
     body.add(
         new Passage.Words(
             "I enclose our "
-                + Sentence.uncapitalise(report.name())
+                + report.nameInSentence()
                 + " on this case, which was referred to us on "
                 + referralDate()
                 + ". "
@@ -205,7 +201,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
   private void agencyLetter(List<Passage> body) {
     List<StepStatus> requests =
         review().steps().stream().filter(this::isOutstandingRequest).toList();
-    boolean decided = !decisions().isEmpty();
+    boolean decided = finalDecision().isPresent();
     body.add(
         new Passage.Words(
             "I am writing about a case that was referred to us on "
@@ -255,7 +251,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
         && !step.isDone()
         && !step.byAgency().containsKey(to.agency())
         && (step.state() == StepStatus.State.WAITS
-            ? decisions().isEmpty() && !followsDecision(step)
+            ? finalDecision().isEmpty() && !followsDecision(step)
             : step.agencies().isEmpty() || step.agencies().contains(to.agency()));
   }
 
@@ -313,8 +309,14 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
         .toList();
   }
 
-  /** Returns the latest decision on whether to hold a review, or else the latest of any kind. */
+  /**
+   * Returns the last of the decisions that the review's report describes, once none is outstanding.
+   * Without a report, returns the latest decision of any kind.
+   */
   private Optional<StepStatus> finalDecision() {
+    if (review().type().report().filter(report -> !ReportStatus.isDecided(review(), report)).isPresent()) {
+      return Optional.empty();
+    }
     List<String> reported =
         review().type().report().map(ReportTemplate::decisions).orElse(List.of());
     return decisions().stream()
@@ -326,6 +328,6 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
     return "The outcome on "
         + LondonTime.format(decision.met().orElseThrow().day())
         + " was: "
-        + Sentence.withFullStop(Sentence.uncapitalise(decision.outcomeLabel().orElseThrow()));
+        + Sentence.withFullStop(decision.outcomeLabel().orElseThrow());
   }
 }

@@ -7,7 +7,6 @@ import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReportEvent;
-import org.candour.domain.rule.Sentence;
 import org.candour.engine.reports.ReportStatus;
 
 /** Emails the person who has to sign off a review's report, or make the chair's changes to it. */
@@ -55,7 +54,7 @@ public final class ReportNotifier {
         MailKind.YOURS,
         "Action needed: " + task.name() + " (" + task.reference() + ")",
         "The "
-            + Sentence.uncapitalise(task.report())
+            + task.report()
             + " for case "
             + task.reference()
             + (signOff

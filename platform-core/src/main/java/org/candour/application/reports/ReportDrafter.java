@@ -217,6 +217,13 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
         "Who decided", List.of("Name", "Role", "Agency"), List.copyOf(rows.values()));
   }
 
+  /** The agency has its own column, so it is dropped from the end of the role. */
+  private String role(Attendee attendee) {
+    return attendee.agency()
+        .map(agency -> attendee.shownAs().replace(" (" + record.agencyName(agency) + ")", ""))
+        .orElse(attendee.shownAs());
+  }
+
   private List<List<String>> decisionMakers(StepStatus step, KnownEntry entry) {
     Optional<Sitting> meeting = entry.what().basedOnSitting();
     if (meeting.isPresent()) {
@@ -230,7 +237,7 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
                   List.of(
                       record.personName(attendee.person())
                           + (chairs.test(attendee) ? " (chair)" : ""),
-                      attendee.shownAs(),
+                      role(attendee),
                       attendee.agency().map(record::agencyName).orElse("")))
           .toList();
     }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.ReportTemplate;
-import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
@@ -18,7 +17,7 @@ import org.candour.engine.retention.RetentionStatus;
 /**
  * A report that the caller has to sign off or change.
  *
- * @param report the report's name in the framework
+ * @param report the report's name, as used in a sentence
  * @param dueDate the last day for sending it to its recipient, if the framework sets one
  */
 public record ReportTask(
@@ -33,7 +32,7 @@ public record ReportTask(
   /** Returns the task's name, such as "Sign off the report". */
   public String name() {
     return (kind == Kind.SIGN_OFF ? "Sign off the " : "Make the chair’s changes to the ")
-        + Sentence.uncapitalise(report);
+        + report;
   }
 
   /** Returns the task that a person has on a review's report, if any. Does not check access. */
@@ -62,7 +61,7 @@ public record ReportTask(
                             new ReportTask(
                                 reference,
                                 reviewId,
-                                template.name(),
+                                template.nameInSentence(),
                                 kind,
                                 dueDate(review, template))));
   }

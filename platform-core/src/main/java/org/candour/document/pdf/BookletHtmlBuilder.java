@@ -43,6 +43,7 @@ record BookletHtmlBuilder(String title, String marking, Typeface face) {
       .letterhead { border-bottom: 1.5pt solid #0f385c; padding-bottom: 2mm; margin-bottom: 8mm }
       .sender { font-size: 14pt; font-weight: bold; color: #0f385c; margin: 2mm 0 1mm 0 }
       p.address { margin-bottom: 5mm }
+      .single table { margin-bottom: 4mm }
       h2.heading { margin-top: 8mm; page-break-after: avoid }
       h2 { font-size: 15pt; margin: 0 0 2mm 0; line-height: 1.2 }
       .question { font-size: 11pt; margin: 5mm 0 1mm 0; line-height: 1.4; page-break-after: avoid }

@@ -2,6 +2,7 @@ package org.candour.domain.pathway;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.domain.rule.Sentence;
 
 /**
  * The report that a type of review sends to an outside body, such as the national Panel.
@@ -69,6 +70,11 @@ public record ReportTemplate(
     public String keyword() {
       return keyword;
     }
+  }
+
+  /** Returns the name for use after "the". A name with further capitals is left as it is. */
+  public String nameInSentence() {
+    return name.chars().skip(1).anyMatch(Character::isUpperCase) ? name : Sentence.uncapitalise(name);
   }
 
   public Optional<Section> section(String id) {

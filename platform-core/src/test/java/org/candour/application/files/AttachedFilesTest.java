@@ -268,10 +268,10 @@ class AttachedFilesTest {
         "“a.pdf” is empty.",
         message(ground.attach("manager", ground.theCase(), sent("a.pdf", new byte[0]))));
     assertEquals(
-        "“a.pdf” is damaged: the end of it is missing.",
+        "“a.pdf” is damaged or incomplete.",
         message(ground.attach("manager", ground.theCase(), sent("a.pdf", broken))));
     assertEquals(
-        "“a.pdf” is not a kind of file that can be attached.",
+        "“a.pdf” is not a file type that can be attached.",
         message(ground.attach("manager", ground.theCase(), sent("a.pdf", new byte[50]))));
     assertEquals(
         "“a.pdf” is larger than 1 MB.",
@@ -309,7 +309,7 @@ class AttachedFilesTest {
   void is_rejected_if_it_is_password_protected(TestStore db) throws IOException {
     Fixture ground = Fixture.on(db);
     assertEquals(
-        "“a.pdf” is locked with a password, so others here could not read it.",
+        "“a.pdf” is password protected.",
         message(ground.attach("manager", ground.theCase(), sent("a.pdf", locked("secret")))));
     assertEquals(0, ground.rows());
     byte[] forEverybody = locked(""); // encrypted with no password, like many read-only forms
@@ -317,7 +317,7 @@ class AttachedFilesTest {
     done(ground.attach("manager", ground.theCase(), sent("a.pdf", forEverybody)));
     assertEquals(1, ground.rows());
     assertEquals(
-        "“a.docx” is locked with a password, so others here could not read it.",
+        "“a.docx” is password protected.",
         message(ground.attach("manager", ground.theCase(), sent("a.docx", office("")))));
     byte[] mail = office("__properties_version1.0"); // an email with such a file attached
     done(ground.attach("manager", ground.theCase(), sent("a.msg", mail)));
@@ -394,7 +394,7 @@ class AttachedFilesTest {
       assertEquals(FileView.State.OPENS, ground.seenBy("manager").get(0).state());
       byte[] harmful = ("A note. " + FakeClamAvServer.HARMFUL).getBytes(StandardCharsets.UTF_8);
       assertEquals(
-          "“a.txt” was not kept. The virus scanner found “Own-Test” in it.",
+          "“a.txt” was not attached because it contains a virus (Own-Test).",
           message(
               ground
                   .withStorage(fileStorageConfig)

@@ -13,6 +13,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
+import org.candour.web.reports.ReportSummary;
 
 /**
  * The decision, at the top of the case overview.
@@ -40,6 +41,9 @@ public record OutcomeView(String decision, String outcome, List<String> details,
               + ".");
     }
     List<Link> links = new ArrayList<>();
+    ReportSummary.of(view, review)
+        .filter(ReportSummary::signedOff)
+        .ifPresent(report -> links.add(Link.to("Read the report", report.href())));
     decision
         .place()
         .ifPresent(

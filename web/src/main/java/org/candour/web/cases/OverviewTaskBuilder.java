@@ -6,14 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.reports.ReportTask;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.text.FrameworkNames;
+import org.candour.web.reports.ReportSummary;
 
 /** Lists the open tasks of one review as its reader meets them: their own, and other people's. */
 record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
@@ -24,7 +29,7 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
         new ToDoListBuilder(review, view, CaseHeader.stepsUrl(base, review.review()), now())
             .required()
             .toList();
-    List<OverviewTask> tasks = new ArrayList<>();
+    List<OverviewTask> tasks = new ArrayList<>(report(progress).stream().toList());
     for (ReviewProgress.Task task : progress.tasks()) {
       Optional<ToDoListBuilder.RequiredTask> mine =
           own.stream().filter(t -> t.step().equals(task.status().step().id())).findFirst();
@@ -42,6 +47,35 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
                     .noneMatch(t -> t.status().step().id().equals(mine.step())))
         .forEach(mine -> tasks.add(own(mine, Optional.empty())));
     return tasks;
+  }
+
+  /** The review's report is a task from the decision until it is signed off or has been sent. */
+  private Optional<OverviewTask> report(ReviewProgress progress) {
+    Optional<ReportSummary> summary = ReportSummary.of(view, review).filter(report -> !report.signedOff());
+    if (summary.isEmpty()) {
+      return Optional.empty();
+    }
+    ReportTemplate template = review.type().report().orElseThrow();
+    Optional<ReviewProgress.Task> sending =
+        progress.tasks().stream().filter(task -> template.sentAt().contains(task.status().step().id())).findFirst();
+    Optional<StepDeadline> deadline = sending.flatMap(ReviewProgress.Task::deadline);
+    PersonId reader = view.caller().who().person();
+    Optional<ReportTask> assigned = ReportTask.of(view.reference(), view.assessment(), view.history(), review.review(), reader);
+    if (assigned.isPresent()) {
+      return Optional.of(task(assigned.get().name(), summary.get().href(), "", deadline, OverviewTask.Priority.NORMAL));
+    }
+    if (sending.isEmpty() || !ReportStatus.isDecided(review, template)) {
+      return Optional.empty();
+    }
+    Optional<PersonId> chair = ReportStatus.of(review.review(), view.history()).awaitedChair();
+    boolean mine = chair.isEmpty() && view.caller().runs();
+    String owner = chair.map(person -> view.names().getOrDefault(person.value(), "the chair")).orElse("the business unit");
+    return Optional.of(
+        task(
+            (chair.isPresent() ? "Sign off the " : "Prepare the ") + template.nameInSentence(),
+            mine ? summary.get().href() : "",
+            mine ? "It has been drafted from the case record" : "For " + owner,
+            deadline, OverviewTask.Priority.NORMAL));
   }
 
   private OverviewTask own(ToDoListBuilder.RequiredTask task, Optional<StepDeadline> deadline) {

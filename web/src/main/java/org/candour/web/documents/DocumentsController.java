@@ -14,6 +14,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.files.AttachmentService;
 import org.candour.application.files.AttachmentTarget;
 import org.candour.application.files.FilesView;
+import org.candour.web.access.DeclarationLinks;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
@@ -40,7 +41,8 @@ public class DocumentsController {
             .orElseThrow(NotFoundException::new);
     CaseView view = files.inCase().orElseThrow();
     if (!view.toDeclare().isEmpty()) {
-      return PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()) + "/declare");
+      String here = CaseHeader.url(view.caller(), view.reference()) + "/documents";
+ return PageResponses.redirectTo(DeclarationLinks.url(view.caller(), view.reference(), here));
     }
     return pages.show(
         "documents/documents.vm", CaseHeader.subpage(view, "Documents"), DocumentsPage.of(files));

@@ -26,6 +26,7 @@ import org.candour.application.reports.ReportView;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
 import org.candour.http.MaxBodySize;
+import org.candour.web.access.DeclarationLinks;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageCallerResolver;
@@ -71,7 +72,7 @@ public class ReportController {
     if (view.toDeclare().isEmpty()) {
       throw new NotFoundException();
     }
-    return PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()) + "/declare");
+    return PageResponses.redirectTo(DeclarationLinks.url(view.caller(), view.reference(), ReportSummary.url(CaseHeader.url(view.caller(), view.reference()), review)));
   }
 
   /** Submits, signs off or returns the report, according to the {@code do} field. */
@@ -131,7 +132,11 @@ public class ReportController {
       @PathParam("section") String id,
       @QueryParam("done") @Nullable String done,
       @Context SecurityContext security) {
-    ReportView report = require(security);
+    Optional<ReportView> found = find(security);
+    if (found.isEmpty()) {
+      return declareFirst(security);
+    }
+    ReportView report = found.get();
     ReportSection section = report.section(id).orElseThrow(NotFoundException::new);
     return report.canEdit()
         ? showForm(

@@ -7,6 +7,7 @@ import org.candour.application.letters.LetterKind;
 import org.candour.application.reports.ReportView;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
@@ -16,15 +17,15 @@ import org.candour.web.common.Urls;
  * A link to a review's report with its status, for the pages that lead to it.
  *
  * @param colour the colour of the status tag
- * @param action the text of a button that opens the report
+  * @param description a sentence on what the report needs
+* @param action the text of a button that opens the report
  */
 public record ReportSummary(
     String name,
     String recipient,
     String href,
     String status,
-    String colour,
-    String action,
+    String colour, String description, String action,
     boolean signedOff,
     List<Link> downloads) {
 
@@ -52,6 +53,16 @@ public record ReportSummary(
     return caseUrl + Urls.of("reviews", review, "report");
   }
 
+  private static String describe(ReportStatus.State state, String recipient) {
+    return "The report for the " + recipient
+        + switch (state) {
+          case DRAFT -> " is drafted from the case record. The chair signs it off before it is sent.";
+          case AWAITING_SIGN_OFF -> " has been sent to the chair for sign-off.";
+          case CHANGES_REQUESTED -> " needs changes before the chair will sign it off.";
+          case SIGNED_OFF -> " has been signed off.";
+        };
+  }
+
   private static ReportSummary of(CaseView view, ReviewStatus review, ReportTemplate template) {
     String caseUrl = CaseHeader.url(view.caller(), view.reference());
     String href = url(caseUrl, review.review());
@@ -64,12 +75,15 @@ public record ReportSummary(
         view.caller().runs() && status.awaitedChair().isEmpty() && !signedOff
             ? "Edit the report"
             : "Read the report";
+    boolean notNeeded =
+        status.state() == ReportStatus.State.DRAFT
+            && template.sentAt().stream().flatMap(id -> review.step(id).stream()).allMatch(step -> step.state() == StepStatus.State.NOT_ASKED);
     return new ReportSummary(
         template.name(),
         template.recipient(),
         href,
         switch (status.state()) {
-          case DRAFT -> "Draft";
+          case DRAFT -> notNeeded ? "Not needed" : "Draft";
           case AWAITING_SIGN_OFF -> "Awaiting sign-off";
           case CHANGES_REQUESTED -> "Changes requested";
           case SIGNED_OFF -> "Signed off";
@@ -80,6 +94,9 @@ public record ReportSummary(
           case CHANGES_REQUESTED -> "yellow";
           case SIGNED_OFF -> "green";
         },
+        notNeeded
+            ? "Your policy does not require this case to be reported to the " + template.recipient() + "."
+            : describe(status.state(), template.recipient()),
         signs ? "Sign off the report" : editing,
         signedOff,
         List.of(

@@ -30,6 +30,7 @@ import org.candour.web.form.FormAnswers;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OptionView;
 import org.candour.web.form.Question;
+import org.candour.web.reports.ReportSummary;
 
 /**
  * The form for an action on a step: its questions, the submitted answers and the resulting command.
@@ -118,7 +119,8 @@ final class StepForm {
         FieldError.messageFor("reason", wrong),
         CommandOptionFields.of(formData, needsOverrideReason(wrong), view.tag(), wrong),
         ErrorSummary.of(wrong),
-        notice);
+ notice,
+ ReportSummary.sentAt(view, place.review(), place.step()).stream().toList());
   }
 
   private StepDateField day() {

@@ -8,6 +8,7 @@ import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.OptionView;
 import org.candour.web.form.Question;
+import org.candour.web.reports.ReportSummary;
 
 /**
  * View model of the form for one action on a step.
@@ -17,6 +18,7 @@ import org.candour.web.form.Question;
  * @param choosing whether this page only chooses the option, with the questions to follow
  * @param day the date field, if there is one
  * @param notice the email panel, if the step is a notice
+  * @param reports the report that this step sends, if any
  * @param chosen the label of the option chosen on the previous page; empty if it is chosen here
  */
 public record StepPage(
@@ -43,7 +45,8 @@ public record StepPage(
     String reasonError,
     CommandOptionFields manner,
     ErrorSummary wrong,
-    NoticePanel notice) {
+    NoticePanel notice,
+ List<ReportSummary> reports) {
   private static final Pattern STEP = Pattern.compile("(.*)/reviews/([^/]+)/steps/([^/]+).*");
 
   /** Returns the URL for attaching files to this step, or empty for a duty of the case itself. */
