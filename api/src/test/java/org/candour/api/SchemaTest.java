@@ -302,16 +302,16 @@ class SchemaTest {
           Map.entry("AttendedRow", MemberAttendanceRow.class),
           Map.entry("Expected", MeetingResponse.ExpectedResponse.class),
           Map.entry("ReviewReport", ReportResponse.class),
-Map.entry("ReviewReportSection", ReportResponse.SectionResponse.class),
-Map.entry("ReviewReportTable", ReportResponse.TableResponse.class),
-Map.entry("ReviewReportAct", ReportResponse.ActResponse.class),
-Map.entry("ReviewReportSigner", ReportResponse.SignerResponse.class),
-Map.entry("ReportTasks", ReportTasksResponse.class),
-Map.entry("ReportTask", ReportTasksResponse.TaskResponse.class),
-Map.entry("Letterhead", LetterheadResponse.class),
-Map.entry("SharedNotes", SharedNotesResponse.class),
-Map.entry("SharedNote", SharedNotesResponse.NoteResponse.class),
-Map.entry("Minutes", MinutesResponse.class),
+          Map.entry("ReviewReportSection", ReportResponse.SectionResponse.class),
+          Map.entry("ReviewReportTable", ReportResponse.TableResponse.class),
+          Map.entry("ReviewReportAct", ReportResponse.ActResponse.class),
+          Map.entry("ReviewReportSigner", ReportResponse.SignerResponse.class),
+          Map.entry("ReportTasks", ReportTasksResponse.class),
+          Map.entry("ReportTask", ReportTasksResponse.TaskResponse.class),
+          Map.entry("Letterhead", LetterheadResponse.class),
+          Map.entry("SharedNotes", SharedNotesResponse.class),
+          Map.entry("SharedNote", SharedNotesResponse.NoteResponse.class),
+          Map.entry("Minutes", MinutesResponse.class),
           Map.entry("MinutesSending", MinutesResponse.SendingResponse.class),
           Map.entry("MinutesConfirmer", MinutesResponse.ConfirmerResponse.class),
           Map.entry("MinutesPart", MinutesResponse.MinutesPartResponse.class),
@@ -410,8 +410,8 @@ Map.entry("Minutes", MinutesResponse.class),
     assertCodes("/Reason/properties/kind", codes(Reason.Kind.class));
     assertCodes("/ReadingRow/properties/what", codes(ReadKind.class));
     assertCodes("/Minutes/properties/state", codes(MinutesView.State.class));
- assertCodes("/ReviewReport/properties/state", codes(ReportStatus.State.class));
- assertCodes("/ReportTask/properties/kind", codes(ReportTask.Kind.class));
+    assertCodes("/ReviewReport/properties/state", codes(ReportStatus.State.class));
+    assertCodes("/ReportTask/properties/kind", codes(ReportTask.Kind.class));
     assertCodes("/AttachedFile/properties/state", codes(FileView.State.class));
     assertCodes("/Closure/properties/state", codes(Closure.State.class));
     assertCodes("/MovedDate/properties/change", codes(MovedDate.Change.class));
@@ -458,7 +458,10 @@ Map.entry("Minutes", MinutesResponse.class),
   @Test
   void describes_every_report_command_and_no_other() {
     Set<String> described = new TreeSet<>();
-    SCHEMAS.at("/ReviewReportEntry/discriminator/mapping").fieldNames().forEachRemaining(described::add);
+    SCHEMAS
+        .at("/ReviewReportEntry/discriminator/mapping")
+        .fieldNames()
+        .forEachRemaining(described::add);
     assertEquals(ReportCommandParser.names(), described);
   }
 

@@ -56,6 +56,9 @@ class ErasedCopiesTest {
           Map.entry("partnership.name", "the name of an organisation"),
           Map.entry("draft.title", "deleted with the policy draft"),
           Map.entry("case_party.party", "ids"),
+          Map.entry(
+              "letterhead.address", "the partnership's office; the business unit can clear it"),
+          Map.entry("letterhead.email", "a team mailbox; the business unit can clear it"),
           Map.entry("open_task.name", "text from the framework"),
           Map.entry("review_progress.stage", "text from the framework"),
           Map.entry("review_progress.outcome_name", "text from the framework"),

@@ -314,7 +314,11 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
    * Without a report, returns the latest decision of any kind.
    */
   private Optional<StepStatus> finalDecision() {
-    if (review().type().report().filter(report -> !ReportStatus.isDecided(review(), report)).isPresent()) {
+    if (review()
+        .type()
+        .report()
+        .filter(report -> !ReportStatus.isDecided(review(), report))
+        .isPresent()) {
       return Optional.empty();
     }
     List<String> reported =

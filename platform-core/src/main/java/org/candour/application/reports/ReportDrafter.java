@@ -219,7 +219,8 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
 
   /** The agency has its own column, so it is dropped from the end of the role. */
   private String role(Attendee attendee) {
-    return attendee.agency()
+    return attendee
+        .agency()
         .map(agency -> attendee.shownAs().replace(" (" + record.agencyName(agency) + ")", ""))
         .orElse(attendee.shownAs());
   }

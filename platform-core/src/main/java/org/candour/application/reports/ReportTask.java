@@ -31,8 +31,7 @@ public record ReportTask(
 
   /** Returns the task's name, such as "Sign off the report". */
   public String name() {
-    return (kind == Kind.SIGN_OFF ? "Sign off the " : "Make the chair’s changes to the ")
-        + report;
+    return (kind == Kind.SIGN_OFF ? "Sign off the " : "Make the chair’s changes to the ") + report;
   }
 
   /** Returns the task that a person has on a review's report, if any. Does not check access. */

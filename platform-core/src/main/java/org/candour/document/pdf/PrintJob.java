@@ -144,7 +144,11 @@ final class PrintJob {
     int from = 0;
     do {
       int to = text.segmentEnd(from);
-      String body = (startsFile ? "<div class=\"single\">" : "<div>") + (from == 0 ? opening : "") + text.html(from, to) + "</div>";
+      String body =
+          (startsFile ? "<div class=\"single\">" : "<div>")
+              + (from == 0 ? opening : "")
+              + text.html(from, to)
+              + "</div>";
       try (Segment segment = new Segment(markup.document(body), fonts)) {
         to = endAtPageBreak(segment, text, from, to);
         for (int block = from; block < to; block++) {

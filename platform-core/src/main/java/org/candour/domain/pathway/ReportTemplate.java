@@ -74,7 +74,9 @@ public record ReportTemplate(
 
   /** Returns the name for use after "the". A name with further capitals is left as it is. */
   public String nameInSentence() {
-    return name.chars().skip(1).anyMatch(Character::isUpperCase) ? name : Sentence.uncapitalise(name);
+    return name.chars().skip(1).anyMatch(Character::isUpperCase)
+        ? name
+        : Sentence.uncapitalise(name);
   }
 
   public Optional<Section> section(String id) {

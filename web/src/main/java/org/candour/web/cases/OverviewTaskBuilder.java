@@ -51,31 +51,45 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
 
   /** The review's report is a task from the decision until it is signed off or has been sent. */
   private Optional<OverviewTask> report(ReviewProgress progress) {
-    Optional<ReportSummary> summary = ReportSummary.of(view, review).filter(report -> !report.signedOff());
+    Optional<ReportSummary> summary =
+        ReportSummary.of(view, review).filter(report -> !report.signedOff());
     if (summary.isEmpty()) {
       return Optional.empty();
     }
     ReportTemplate template = review.type().report().orElseThrow();
     Optional<ReviewProgress.Task> sending =
-        progress.tasks().stream().filter(task -> template.sentAt().contains(task.status().step().id())).findFirst();
+        progress.tasks().stream()
+            .filter(task -> template.sentAt().contains(task.status().step().id()))
+            .findFirst();
     Optional<StepDeadline> deadline = sending.flatMap(ReviewProgress.Task::deadline);
     PersonId reader = view.caller().who().person();
-    Optional<ReportTask> assigned = ReportTask.of(view.reference(), view.assessment(), view.history(), review.review(), reader);
+    Optional<ReportTask> assigned =
+        ReportTask.of(view.reference(), view.assessment(), view.history(), review.review(), reader);
     if (assigned.isPresent()) {
-      return Optional.of(task(assigned.get().name(), summary.get().href(), "", deadline, OverviewTask.Priority.NORMAL));
+      return Optional.of(
+          task(
+              assigned.get().name(),
+              summary.get().href(),
+              "",
+              deadline,
+              OverviewTask.Priority.NORMAL));
     }
     if (sending.isEmpty() || !ReportStatus.isDecided(review, template)) {
       return Optional.empty();
     }
     Optional<PersonId> chair = ReportStatus.of(review.review(), view.history()).awaitedChair();
     boolean mine = chair.isEmpty() && view.caller().runs();
-    String owner = chair.map(person -> view.names().getOrDefault(person.value(), "the chair")).orElse("the business unit");
+    String owner =
+        chair
+            .map(person -> view.names().getOrDefault(person.value(), "the chair"))
+            .orElse("the business unit");
     return Optional.of(
         task(
             (chair.isPresent() ? "Sign off the " : "Prepare the ") + template.nameInSentence(),
             mine ? summary.get().href() : "",
             mine ? "It has been drafted from the case record" : "For " + owner,
-            deadline, OverviewTask.Priority.NORMAL));
+            deadline,
+            OverviewTask.Priority.NORMAL));
   }
 
   private OverviewTask own(ToDoListBuilder.RequiredTask task, Optional<StepDeadline> deadline) {

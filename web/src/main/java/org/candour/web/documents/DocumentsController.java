@@ -42,7 +42,7 @@ public class DocumentsController {
     CaseView view = files.inCase().orElseThrow();
     if (!view.toDeclare().isEmpty()) {
       String here = CaseHeader.url(view.caller(), view.reference()) + "/documents";
- return PageResponses.redirectTo(DeclarationLinks.url(view.caller(), view.reference(), here));
+      return PageResponses.redirectTo(DeclarationLinks.url(view.caller(), view.reference(), here));
     }
     return pages.show(
         "documents/documents.vm", CaseHeader.subpage(view, "Documents"), DocumentsPage.of(files));

@@ -72,7 +72,11 @@ public class ReportController {
     if (view.toDeclare().isEmpty()) {
       throw new NotFoundException();
     }
-    return PageResponses.redirectTo(DeclarationLinks.url(view.caller(), view.reference(), ReportSummary.url(CaseHeader.url(view.caller(), view.reference()), review)));
+    return PageResponses.redirectTo(
+        DeclarationLinks.url(
+            view.caller(),
+            view.reference(),
+            ReportSummary.url(CaseHeader.url(view.caller(), view.reference()), review)));
   }
 
   /** Submits, signs off or returns the report, according to the {@code do} field. */

@@ -17,15 +17,17 @@ import org.candour.web.common.Urls;
  * A link to a review's report with its status, for the pages that lead to it.
  *
  * @param colour the colour of the status tag
-  * @param description a sentence on what the report needs
-* @param action the text of a button that opens the report
+ * @param description a sentence on what the report needs
+ * @param action the text of a button that opens the report
  */
 public record ReportSummary(
     String name,
     String recipient,
     String href,
     String status,
-    String colour, String description, String action,
+    String colour,
+    String description,
+    String action,
     boolean signedOff,
     List<Link> downloads) {
 
@@ -54,9 +56,11 @@ public record ReportSummary(
   }
 
   private static String describe(ReportStatus.State state, String recipient) {
-    return "The report for the " + recipient
+    return "The report for the "
+        + recipient
         + switch (state) {
-          case DRAFT -> " is drafted from the case record. The chair signs it off before it is sent.";
+          case DRAFT ->
+              " is drafted from the case record. The chair signs it off before it is sent.";
           case AWAITING_SIGN_OFF -> " has been sent to the chair for sign-off.";
           case CHANGES_REQUESTED -> " needs changes before the chair will sign it off.";
           case SIGNED_OFF -> " has been signed off.";
@@ -77,7 +81,9 @@ public record ReportSummary(
             : "Read the report";
     boolean notNeeded =
         status.state() == ReportStatus.State.DRAFT
-            && template.sentAt().stream().flatMap(id -> review.step(id).stream()).allMatch(step -> step.state() == StepStatus.State.NOT_ASKED);
+            && template.sentAt().stream()
+                .flatMap(id -> review.step(id).stream())
+                .allMatch(step -> step.state() == StepStatus.State.NOT_ASKED);
     return new ReportSummary(
         template.name(),
         template.recipient(),
@@ -95,7 +101,9 @@ public record ReportSummary(
           case SIGNED_OFF -> "green";
         },
         notNeeded
-            ? "Your policy does not require this case to be reported to the " + template.recipient() + "."
+            ? "Your policy does not require this case to be reported to the "
+                + template.recipient()
+                + "."
             : describe(status.state(), template.recipient()),
         signs ? "Sign off the report" : editing,
         signedOff,

@@ -119,8 +119,8 @@ final class StepForm {
         FieldError.messageFor("reason", wrong),
         CommandOptionFields.of(formData, needsOverrideReason(wrong), view.tag(), wrong),
         ErrorSummary.of(wrong),
- notice,
- ReportSummary.sentAt(view, place.review(), place.step()).stream().toList());
+        notice,
+        ReportSummary.sentAt(view, place.review(), place.step()).stream().toList());
   }
 
   private StepDateField day() {

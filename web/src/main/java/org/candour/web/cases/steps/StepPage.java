@@ -18,7 +18,7 @@ import org.candour.web.reports.ReportSummary;
  * @param choosing whether this page only chooses the option, with the questions to follow
  * @param day the date field, if there is one
  * @param notice the email panel, if the step is a notice
-  * @param reports the report that this step sends, if any
+ * @param reports the report that this step sends, if any
  * @param chosen the label of the option chosen on the previous page; empty if it is chosen here
  */
 public record StepPage(
@@ -46,7 +46,7 @@ public record StepPage(
     CommandOptionFields manner,
     ErrorSummary wrong,
     NoticePanel notice,
- List<ReportSummary> reports) {
+    List<ReportSummary> reports) {
   private static final Pattern STEP = Pattern.compile("(.*)/reviews/([^/]+)/steps/([^/]+).*");
 
   /** Returns the URL for attaching files to this step, or empty for a duty of the case itself. */

@@ -1,0 +1,142 @@
+package org.candour.deploy.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import org.apache.poi.xwpf.extractor.XWPFWordExtractor;
+import org.apache.poi.xwpf.usermodel.XWPFDocument;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The report for the national Panel")
+class ReportIT extends BrowserTest {
+
+  private static String decidedCase(BrowserUser user) {
+    user.signInAs("Marie Lennox");
+    Map<String, String> facts =
+        Map.of(
+            "child-name",
+            "Nia Alder",
+            "born",
+            "2019-05-14",
+            "incident-on",
+            BrowserUser.weekdaysAgo(12).toString(),
+            "council-aware",
+            BrowserUser.weekdaysAgo(11).toString(),
+            "abuse",
+            "suspected",
+            "died",
+            "no",
+            "seriously-harmed",
+            "yes",
+            "looked-after",
+            "no");
+    String url =
+        user.refers("child-rapid-review", "dudley-council", BrowserUser.weekdaysAgo(10), facts);
+    user.signInAs("Angela Dunn");
+    user.doesManually(url, "scoping-sent", BrowserUser.weekdaysAgo(9));
+    String meeting = user.schedulesMeeting(url, "rapid-review");
+    user.arrive(meeting, "marie-lennox", "jo-stanton", "neil-carver");
+    user.decides(meeting, "none");
+    user.answersTheRest();
+    user.press("Continue");
+    user.press("Record the decision");
+    user.assertShows("The decision has been recorded");
+    return url;
+  }
+
+  private static void follow(Page page, String link) {
+    page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(link))
+        .or(page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(link)))
+        .first()
+        .click();
+  }
+
+  private static String download(Page page, String link) throws IOException {
+    Download download = page.waitForDownload(() -> follow(page, link));
+    try (InputStream file = download.createReadStream();
+        XWPFDocument document = new XWPFDocument(file);
+        XWPFWordExtractor text = new XWPFWordExtractor(document)) {
+      return text.getText();
+    }
+  }
+
+  @Test
+  void is_edited_in_two_windows_signed_off_and_downloaded_on_the_letterhead() throws IOException {
+    Page page = page();
+    BrowserUser user = new BrowserUser(page, "dudley");
+    String url = decidedCase(user);
+    String report = url + "/reviews/review-1/report";
+
+    user.open("/letterhead");
+    page.locator("#telephone").fill("ring us");
+    user.press("Save letterhead");
+    user.assertShows("Enter a telephone number");
+    assertAccessible(page);
+    page.locator("#telephone").fill("01632 960 001");
+    user.press("Save letterhead");
+    user.assertShows("Letterhead saved");
+
+    page.navigate(url);
+    follow(page, "Prepare the rapid review report");
+    user.assertShows("Check the draft");
+    assertAccessible(page);
+    follow(page, "Write this section");
+    Page other = page.context().newPage();
+    other.navigate(report + "/sections/daily-life");
+    other.locator("#text").fill("She loved nursery.");
+    follow(other, "Save and return to the report");
+    other.getByText("Section saved").waitFor();
+    page.locator("#text").fill("She lived with her aunt.");
+    user.press("Save and return to the report");
+    user.assertShows("She loved nursery.");
+    assertThat(page.locator("#text").inputValue()).isEqualTo("She lived with her aunt.");
+    assertAccessible(page);
+    user.press("Save and return to the report");
+    user.answer("chair", "jo-stanton");
+    user.press("Send for sign-off");
+    user.assertShows("Sent to Jo Stanton for sign-off");
+
+    user.signInAs("Jo Stanton");
+    page.navigate(url + "/reviews/review-1/steps/template-to-panel/do");
+    user.assertShows("has been sent to the chair for sign-off");
+    user.open("/work");
+    follow(
+        page,
+        "Sign off the rapid review report for case " + url.substring(url.lastIndexOf('/') + 1));
+    user.assertShows("Read and sign off this report");
+    assertAccessible(page);
+    user.press("Sign off the report");
+    user.assertShows("Signed off by Jo Stanton");
+    screenshot(page, "report-signed-off");
+
+    assertThat(download(page, "Report (Word)"))
+        .contains("01632 960 001", "Nia Alder", "She lived with her aunt.", "11. Who decided")
+        .doesNotContain("DRAFT", "TO FILL IN");
+    assertThat(download(page, "Covering letter (Word)"))
+        .contains("Mailbox.NationalReviewPanel@education.gov.uk", "Jo Stanton");
+  }
+
+  @Test
+  void a_shared_note_is_added_without_scripts_and_read_by_a_member() {
+    Page page = pageWithoutJavaScript();
+    BrowserUser user = new BrowserUser(page, "dudley");
+    String url = decidedCase(user);
+
+    page.navigate(url + "/notes");
+    user.press("Add to the case");
+    user.assertShows("Enter your note");
+    page.locator("#shared-text").fill("The coroner has opened an inquest.");
+    user.press("Add to the case");
+    user.assertShows("Note added to the case");
+
+    user.signInAs("Jo Stanton");
+    page.navigate(url + "/notes");
+    user.assertShows("The coroner has opened an inquest.");
+  }
+}
