@@ -10,16 +10,16 @@ import org.candour.domain.rule.Reason;
 /**
  * View model of an invitation link: what it is for, or why it cannot be used and what to do.
  *
- * @param here the link's URL; empty if it is of no further use
- * @param open whether it can be used
+ * @param linkUrl the link's URL; empty if it is of no further use
+ * @param usable whether it can be used
  */
 public record JoinPage(
     String title,
-    String says,
-    String next,
+    String message,
+    String guidance,
     String name,
-    String here,
-    boolean open,
+    String linkUrl,
+    boolean usable,
     boolean signedIn) {
   private static final String ACCOUNT_BINDING_NOTICE =
       "The account that you sign in with will become your account for this partnership."

@@ -13,7 +13,7 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 
 /** The form that creates a partnership. A choice with a single option is selected automatically. */
-record NewPartnershipForm(TenantAdminService adminService, FormData said) {
+record NewPartnershipForm(TenantAdminService adminService, FormData submitted) {
   private static final String NAME = "name";
   private static final String REGION = "region";
   private static final String TEMPLATE = "template";
@@ -23,11 +23,11 @@ record NewPartnershipForm(TenantAdminService adminService, FormData said) {
 
   NewPartnership toRequest() {
     return new NewPartnership(
-        said.text(NAME),
+        submitted.text(NAME),
         selectedOrOnlyOption(REGION, adminService.regions()),
-        said.text(TEMPLATE),
+        submitted.text(TEMPLATE),
         new NewPartnership.FirstAdministrator(
-            said.text(PERSON), said.text(AGENCY), selectedOrOnlyOption(POST, posts())));
+            submitted.text(PERSON), submitted.text(AGENCY), selectedOrOnlyOption(POST, posts())));
   }
 
   NewPartnershipPage page(List<Reason> reasons) {
@@ -44,7 +44,7 @@ record NewPartnershipForm(TenantAdminService adminService, FormData said) {
   }
 
   private NewPartnershipPage.Text text(String field, List<FieldError> wrong) {
-    return new NewPartnershipPage.Text(said.text(field), FieldError.messageFor(field, wrong));
+    return new NewPartnershipPage.Text(submitted.text(field), FieldError.messageFor(field, wrong));
   }
 
   private NewPartnershipPage.Choice choice(
@@ -73,7 +73,7 @@ record NewPartnershipForm(TenantAdminService adminService, FormData said) {
   }
 
   private String selectedOrOnlyOption(String field, Map<String, String> all) {
-    return all.size() == 1 ? all.keySet().iterator().next() : said.text(field);
+    return all.size() == 1 ? all.keySet().iterator().next() : submitted.text(field);
   }
 
   private Map<String, String> templates() {

@@ -11,7 +11,7 @@ public record NewPartnershipPage(
     Choice template,
     Choice agency,
     Choice post,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
 
   /** A text field's value and its error. */
   public record Text(String value, String error) {}

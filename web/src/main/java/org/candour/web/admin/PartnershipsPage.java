@@ -11,10 +11,10 @@ public record PartnershipsPage(List<Row> rows) {
    * One partnership.
    *
    * @param administrator text saying whether its first user has accepted the invitation
-   * @param anew whether its invitation link can be reissued
+   * @param canReissueLink whether its invitation link can be reissued
    */
   public record Row(
-      String id, String name, String opened, String closed, String administrator, boolean anew) {}
+      String id, String name, String opened, String closed, String administrator, boolean canReissueLink) {}
 
   static PartnershipsPage of(List<TenantSummary> all, Instant now) {
     return new PartnershipsPage(

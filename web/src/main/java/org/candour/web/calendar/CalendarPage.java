@@ -11,29 +11,29 @@ import org.candour.engine.calendar.Closure;
 /**
  * View model of a partnership's non-working days.
  *
- * @param close the URL for closing a day; empty if the user may not
- * @param waiting the changes that await a second person's approval
- * @param appointing the URL for appointing a second approver; empty if there already is one
- * @param ahead closures from today onwards, soonest first
+ * @param addUrl the URL for closing a day; empty if the user may not
+ * @param awaitingApproval the changes that await a second person's approval
+ * @param addApproverUrl the URL for appointing a second approver; empty if there already is one
+ * @param upcoming closures from today onwards, soonest first
  * @param past earlier closures, latest first
  * @param holidays the bank holidays of the next year
- * @param known the date up to which bank holidays are published
+ * @param holidaysKnownUntil the date up to which bank holidays are published
  */
 public record CalendarPage(
-    String close,
-    List<Row> waiting,
-    String appointing,
-    List<Row> ahead,
+    String addUrl,
+    List<Row> awaitingApproval,
+    String addApproverUrl,
+    List<Row> upcoming,
     List<Row> past,
     List<Holiday> holidays,
-    String known) {
+    String holidaysKnownUntil) {
   /**
    * A closed day or period.
    *
    * @param by who recorded the closure or its pending change, and when
    * @param href the URL for withdrawing or approving it; empty if the user may not
    */
-  public record Row(String days, String name, String by, String href, boolean opens) {}
+  public record Row(String days, String name, String by, String href, boolean reopens) {}
 
   public record Holiday(String day, String name) {}
 

@@ -17,26 +17,26 @@ import org.candour.web.form.FormData;
 import org.candour.web.form.Question.Parts;
 
 /** The submitted day or period to close. Without a last day it covers a single day. */
-record CloseDaysForm(Caller caller, FormData said) {
+record CloseDaysForm(Caller caller, FormData submitted) {
   private static final String FROM = "from";
   private static final String UNTIL = "until";
   private static final String NAME = "name";
 
   private Optional<LocalDate> day(String field) {
-    return DateInput.read(field, said).when().map(when -> when.day());
+    return DateInput.read(field, submitted).when().map(when -> when.day());
   }
 
   List<FieldError> errors() {
     List<FieldError> wrong = new ArrayList<>();
-    DateInput from = DateInput.read(FROM, said);
+    DateInput from = DateInput.read(FROM, submitted);
     from.wrong().ifPresent(w -> wrong.add(FieldError.input(FROM, "The start date " + w)));
     if (from.when().isEmpty() && from.wrong().isEmpty()) {
       wrong.add(FieldError.input(FROM, "Enter the start date"));
     }
-    DateInput.read(UNTIL, said)
+    DateInput.read(UNTIL, submitted)
         .wrong()
         .ifPresent(w -> wrong.add(FieldError.input(UNTIL, "The end date " + w)));
-    if (said.text(NAME).isEmpty()) {
+    if (submitted.text(NAME).isEmpty()) {
       wrong.add(FieldError.input(NAME, "Enter a reason for the closure"));
     }
     return wrong;
@@ -51,7 +51,7 @@ record CloseDaysForm(Caller caller, FormData said) {
   /** Builds the command. Call only after {@link #errors} has returned no errors. */
   CalendarCommand.CloseDays command() {
     LocalDate from = day(FROM).orElseThrow();
-    return new CalendarCommand.CloseDays(from, day(UNTIL).orElse(from), said.text(NAME));
+    return new CalendarCommand.CloseDays(from, day(UNTIL).orElse(from), submitted.text(NAME));
   }
 
   /** Builds the input page. */
@@ -78,14 +78,14 @@ record CloseDaysForm(Caller caller, FormData said) {
     return new CloseDaysPage(
         CalendarUrls.close(caller),
         CalendarUrls.all(caller),
-        Parts.of(FROM, said),
-        Parts.of(UNTIL, said),
-        said.text(NAME),
+        Parts.of(FROM, submitted),
+        Parts.of(UNTIL, submitted),
+        submitted.text(NAME),
         days,
         second,
         meetings,
         moves,
-        said.carried(),
+        submitted.carried(),
         UUID.randomUUID().toString(),
         ErrorSummary.of(wrong));
   }

@@ -10,9 +10,9 @@ import org.candour.web.form.Question.Parts;
  * View model of the form that closes a day or a period, and of its preview.
  *
  * @param days the days to close, formatted
- * @param second whether a second person must approve
+ * @param needsApproval whether a second person must approve
  * @param meetings the meetings scheduled on these days
- * @param moves the effect on deadlines; empty before the preview
+ * @param impact the effect on deadlines; empty before the preview
  */
 public record CloseDaysPage(
     String action,
@@ -21,9 +21,9 @@ public record CloseDaysPage(
     Parts until,
     String name,
     String days,
-    boolean second,
+    boolean needsApproval,
     List<Link> meetings,
-    ClosureImpactSection moves,
+    ClosureImpactSection impact,
     List<HiddenField> carried,
     String key,
-    ErrorSummary wrong) {}
+    ErrorSummary errors) {}

@@ -16,12 +16,12 @@ import org.candour.web.common.Urls;
  * The deadlines that a closure would move, most important first. Statutory limits are grouped
  * separately.
  *
- * @param says a summary of how many dates move, and in how many cases
+ * @param summary a summary of how many dates move, and in how many cases
  * @param outOfOrder the steps that would fall due after a step that depends on them
- * @param unsaid the number of further out-of-order steps that are not listed
+ * @param moreOutOfOrder the number of further out-of-order steps that are not listed
  */
 public record ClosureImpactSection(
-    String says, List<OutOfOrderLine> outOfOrder, int unsaid, List<Group> groups) {
+    String summary, List<OutOfOrderLine> outOfOrder, int moreOutOfOrder, List<Group> groups) {
   /** The most dates shown in one group. */
   private static final int MAX_ROWS = 50;
 

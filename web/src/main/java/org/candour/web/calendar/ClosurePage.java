@@ -17,11 +17,11 @@ import org.candour.web.form.FormData;
  *
  * @param days the days, formatted
  * @param by who recorded the closure or its pending change, and when
- * @param opens whether the days would be reopened
- * @param waits whether it awaits a second person's approval
- * @param theirs whether the current user recorded it, so that another user must approve
- * @param second whether withdrawing it needs a second person
- * @param appointing the URL for appointing a second approver; empty if there already is one
+ * @param reopens whether the days would be reopened
+ * @param awaitingApproval whether it awaits a second person's approval
+ * @param requestedByCaller whether the current user recorded it, so that another user must approve
+ * @param needsApproval whether withdrawing it needs a second person
+ * @param addApproverUrl the URL for appointing a second approver; empty if there already is one
  */
 public record ClosurePage(
     String action,
@@ -29,18 +29,18 @@ public record ClosurePage(
     String days,
     String name,
     String by,
-    boolean opens,
-    boolean waits,
-    boolean theirs,
-    boolean second,
-    String appointing,
-    ClosureImpactSection moves,
+    boolean reopens,
+    boolean awaitingApproval,
+    boolean requestedByCaller,
+    boolean needsApproval,
+    String addApproverUrl,
+    ClosureImpactSection impact,
     String reason,
     String reasonError,
     String answer,
     String answerError,
     String key,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
 
   static ClosurePage of(
       Closure closure,

@@ -22,7 +22,7 @@ import org.candour.web.form.FormStage;
  *
  * @param all the erasable answers, those of the entry itself first
  */
-public record ErasureForm(Subject ground, List<Answer> all, FormData said) {
+public record ErasureForm(Subject subject, List<Answer> all, FormData submitted) {
   private static final String VALUE = "value";
   private static final String REASON = "reason";
   private static final String SURE = "sure";
@@ -34,21 +34,21 @@ public record ErasureForm(Subject ground, List<Answer> all, FormData said) {
   /**
    * Describes what the answers are erased from.
    *
-   * @param of the name of the case, the body or the people register
+   * @param caption the name of the case, the body or the people register
    * @param place the sequence number of the entry from which the user started
    * @param entry that entry's title
    * @param when its number and when it happened
    * @param consequence what changes once an answer is erased
-   * @param instead what to do if an answer is merely wrong
+   * @param alternative what to do if an answer is merely wrong
    * @param tag the version that the user saw, for optimistic locking; empty if not needed
    */
   public record Subject(
-      String of,
+      String caption,
       long place,
       String entry,
       String when,
       String consequence,
-      String instead,
+      String alternative,
       String action,
       String back,
       String tag) {}
@@ -84,7 +84,7 @@ public record ErasureForm(Subject ground, List<Answer> all, FormData said) {
   /** Returns the page to show next, or empty if the erasure should now be executed. */
   public Optional<NextPage> next() {
     List<FieldError> wrong = errors();
-    FormStage stage = FormStage.of(said, wrong);
+    FormStage stage = FormStage.of(submitted, wrong);
     if (stage != FormStage.SEND) {
       String template = stage == FormStage.CHECK ? CHECK : CHOOSE;
       return Optional.of(new NextPage(wrong.isEmpty() ? OK : UNPROCESSABLE, template, wrong));
@@ -96,7 +96,7 @@ public record ErasureForm(Subject ground, List<Answer> all, FormData said) {
   }
 
   private List<Answer> chosen() {
-    Set<String> ids = Set.copyOf(said.all(VALUE));
+    Set<String> ids = Set.copyOf(submitted.all(VALUE));
     return all.stream().filter(a -> ids.contains(a.id())).toList();
   }
 
@@ -108,29 +108,29 @@ public record ErasureForm(Subject ground, List<Answer> all, FormData said) {
         next.template().equals(CHECK)
             ? ImpactSummary.of(preview.apply(command()).orElseThrow(NotFoundException::new))
             : ImpactSummary.NONE;
-    Set<String> chosen = Set.copyOf(said.all(VALUE));
+    Set<String> chosen = Set.copyOf(submitted.all(VALUE));
     return new ErasurePage(
-        ground,
+        subject,
         picks(chosen, true),
         picks(chosen, false),
         chosen().stream().map(a -> new AnswerLine(label(a), a.words())).toList(),
         impact,
-        said.text(REASON),
-        said.carried().stream().filter(c -> !c.name().equals(SURE)).toList(),
-        CommandOptionFields.of(said, false, ground.tag(), wrong),
+        submitted.text(REASON),
+        submitted.carried().stream().filter(c -> !c.name().equals(SURE)).toList(),
+        CommandOptionFields.of(submitted, false, subject.tag(), wrong),
         ErrorSummary.of(wrong));
   }
 
   private List<ErasurePage.Pick> picks(Set<String> chosen, boolean here) {
     return all.stream()
-        .filter(a -> (a.place() == ground.place()) == here)
+        .filter(a -> (a.place() == subject.place()) == here)
         .map(a -> new ErasurePage.Pick(a.id(), label(a), a.words(), chosen.contains(a.id())))
         .toList();
   }
 
   private String label(Answer answer) {
     return answer.label()
-        + (answer.place() == ground.place() ? "" : ", in entry " + answer.place());
+        + (answer.place() == subject.place() ? "" : ", in entry " + answer.place());
   }
 
   private List<FieldError> errors() {
@@ -138,17 +138,17 @@ public record ErasureForm(Subject ground, List<Answer> all, FormData said) {
         chosen().isEmpty()
             ? Stream.of(FieldError.input(VALUE, "Select at least one answer to erase"))
             : Stream.empty();
-    String reason = said.text(REASON);
+    String reason = submitted.text(REASON);
     Stream<FieldError> unsaid =
         reason.isEmpty()
             ? Stream.of(FieldError.input(REASON, "Enter the reason, and who asked for it"))
-            : CommandOptionFields.checkLength(REASON, said).stream();
+            : CommandOptionFields.checkLength(REASON, submitted).stream();
     return Stream.concat(none, unsaid).toList();
   }
 
   /** Returns an error unless the user has confirmed the erasure. */
   private List<FieldError> confirmationErrors() {
-    return said.is(SURE, "yes")
+    return submitted.is(SURE, "yes")
         ? List.of()
         : List.of(FieldError.input(SURE, "Confirm that you understand this cannot be undone"));
   }
@@ -163,6 +163,6 @@ public record ErasureForm(Subject ground, List<Answer> all, FormData said) {
   public ErasureCommand.Erase command() {
     return new ErasureCommand.Erase(
         chosen().stream().map(a -> new ErasureCommand.Erase.Answer(a.place(), a.field())).toList(),
-        said.text(REASON));
+        submitted.text(REASON));
   }
 }

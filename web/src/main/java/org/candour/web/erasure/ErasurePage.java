@@ -9,20 +9,20 @@ import org.candour.web.form.FormData.HiddenField;
 /**
  * View model of the erasure form and its confirmation page.
  *
- * @param picks the answers of the entry itself
- * @param elsewhere other entries' answers to the same questions
+ * @param answers the answers of the entry itself
+ * @param otherEntries other entries' answers to the same questions
  * @param chosen the selected answers, for checking
  */
 public record ErasurePage(
-    ErasureForm.Subject ground,
-    List<Pick> picks,
-    List<Pick> elsewhere,
+    ErasureForm.Subject subject,
+    List<Pick> answers,
+    List<Pick> otherEntries,
     List<AnswerLine> chosen,
     ImpactSummary impact,
     String reason,
     List<HiddenField> carried,
-    CommandOptionFields manner,
-    ErrorSummary wrong) {
+    CommandOptionFields options,
+    ErrorSummary errors) {
   /** A selectable answer. */
   public record Pick(String value, String label, String answer, boolean checked) {}
 }

@@ -15,26 +15,26 @@ import org.candour.web.erasure.StoredDataForm;
 /**
  * View model of the records past their retention period and those on hold.
  *
- * @param set whether the policy sets any retention period
+ * @param hasRetentionPeriods whether the policy sets any retention period
  */
 public record RetentionListPage(
-    boolean set, List<RecordRow> past, boolean more, List<RecordRow> held, String storedData) {
+    boolean hasRetentionPeriods, List<RecordRow> dueForDisposal, boolean more, List<RecordRow> onHold, String storedData) {
   static final String TITLE = "Retention and legal holds";
 
   /**
    * One record. Values that do not apply are empty.
    *
-   * @param home the URL of the case, meeting or person
+   * @param recordUrl the URL of the case, meeting or person
    * @param href the URL for placing a hold or erasing it
    */
   public record RecordRow(
       String title,
-      String home,
+      String recordUrl,
       String href,
       String until,
-      String counted,
+      String explanation,
       ReasonView rule,
-      String held,
+      String heldSince,
       String erased) {
 
     static RecordRow of(RetentionView.Row row, Caller caller) {

@@ -17,28 +17,28 @@ import org.candour.web.form.FieldError;
  * View model of one record's retention, with its hold and erasure forms.
  *
  * @param kind the kind of record: case, meeting or person
- * @param who the person's id, which is kept out of the form's URL; empty for other records
+ * @param personId the person's id, which is kept out of the form's URL; empty for other records
  * @param holdBy who placed the hold; empty if there is none
- * @param goes what an erasure removes, as text
+ * @param erasedData what an erasure removes, as text
  * @param storedData where single items are erased
  * @param hidden links to erase the entries that the caller cannot read
- * @param against why it cannot be erased today
+ * @param refusals why it cannot be erased today
  * @param reason the reason as typed
  */
 public record RetentionPage(
-    RetentionListPage.RecordRow kept,
+    RetentionListPage.RecordRow summary,
     String kind,
-    String who,
+    String personId,
     String holdBy,
     String holdReason,
-    String goes,
+    String erasedData,
     ImpactSummary impact,
     String storedData,
     List<Link> hidden,
-    List<ReasonView> against,
+    List<ReasonView> refusals,
     String reason,
     String key,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
 
   static RetentionPage of(
       RetentionView view, Caller caller, List<Link> hidden, String reason, List<FieldError> wrong) {

@@ -27,15 +27,15 @@ public record PartnershipComparisonPage(
   /**
    * One partnership.
    *
-   * @param few whether its figures are suppressed because it has too few reviews
+   * @param suppressed whether its figures are suppressed because it has too few reviews
    */
   public record Row(
       String name,
       String href,
       String reviews,
-      boolean few,
+      boolean suppressed,
       List<String> stages,
-      List<String> found) {}
+      List<String> concerns) {}
 
   static PartnershipComparisonPage of(
       List<ReviewComparison> all, ReportingPeriodChoice asked, List<Link> periods) {

@@ -23,7 +23,7 @@ import org.candour.web.form.Question.Pick;
  *
  * @param isNew whether it has not been submitted yet, so that it shows defaults
  */
-record SampleForm(Caller caller, FormData said, LocalDate today, boolean isNew) {
+record SampleForm(Caller caller, FormData submitted, LocalDate today, boolean isNew) {
   static final String FROM = "from";
   static final String TO = "to";
   static final String CONCEPT = "concept";
@@ -35,11 +35,11 @@ record SampleForm(Caller caller, FormData said, LocalDate today, boolean isNew) 
   private static final int DIGITS = 6;
 
   Parts from() {
-    return isNew ? parts(InclusiveDateRange.yearTo(today).from()) : Parts.of(FROM, said);
+    return isNew ? parts(InclusiveDateRange.yearTo(today).from()) : Parts.of(FROM, submitted);
   }
 
   Parts to() {
-    return isNew ? parts(today) : Parts.of(TO, said);
+    return isNew ? parts(today) : Parts.of(TO, submitted);
   }
 
   private static Parts parts(LocalDate day) {
@@ -51,23 +51,23 @@ record SampleForm(Caller caller, FormData said, LocalDate today, boolean isNew) 
   }
 
   String size() {
-    return isNew ? Integer.toString(DEFAULT_SIZE) : said.text(SIZE);
+    return isNew ? Integer.toString(DEFAULT_SIZE) : submitted.text(SIZE);
   }
 
   /** Returns the submitted seed, or a random one for a new form. */
   String seed() {
-    return isNew ? Integer.toString(MIN_SEED + RANDOM.nextInt(MIN_SEED * 9)) : said.text(SEED);
+    return isNew ? Integer.toString(MIN_SEED + RANDOM.nextInt(MIN_SEED * 9)) : submitted.text(SEED);
   }
 
   /** Returns the partnership's current kinds of review, plus "any". */
   List<Pick> kinds() {
     List<Pick> kinds = new ArrayList<>();
-    kinds.add(new Pick("", "All types of review", said.text(CONCEPT).isEmpty()));
+    kinds.add(new Pick("", "All types of review", submitted.text(CONCEPT).isEmpty()));
     concepts()
         .forEach(
             c ->
                 kinds.add(
-                    new Pick(c, PartnershipComparisonPage.capitalise(c), said.is(CONCEPT, c))));
+                    new Pick(c, PartnershipComparisonPage.capitalise(c), submitted.is(CONCEPT, c))));
     return kinds;
   }
 
@@ -86,7 +86,7 @@ record SampleForm(Caller caller, FormData said, LocalDate today, boolean isNew) 
     if (wrong.isEmpty() && day(TO).orElse(today).isBefore(day(FROM).orElse(today))) {
       wrong.add(FieldError.input(TO, "The end date must be the same as or after the start date"));
     }
-    if (!said.text(CONCEPT).isEmpty() && !concepts().contains(said.text(CONCEPT))) {
+    if (!submitted.text(CONCEPT).isEmpty() && !concepts().contains(submitted.text(CONCEPT))) {
       wrong.add(FieldError.input(CONCEPT, "Select a type of review from the list"));
     }
     int size = number();
@@ -95,7 +95,7 @@ record SampleForm(Caller caller, FormData said, LocalDate today, boolean isNew) 
           FieldError.input(
               SIZE, "The number of cases must be a whole number from 1 to " + SampleDraw.MOST));
     }
-    if (!SampleDraw.isSeed(said.text(SEED))) {
+    if (!SampleDraw.isSeed(submitted.text(SEED))) {
       wrong.add(
           FieldError.input(
               SEED,
@@ -107,7 +107,7 @@ record SampleForm(Caller caller, FormData said, LocalDate today, boolean isNew) 
   }
 
   private void errors(String field, String name, List<FieldError> wrong) {
-    DateInput dated = DateInput.read(field, said);
+    DateInput dated = DateInput.read(field, submitted);
     dated.wrong().ifPresent(w -> wrong.add(FieldError.input(field, name + " " + w)));
     if (dated.when().isEmpty() && dated.wrong().isEmpty()) {
       wrong.add(FieldError.input(field, "Enter the " + name.substring("The ".length())));
@@ -115,12 +115,12 @@ record SampleForm(Caller caller, FormData said, LocalDate today, boolean isNew) 
   }
 
   private Optional<LocalDate> day(String field) {
-    return DateInput.read(field, said).when().map(w -> w.day());
+    return DateInput.read(field, submitted).when().map(w -> w.day());
   }
 
   private int number() {
-    return said.text(SIZE).matches("[0-9]{1," + DIGITS + "}")
-        ? Integer.parseInt(said.text(SIZE))
+    return submitted.text(SIZE).matches("[0-9]{1," + DIGITS + "}")
+        ? Integer.parseInt(submitted.text(SIZE))
         : 0;
   }
 
@@ -136,8 +136,8 @@ record SampleForm(Caller caller, FormData said, LocalDate today, boolean isNew) 
         new SamplingFrame(
             day(FROM).orElseThrow(),
             day(TO).orElseThrow(),
-            Optional.of(said.text(CONCEPT)).filter(c -> !c.isEmpty())),
+            Optional.of(submitted.text(CONCEPT)).filter(c -> !c.isEmpty())),
         number(),
-        said.text(SEED));
+        submitted.text(SEED));
   }
 }

@@ -16,10 +16,10 @@ import org.candour.web.form.AnswerLine;
  *
  * @param method how it was drawn, described so that it can be verified manually
  * @param withheld a note that some figures are hidden from the user; empty if none are
- * @param same whether redrawing it gives the same cases
- * @param repeated the result of redrawing it; empty if hidden
- * @param checked text that introduces the order that a manual check should give
- * @param populationOf the number of cases that the hash covers, as text
+ * @param repeatMatches whether redrawing it gives the same cases
+ * @param repeatResult the result of redrawing it; empty if hidden
+ * @param expectedOrder text that introduces the order that a manual check should give
+ * @param populationSize the number of cases that the hash covers, as text
  * @param populationHash empty if hidden
  * @param history the URL of its entry in the partnership's journal
  */
@@ -28,12 +28,12 @@ public record SamplePage(
     List<AnswerLine> lines,
     String method,
     String withheld,
-    boolean same,
-    List<String> repeated,
+    boolean repeatMatches,
+    List<String> repeatResult,
     List<Row> rows,
     String command,
-    String checked,
-    String populationOf,
+    String expectedOrder,
+    String populationSize,
     String populationHash,
     String history) {
 

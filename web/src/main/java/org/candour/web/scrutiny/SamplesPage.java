@@ -16,27 +16,27 @@ import org.candour.web.form.Question.Pick;
 /**
  * View model of the samples drawn so far, with the form for drawing one.
  *
- * @param draws whether the user may draw one
- * @param most the maximum sample size
+ * @param canChoose whether the user may draw one
+ * @param maxSize the maximum sample size
  * @param withheld a note that some figures are hidden from the user; empty if none are
  */
 public record SamplesPage(
     List<Link> tabs,
-    boolean draws,
+    boolean canChoose,
     String action,
     Parts from,
     Parts to,
     List<Pick> kinds,
     String size,
-    int most,
+    int maxSize,
     String seed,
     String key,
-    ErrorSummary wrong,
+    ErrorSummary errors,
     String withheld,
     List<Row> rows) {
   static final String NOT_SHOWN = "Not available to you";
 
-  public record Row(String href, String title, String when, String by, String of, String seed) {}
+  public record Row(String href, String title, String when, String by, String population, String seed) {}
 
   static SamplesPage of(List<SampleView.Row> rows, SampleForm form, List<FieldError> wrong) {
     Caller caller = form.caller();

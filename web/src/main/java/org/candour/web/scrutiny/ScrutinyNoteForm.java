@@ -18,7 +18,7 @@ import org.candour.web.form.FormData;
  * The form for a scrutineer's note or an answer to a challenge. An answer names the entry that it
  * responds to.
  */
-record ScrutinyNoteForm(FormData said) {
+record ScrutinyNoteForm(FormData submitted) {
   static final String NOTE = "note";
   private static final String PLACE = "place";
   private static final int DIGITS = 9;
@@ -29,7 +29,7 @@ record ScrutinyNoteForm(FormData said) {
   }
 
   private String place() {
-    return said.text(PLACE);
+    return submitted.text(PLACE);
   }
 
   private String control() {
@@ -37,7 +37,7 @@ record ScrutinyNoteForm(FormData said) {
   }
 
   private Optional<Note> note() {
-    return Stream.of(Note.values()).filter(n -> code(n).equals(said.text(NOTE))).findFirst();
+    return Stream.of(Note.values()).filter(n -> code(n).equals(submitted.text(NOTE))).findFirst();
   }
 
   static String code(Note note) {
@@ -52,7 +52,7 @@ record ScrutinyNoteForm(FormData said) {
     if (!place().matches("[0-9]{0," + DIGITS + "}")) {
       wrong.add(FieldError.input("", "That challenge is not part of this case"));
     }
-    String text = said.text(control());
+    String text = submitted.text(control());
     if (text.isBlank()) {
       wrong.add(
           FieldError.input(
@@ -74,7 +74,7 @@ record ScrutinyNoteForm(FormData said) {
 
   /** Builds the command. Call only if the form is valid. */
   CaseCommand command() {
-    String text = said.text(control());
+    String text = submitted.text(control());
     return place().isEmpty()
         ? new ScrutinyCommand.NoteScrutiny(note().orElseThrow(), text)
         : new ScrutinyCommand.AnswerChallenge(Long.parseLong(place()), text);

@@ -24,19 +24,19 @@ import org.candour.web.meetings.ChallengeView;
 /**
  * View model of a scrutineer's notes on a case.
  *
- * @param writes whether the user may add a note
+ * @param canAddNote whether the user may add a note
  */
 public record ScrutinyNotesPage(
     CaseHeader head,
     String action,
     List<NoteView> notes,
-    boolean writes,
+    boolean canAddNote,
     List<Pick> kinds,
     String kindError,
     String text,
     String textError,
     String key,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
 
   /**
    * One note.

@@ -17,24 +17,24 @@ import org.candour.web.common.Link;
  *
  * @param concerns a link for each concern to the reviews that have it; it has no URL if none does
  * @param period the period, worded to follow "received in"
- * @param shown the label of the active filter; empty if there is none
- * @param sheet the URL of the spreadsheet download
+ * @param activeFilter the label of the active filter; empty if there is none
+ * @param spreadsheetUrl the URL of the spreadsheet download
  */
 public record ScrutinyReviewsPage(
     List<Link> tabs,
     String period,
     List<Link> periods,
     List<Link> concerns,
-    String shown,
+    String activeFilter,
     List<Row> rows,
-    String sheet) {
+    String spreadsheetUrl) {
   public record Row(
       String reference,
       String href,
       String kind,
       String received,
       List<String> stages,
-      List<String> found) {}
+      List<String> concerns) {}
 
   static ScrutinyReviewsPage of(
       List<ReviewFigures> all,

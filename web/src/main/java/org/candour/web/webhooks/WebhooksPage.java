@@ -21,40 +21,40 @@ import org.candour.web.form.FormData;
 /**
  * View model of the webhooks page.
  *
- * @param sends whether this installation delivers webhooks
- * @param made the host of the webhook that has a new secret; empty if there is none
+ * @param deliveryEnabled whether this installation delivers webhooks
+ * @param secretHost the host of the webhook that has a new secret; empty if there is none
  * @param secret the new secret
  */
 public record WebhooksPage(
     String action,
     String key,
-    boolean sends,
-    String made,
+    boolean deliveryEnabled,
+    String secretHost,
     String secret,
-    List<Subscription> programs,
-    List<Row> notTold,
+    List<Subscription> subscriptions,
+    List<Row> undelivered,
     String address,
     String addressError,
     List<Kind> kinds,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
   private static final String ADDRESS = "address";
   private static final String KINDS = "kinds";
 
   /** A registered webhook. */
   public record Subscription(
-      String id, String server, List<String> kinds, String by, String since, boolean silent) {}
+      String id, String server, List<String> kinds, String by, String since, boolean suspended) {}
 
   /**
    * A failed delivery.
    *
-   * @param again the change to resend; empty if it will be retried automatically
-   * @param next the time of the next retry
+   * @param resendId the change to resend; empty if it will be retried automatically
+   * @param nextAttempt the time of the next retry
    */
   public record Row(
-      String server, String says, Link in, String why, String since, String again, String next) {}
+      String server, String description, Link caseLink, String failure, String since, String resendId, String nextAttempt) {}
 
   /** A selectable kind of change. */
-  public record Kind(String code, String says, boolean chosen) {}
+  public record Kind(String code, String label, boolean chosen) {}
 
   static String address(Caller caller) {
     return Urls.of("p", caller.who().partnership().value(), "callbacks");
