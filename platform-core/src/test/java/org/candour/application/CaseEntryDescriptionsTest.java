@@ -315,7 +315,7 @@ class CaseEntryDescriptionsTest {
           view.words()
               .title(entry)
               .replace("Mo Field", "Business Manager")
-              .replace("Ash Ford", "Somebody");
+              .replace("Ash Ford", "A user");
       assertTrue(export.contains(entry.place() + ". " + title + ", 1 April 2026, "), title);
     }
     assertTrue(export.contains("Reason given: The chair was away."), export);

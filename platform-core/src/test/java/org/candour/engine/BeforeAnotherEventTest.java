@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A step that must precede another event by a minimum gap")
 class BeforeAnotherEventTest {
   private static final DeadlineAnchor PUBLICATION =
-      new DeadlineAnchor.StepPlanned("publish", "the day planned for “Publish the report”");
+      new DeadlineAnchor.StepPlanned("publish", "the planned date of “Publish the report”");
 
   private final CaseScenario story =
       CaseScenario.referred(
@@ -63,7 +63,7 @@ class BeforeAnotherEventTest {
 
       assertEquals(StepDeadline.State.NOT_YET_RUNNING, due.state());
       assertEquals(
-          "Due 7 working days before the day planned for “Publish the report”. The clock starts"
+          "Due 7 working days before the planned date of “Publish the report”. The clock starts"
               + " when that is recorded.",
           due.says());
     }
@@ -81,7 +81,7 @@ class BeforeAnotherEventTest {
       assertEquals(Optional.of(day("Wed 1 Apr 2026")), due.day());
       assertEquals(
           "1 April 2026: 7 working days before 14 April 2026, not counting weekends, 3 April 2026"
-              + " (Good Friday) and 6 April 2026 (Easter Monday). Counted from: the day planned for"
+              + " (Good Friday) and 6 April 2026 (Easter Monday). Counted from: the planned date of"
               + " “Publish the report”.",
           due.says());
     }

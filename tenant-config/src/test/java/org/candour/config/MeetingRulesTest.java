@@ -112,7 +112,7 @@ class MeetingRulesTest {
                 Facts.none(),
                 LocalDate.of(2026, 10, 1),
                 ForumFrameworkFixture.framework().register());
-    assertTrue(chair.says().contains("this turn is the Director of Public Health's."));
+    assertTrue(chair.says().contains("the current turn is the Director of Public Health's."));
   }
 
   @ParameterizedTest(name = "{0} -> {1}")

@@ -86,7 +86,7 @@ public record ExportSummary(
         .filter(by -> by.person().equals(person) && !by.capacity().isEmpty())
         .map(Actor::capacity)
         .findFirst()
-        .orElse("Unknown user");
+        .orElse("A user");
   }
 
   private void answers(FormattedEntry formattedEntry, List<String> lines) {

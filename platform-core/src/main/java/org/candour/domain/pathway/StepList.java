@@ -70,7 +70,7 @@ final class StepList extends AbstractList<Step> implements RandomAccess {
    */
   private static TimeLimit back(Step step, TimeLimit limit, TimeLimitShape.NotBefore notBefore) {
     DeadlineAnchor plan =
-        new DeadlineAnchor.StepPlanned(step.id(), "the date planned for “" + step.name() + "”");
+        new DeadlineAnchor.StepPlanned(step.id(), "the planned date of “" + step.name() + "”");
     return new TimeLimit(
         limit.rule(), new TimeLimitShape.Ahead(notBefore.gap(), plan), false, Optional.empty());
   }

@@ -42,7 +42,7 @@ public record AgencyRequestValidator(
             agency ->
                 judgement.addViolation(
                     Reason.input(
-                        "agencies", "This framework has no agency called “" + agency + "”.")));
+                        "agencies", "The policy has no agency called “" + agency + "”.")));
     left.retainAll(framework.agencies().keySet());
     standing.due().stream()
         .filter(StepDeadline::isOpen)

@@ -74,7 +74,7 @@ public final class ErasureValidator {
           Reason.integrity(
                   "values",
                   "Entry " + erasure.place() + " has no answer called “" + erasure.field() + "”.")
-              .withRemedy("Choose an answer that the entry holds."));
+              .withRemedy("Select one of the answers in the entry."));
     } else if (!(stored.get() instanceof Value.Personal personal)
         || !personal.id().equals(erasure.value())) {
       judgement.addViolation(

@@ -548,7 +548,7 @@ class PeopleJournalTest {
       IllegalStateException stopped =
           assertThrows(
               IllegalStateException.class, () -> first(db).appoint(db.here(), List.of(wrong)));
-      assertTrue(stopped.getMessage().contains("is for people of"), stopped.getMessage());
+      assertTrue(stopped.getMessage().contains("is only open to staff of"), stopped.getMessage());
       assertEquals(List.of(), db.get(tx -> tx.appointments().people(db.here())));
     }
   }

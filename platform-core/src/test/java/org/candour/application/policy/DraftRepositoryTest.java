@@ -162,9 +162,9 @@ class DraftRepositoryTest {
     assertEquals(
         List.of(
             "",
-            "It was created automatically and has not been edited since.",
+            "It has no changes.",
             "It is the same as version 1.",
-            "It has no changes."),
+            "It was created automatically and has not been edited since."),
         casework(db).drafts().aside(ann).stream().map(SetAsideDraftView::left).sorted().toList());
   }
 

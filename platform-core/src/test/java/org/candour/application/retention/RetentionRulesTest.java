@@ -409,7 +409,7 @@ class RetentionRulesTest {
     Unit next = Unit.on(db, "2029-02-03");
     assertEquals(List.of(una), next.past());
     assertEquals(List.of("personal_value", "person"), next.left("Thorn"));
-    assertEquals("What is known of Name erased", done(next.does(una, ERASE)).row().title());
+    assertEquals("Details of Name erased", done(next.does(una, ERASE)).row().title());
     assertEquals(List.of(), next.left("Thorn"));
     assertEquals(List.of(), next.left("thorn@"));
     assertEquals(List.of(), next.left("960001"));

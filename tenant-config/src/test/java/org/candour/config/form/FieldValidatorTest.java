@@ -80,7 +80,7 @@ class FieldValidatorTest {
     assertEquals(List.of(), read.defects());
     assertEquals(
         List.of(
-            "More than half of the filled seats. Only members and their deputies count,"
+            "More than half of the filled places. Only members and their deputies count,"
                 + " and each person counts once."),
         sentences(read.policy().orElseThrow(), FORUM));
     PolicySectionForm again =

@@ -153,7 +153,7 @@ class MiltonKeynesChildTest {
                   vote("director-children", "council-children", Ballot.AYE),
                   vote("icb-chief-nurse", "health", Ballot.NO),
                   vote("detective-inspector", "police", Ballot.AYE)));
-      assertTrue(refused.contains("goes up"), refused);
+      assertTrue(refused.contains("escalated"), refused);
     }
 
     @Test

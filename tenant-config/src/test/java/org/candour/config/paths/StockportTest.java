@@ -105,7 +105,7 @@ class StockportTest {
               .get(0)
               .quorum()
               .says()
-              .contains("not set by this framework"));
+              .contains("not set in the policy"));
       path.does(
           path.decides(PANEL, meeting, "panel-decision", "scr-consideration", reasons(Map.of())));
       assertEquals(State.MET, path.step("panel-decision").state());

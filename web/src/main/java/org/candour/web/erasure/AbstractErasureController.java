@@ -98,7 +98,7 @@ public abstract class AbstractErasureController<V> {
 
   /** Returns where the user goes after the erasure; by default, the form's back link. */
   protected String returnUrl(V view, ErasureForm form) {
-    return form.ground().back();
+    return form.subject().back();
   }
 
   /** Returns the view to show with a refusal; by default, the one already loaded. */

@@ -62,7 +62,7 @@ class OperatorPagesTest {
             "/join/a/b",
             true);
     String html = TestPageRenderer.page("admin/join.vm", Page.plain(page.title()), page);
-    assertTrue(html.contains(page.next()), html);
+    assertTrue(html.contains(page.guidance()), html);
     assertTrue(open == html.contains("I am Jo Hartley"), html);
   }
 }

@@ -17,7 +17,7 @@ import org.candour.web.form.FormData;
 import org.candour.web.form.Question;
 
 /**
- * The date field of an action on a step: a new deadline, or the date planned for the step.
+ * The date field of an action on a step: a new deadline, or the planned date of the step.
  *
  * @param review the review that the step belongs to
  */
