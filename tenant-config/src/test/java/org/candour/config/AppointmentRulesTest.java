@@ -111,7 +111,8 @@ class AppointmentRulesTest {
           appoint(of("ann", "health", ICB), declared("chairs-scrutiny", true));
       assertEquals(
           List.of(
-              "This person is not eligible for the place “Integrated care board” on Forum:" + " Chairs a scrutiny committee."),
+              "This person is not eligible for the place “Integrated care board” on Forum:"
+                  + " Chairs a scrutiny committee."),
           ruling.refused().stream().map(Reason::says).toList());
       assertEquals("SS-A-25", rule(ruling));
     }

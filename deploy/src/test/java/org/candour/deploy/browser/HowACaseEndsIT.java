@@ -45,7 +45,7 @@ class HowACaseEndsIT extends BrowserTest {
     page.navigate(twice);
     page.locator("a:has-text('opened by mistake')").click();
     v.press("Continue");
-    v.assertShows("Enter how the case was opened by mistake");
+    v.assertShows("Enter why the case was opened by mistake");
     page.locator("#instead").fill("case " + reference(goesOn).toLowerCase(Locale.UK));
     page.locator("#reason").fill("The referral was sent twice.");
     assertAccessible(page);

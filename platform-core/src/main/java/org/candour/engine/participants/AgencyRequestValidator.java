@@ -41,8 +41,7 @@ public record AgencyRequestValidator(
         .forEach(
             agency ->
                 judgement.addViolation(
-                    Reason.input(
-                        "agencies", "The policy has no agency called “" + agency + "”.")));
+                    Reason.input("agencies", "The policy has no agency called “" + agency + "”.")));
     left.retainAll(framework.agencies().keySet());
     standing.due().stream()
         .filter(StepDeadline::isOpen)

@@ -512,8 +512,7 @@ class AuditSamplerTest {
         new SamplingFrame(TODAY.minusYears(2), TODAY.minusYears(1), Optional.empty());
     assertTrue(refused(at.draws("sue", before, 4, "1")).get(0).startsWith("There are no cases to"));
     SamplingFrame other = new SamplingFrame(YEAR.from(), YEAR.to(), Optional.of("another kind"));
-    assertTrue(
-        refused(at.draws("sue", other, 4, "1")).get(0).contains("of type “another kind”"));
+    assertTrue(refused(at.draws("sue", other, 4, "1")).get(0).contains("of type “another kind”"));
     SamplingFrame backwards = new SamplingFrame(TODAY, TODAY.minusDays(1), Optional.empty());
     assertEquals(1, refused(at.draws("sue", backwards, 4, "1")).size());
     assertEquals(1, refused(at.draws("sue", YEAR, -1, "1")).size());

@@ -21,7 +21,8 @@ class FormerWordingTest {
         "no representative from the police",
         "no one from",
         "no one from the police",
-        "2 of 3 required representatives are here. There is no one from the police. To" + " become quorate you need someone from the police."
+        "2 of 3 required representatives are here. There is no one from the police. To"
+            + " become quorate you need someone from the police."
       })
   void matches_the_current_or_the_former_wording(String quotation) {
     assertThat(FormerWording.contains(MESSAGE, quotation)).isTrue();

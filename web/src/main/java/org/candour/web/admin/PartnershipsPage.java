@@ -14,7 +14,12 @@ public record PartnershipsPage(List<Row> rows) {
    * @param canReissueLink whether its invitation link can be reissued
    */
   public record Row(
-      String id, String name, String opened, String closed, String administrator, boolean canReissueLink) {}
+      String id,
+      String name,
+      String opened,
+      String closed,
+      String administrator,
+      boolean canReissueLink) {}
 
   static PartnershipsPage of(List<TenantSummary> all, Instant now) {
     return new PartnershipsPage(

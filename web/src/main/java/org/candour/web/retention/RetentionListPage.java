@@ -18,7 +18,11 @@ import org.candour.web.erasure.StoredDataForm;
  * @param hasRetentionPeriods whether the policy sets any retention period
  */
 public record RetentionListPage(
-    boolean hasRetentionPeriods, List<RecordRow> dueForDisposal, boolean more, List<RecordRow> onHold, String storedData) {
+    boolean hasRetentionPeriods,
+    List<RecordRow> dueForDisposal,
+    boolean more,
+    List<RecordRow> onHold,
+    String storedData) {
   static final String TITLE = "Retention and legal holds";
 
   /**

@@ -67,7 +67,8 @@ record SampleForm(Caller caller, FormData submitted, LocalDate today, boolean is
         .forEach(
             c ->
                 kinds.add(
-                    new Pick(c, PartnershipComparisonPage.capitalise(c), submitted.is(CONCEPT, c))));
+                    new Pick(
+                        c, PartnershipComparisonPage.capitalise(c), submitted.is(CONCEPT, c))));
     return kinds;
   }
 

@@ -36,7 +36,8 @@ public record SamplesPage(
     List<Row> rows) {
   static final String NOT_SHOWN = "Not available to you";
 
-  public record Row(String href, String title, String when, String by, String population, String seed) {}
+  public record Row(
+      String href, String title, String when, String by, String population, String seed) {}
 
   static SamplesPage of(List<SampleView.Row> rows, SampleForm form, List<FieldError> wrong) {
     Caller caller = form.caller();

@@ -51,7 +51,13 @@ public record WebhooksPage(
    * @param nextAttempt the time of the next retry
    */
   public record Row(
-      String server, String description, Link caseLink, String failure, String since, String resendId, String nextAttempt) {}
+      String server,
+      String description,
+      Link caseLink,
+      String failure,
+      String since,
+      String resendId,
+      String nextAttempt) {}
 
   /** A selectable kind of change. */
   public record Kind(String code, String label, boolean chosen) {}

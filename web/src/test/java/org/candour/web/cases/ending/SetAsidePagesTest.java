@@ -41,7 +41,7 @@ class SetAsidePagesTest {
   void ask_how_it_came_about_and_show_it_to_check(CasePageFixture scenes) {
     SetAsideForm empty = form(scenes);
     String html = render(empty, "form", empty.errors());
-    assertTrue(html.contains("href=\"#reason\">Say how the case came to be opened"), html);
+    assertTrue(html.contains("href=\"#reason\">Enter why the case was opened"), html);
     SetAsideForm filled = form(scenes, "instead", "T-2", "reason", "Sent <twice>");
     assertEquals(List.of(), filled.errors());
     String check = render(filled, "check", List.of());
