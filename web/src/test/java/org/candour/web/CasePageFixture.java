@@ -253,13 +253,22 @@ public final class CasePageFixture {
   }
 
   private CaseView view(Caller caller, List<JournalEntry> history, List<PaperStatus> papers) {
+    return view(caller, history, papers, Engine.assess(caseFile(), NOW, NOW));
+  }
+
+  /** Returns the whole case with another assessment. */
+  public CaseView view(Assessment assessment) {
+    return view(caller(), journal, List.of(), assessment);
+  }
+
+  private CaseView view(Caller caller, List<JournalEntry> history, List<PaperStatus> papers, Assessment assessment) {
     return new CaseView(
         caller,
         "case",
         "T-2026-0001",
         "Child <F>",
         framework,
-        Engine.assess(caseFile(), NOW, NOW),
+        assessment,
         history,
         List.of(),
         Map.of("team-member", "A. O'Neill"),

@@ -1,5 +1,8 @@
 package org.candour.application.cases;
 
+import org.candour.application.returns.ReturnRequestService;
+import org.candour.application.returns.Respondents;
+import java.util.Map;
 import java.time.Instant;
 import java.util.Optional;
 import org.candour.application.command.CaseCommand;
@@ -79,8 +82,14 @@ public record CaseService(CommandRunner runner, QueryRunner queries) {
         who, what, reference, (request, opened) -> Optional.of(currentView(request, opened)));
   }
 
-  /** A case view, with whether the hash chain verifies against the stored bytes. */
-  public record Verified(CaseView view, boolean holds) {}
+  /**
+   * A case with what its overview page needs besides.
+   *
+   * @param holds whether the hash chain of its journal verifies
+   * @param respondents who can respond for each agency whose return is outstanding; empty outside
+   *     the business unit
+   */
+  public record Verified(CaseView view, boolean holds, Map<String, Respondents> respondents) {}
 
   /** Returns the current view of a case with its journal verified, and logs the access. */
   public Optional<Verified> verified(TenantUser who, String reference) {
@@ -90,7 +99,7 @@ public record CaseService(CommandRunner runner, QueryRunner queries) {
         reference,
         (request, opened) ->
             Optional.of(
-                new Verified(currentView(request, opened), isIntact(request, opened.row().id()))));
+                new Verified(currentView(request, opened), isIntact(request, opened.row().id()), ReturnRequestService.outstandingRespondents(request, opened))));
   }
 
   private static boolean isIntact(RequestContext request, String id) {

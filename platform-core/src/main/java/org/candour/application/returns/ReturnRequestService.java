@@ -1,5 +1,7 @@
 package org.candour.application.returns;
 
+import org.candour.engine.assessment.StepStatus;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -56,6 +58,24 @@ public record ReturnRequestService(CommandRunner runner, QueryRunner queries) {
                     .map(opened -> respondents(request, opened))
                     .orElse(Map.of()))
         .orElse(Map.of());
+  }
+
+  /** The same for the agencies whose returns are outstanding, within an open request. */
+  public static Map<String, Respondents> outstandingRespondents(
+      RequestContext request, RequestContext.OpenedCase opened) {
+    List<String> outstanding =
+        opened.assessment().reviews().stream()
+            .flatMap(review -> review.steps().stream())
+            .filter(step -> step.step().owner() instanceof Owner.ByAgency)
+            .filter(step -> step.state() == StepStatus.State.OPEN)
+            .flatMap(step -> step.agencies().stream().filter(a -> !step.byAgency().containsKey(a)))
+            .distinct()
+            .toList();
+    if (outstanding.isEmpty() || !request.caller().runs()) {
+      return Map.of();
+    }
+    RespondentFinder finder = new RespondentFinder(request, opened.row());
+    return outstanding.stream().collect(Collectors.toUnmodifiableMap(agency -> agency, finder::of));
   }
 
   private static Map<String, Respondents> respondents(

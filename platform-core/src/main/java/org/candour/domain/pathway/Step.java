@@ -25,7 +25,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
 
   /** Returns the name for task lists, headings, buttons and emails. */
   default String taskName() {
-    return labels().task().orElse(name());
+    return labels().task().orElseGet(() -> TaskNames.of(name()));
   }
 
   /** Returns the name for the history and for lists of completed steps. */

@@ -1,5 +1,7 @@
 package org.candour.web.cases;
 
+import org.candour.web.returns.ReturnsTab;
+import org.candour.web.returns.ReturnsPageBuilder;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -36,6 +38,7 @@ public class CaseController {
   @Inject Casework casework;
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
+  @Inject ReturnsTab returnsTab;
 
   @GET
   public Response show(
@@ -67,7 +70,7 @@ public class CaseController {
     return pages.show(
         "cases/case.vm",
         frame,
-        new CaseOverviewBuilder(view, head).page(verified.holds(), review, Map::of));
+        new CaseOverviewBuilder(view, head).page(verified.holds(), review, new ReturnsPageBuilder(view, verified.respondents(), Map.of(), returnsTab.sendsEmail(caller))));
   }
 
   /** An agency contact whose only request this is gets no menu. */

@@ -1,5 +1,9 @@
 package org.candour.web.cases;
 
+import org.candour.domain.pathway.Owner;
+import org.candour.web.returns.ReturnsPageBuilder;
+import java.util.UUID;
+import org.candour.web.family.FamilyCard;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,13 +37,10 @@ record CaseOverviewBuilder(CaseView view, CaseHeader head) {
    * Builds the page.
    *
    * @param chosen the id of the review to show; if it names none, the most urgent is shown
-   * @param contacts whom to ring at each agency; called only if the reader can chase a return
    */
-  CasePage page(boolean intact, @Nullable String chosen, Supplier<Map<String, String>> contacts) {
+  CasePage page(boolean intact, @Nullable String chosen, ReturnsPageBuilder returns) {
     ReviewStatus review = reviewToShow(chosen);
     ReviewProgress progress = ReviewProgress.of(review, now());
-    List<StepStatus> returns = ReturnsTable.current(review, progress);
-    boolean chases = view.caller().runs() && returns.stream().anyMatch(step -> !step.isDone());
     List<OverviewTask> tasks = new ArrayList<>(tasks(review, progress));
     List<OverviewTask> next = tasks.stream().filter(t -> !t.href().isEmpty()).limit(1).toList();
     tasks.removeAll(next);
@@ -47,19 +48,20 @@ record CaseOverviewBuilder(CaseView view, CaseHeader head) {
         head,
         intact,
         view.assessment().reviews().stream().map(each -> summary(each, review)).toList(),
-        view.assessment().mistake().isPresent() ? List.of() : StageView.of(review, progress, view),
+        view.assessment().mistake().isPresent() || !view.reads(review.review()) ? List.of() : StageView.of(review, progress, view),
         progress.outcome().map(o -> OutcomeView.of(o, review, view, head.base())).stream().toList(),
         next,
         noTaskMessage(review, tasks),
         progress.clock().map(clock -> ClockView.of(clock, now())).stream().toList(),
         ReferralSummary.of(review, view, head.base()).stream().toList(),
-        new ReturnsTableBuilder(view, review, head.base(), chases ? contacts.get() : Map.of())
-            .tables(returns),
+        currentReturns(review, progress).map(step -> returns.section(review, step)).toList(),
         tasks.stream().limit(MAX_TASKS).toList(),
         Math.max(0, tasks.size() - MAX_TASKS),
+        FamilyCard.of(view),
         MeetingLine.next(view, now()),
         new CaseNotices(view, head.base()).links(),
-        new CasePageFactory(view).latestEvents(LATEST_ENTRIES));
+        new CasePageFactory(view).latestEvents(LATEST_ENTRIES),
+ UUID.randomUUID().toString());
   }
 
   /** Prefers a review that the reader sees in full, then one that is overdue, then a live one. */
@@ -74,6 +76,22 @@ record CaseOverviewBuilder(CaseView view, CaseHeader head) {
                             .noneMatch(d -> d.state() == StepDeadline.State.OVERDUE))
                 .thenComparing(review -> review.steps().stream().allMatch(StepStatus::isDone)))
         .orElseThrow();
+  }
+
+  /**
+   * Returns the steps whose returns matter now: all of them until the decision, and afterwards
+   * those that are open and hold up a stage.
+   */
+  private Stream<StepStatus> currentReturns(ReviewStatus review, ReviewProgress progress) {
+    return review.steps().stream()
+        .filter(step -> view.reads(review.review()))
+        .filter(step -> step.step().owner() instanceof Owner.ByAgency && !step.agencies().isEmpty())
+        .filter(
+            step ->
+                progress.outcome().isEmpty()
+                    ? step.state() == StepStatus.State.OPEN || step.state() == StepStatus.State.MET
+                    : step.state() == StepStatus.State.OPEN
+                        && progress.stages().stream().anyMatch(s -> s.contains(step.step().id())));
   }
 
   private List<OverviewTask> tasks(ReviewStatus review, ReviewProgress progress) {

@@ -1,5 +1,7 @@
 package org.candour.web.cases;
 
+import org.candour.web.returns.ReturnsPage;
+import org.candour.web.family.FamilyCard;
 import java.util.List;
 import org.candour.web.common.Link;
 
@@ -16,6 +18,7 @@ import org.candour.web.common.Link;
  * @param notices links to other matters that need attention
  * @param latest the newest entries. The first is shown; the rest keep their anchors, which released
  *     links point to
+ * @param key the idempotency key of the forms that chase returns
  */
 public record CasePage(
     CaseHeader head,
@@ -27,12 +30,14 @@ public record CasePage(
     String noTask,
     List<ClockView> clock,
     List<ReferralSummary> referral,
-    List<ReturnsTable> returns,
+    List<ReturnsPage.Section> returns,
     List<OverviewTask> tasks,
     int moreTasks,
+    FamilyCard family,
     List<MeetingLine> meeting,
     List<Link> notices,
-    List<HistoryItem> latest) {
+    List<HistoryItem> latest,
+ String key) {
 
   /**
    * One review of the case.

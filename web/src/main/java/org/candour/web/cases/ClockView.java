@@ -43,9 +43,10 @@ public record ClockView(
   /**
    * A marked date.
    *
+   * @param tickEnd where its tick meets its label
    * @param labelX the centre of its label, which is moved aside if it would overlap another
    */
-  public record Marker(String label, String day, String x, String labelX) {}
+  public record Marker(String label, String day, String x, String tickEnd, String labelX) {}
 
   static ClockView of(StatutoryClock clock, Instant now) {
     boolean overdue = clock.passed() && !clock.deadline().target();
@@ -118,8 +119,15 @@ public record ClockView(
                     marks.get(i).label(),
                     CaseDates.dayAndMonth(marks.get(i).day()),
                     percent(marks.get(i).offset()),
-                    percent(centres[i])))
+                    percent(tickEnd(marks.get(i), centres[i])),
+ percent(centres[i])))
         .toList();
+  }
+
+  /** A tick is upright unless its label has moved from under it. */
+  private static double tickEnd(StatutoryClock.Mark mark, double centre) {
+    double half = width(mark) / 2;
+    return Math.max(centre - half, Math.min(centre + half, mark.offset()));
   }
 
   private static double width(StatutoryClock.Mark mark) {

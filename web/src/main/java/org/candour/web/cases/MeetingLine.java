@@ -14,9 +14,6 @@ import org.candour.web.common.Urls;
  */
 public record MeetingLine(String body, String when, String href, Instant starts, Instant over) {
 
-  /** The meetings of a case, newest first. */
-  public record Page(CaseHeader head, List<MeetingLine> rows) {}
-
   /** Returns the case's next meeting, if any. */
   static List<MeetingLine> next(CaseView view, Instant now) {
     return all(view).stream()
@@ -24,10 +21,6 @@ public record MeetingLine(String body, String when, String href, Instant starts,
         .min(Comparator.comparing(MeetingLine::starts))
         .stream()
         .toList();
-  }
-
-  static Page of(CaseView view) {
-    return new Page(CaseHeader.of(view, "/meetings"), all(view));
   }
 
   private static List<MeetingLine> all(CaseView view) {

@@ -35,9 +35,9 @@ public record OutcomeView(String decision, String outcome, List<String> details,
         .forEach(step -> completion(step).ifPresent(details::add));
     if (!outcome.awaiting().isEmpty()) {
       details.add(
-          "Awaiting a response from "
+          "Still to respond: "
               + Sentence.and(
-                  outcome.awaiting().stream().map(step -> step.owner().said()).distinct().toList())
+                  outcome.awaiting().stream().map(step -> step.owner().name()).distinct().toList())
               + ".");
     }
     List<Link> links = new ArrayList<>();

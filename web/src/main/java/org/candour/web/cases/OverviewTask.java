@@ -16,7 +16,7 @@ public record OverviewTask(
     String dueSentence,
     boolean overdue,
     Priority priority) {
-  private static final int LONGEST_BUTTON = 36;
+  private static final int LONGEST_BUTTON = 32;
 
   /** The order in which tasks are offered. */
   public enum Priority {

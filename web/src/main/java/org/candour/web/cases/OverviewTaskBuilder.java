@@ -1,5 +1,6 @@
 package org.candour.web.cases;
 
+import org.candour.web.returns.ReturnUrls;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -94,7 +95,7 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
 
   private OverviewTask own(ToDoListBuilder.RequiredTask task, Optional<StepDeadline> deadline) {
     ToDo todo = task.todo();
-    boolean request = todo.href().startsWith(ReturnsTableBuilder.requestUrl(base, review));
+    boolean request = todo.href().startsWith(ReturnUrls.request(view, review.review()));
     OverviewTask.Priority priority =
         request
             ? OverviewTask.Priority.REQUEST
@@ -104,7 +105,7 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
 
   private OverviewTask others(ReviewProgress.Task task) {
     String owner =
-        task.status().takenBy(view.assessment().facts()).map(by -> "For " + by.name()).orElse("");
+        task.status().takenBy(view.assessment().facts()).map(by -> "For " + by.said()).orElse("");
     return task(task.name(), "", owner, task.deadline(), OverviewTask.Priority.NORMAL);
   }
 
@@ -123,7 +124,7 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
           progress.outcome().isEmpty()
               ? "Request agency returns"
               : "Select agencies: " + step.step().name(),
-          runs ? ReturnsTableBuilder.requestUrl(base, review) : "",
+          runs ? ReturnUrls.request(view, review.review(), step.step().id()) : "",
           "No agencies have been asked yet",
           Optional.empty(),
           staged ? OverviewTask.Priority.REQUEST : OverviewTask.Priority.NORMAL);
@@ -136,9 +137,9 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
             .toList();
     if (runs && !late.isEmpty()) {
       return task(
-          "Chase " + describe(late),
-          ReturnsTableBuilder.chaseUrl(base, review, step, late),
-          late.size() == 1 ? "Its return is overdue" : "Their returns are overdue",
+          late.size() == 1 ? "Chase the overdue return" : "Chase " + late.size() + " overdue returns",
+          ReturnUrls.chase(view, review.review(), step.step().id(), late.toArray(String[]::new)),
+          "Waiting for " + describe(late),
           task.deadline(),
           OverviewTask.Priority.OVERDUE);
     }

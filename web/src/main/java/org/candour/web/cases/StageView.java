@@ -71,6 +71,6 @@ public record StageView(String name, String state, String note) {
         .filter(step -> step.step().owner() instanceof Owner.ByAgency)
         .filter(step -> step.state() != StepStatus.State.WAITS && !step.agencies().isEmpty())
         .findFirst()
-        .map(ReturnsTable::count);
+        .map(step -> step.byAgency().size() + " of " + step.agencies().size() + " received");
   }
 }

@@ -182,12 +182,16 @@ record ToDoListBuilder(ReviewStatus review, CaseView view, String here, Instant 
     if (meeting.isPresent()) {
       return at(meeting.get(), step.orElseThrow(), offer);
     }
-    String owner = step.map(s -> s.step().owner().name()).orElse("");
+    String owner =
+        step.map(s -> s.step().owner())
+            .filter(role -> !view.caller().capacities().contains(role.name()))
+            .map(role -> "For " + role.said())
+            .orElse("");
     return new ToDo(
         offer.label(),
         href(offer, step),
         offer.act() == Act.DO || offer.act() == Act.ENDORSE || offer.act() == Act.DECIDE
-            ? "For " + owner
+            ? owner
             : "",
         step.map(s -> badge(s, offer)).orElse(new Badge(Badge.Look.REST, "Open")));
   }

@@ -1,5 +1,7 @@
 package org.candour.web.returns;
 
+import java.util.stream.Collectors;
+import java.util.Arrays;
 import org.candour.application.cases.CaseView;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
@@ -16,16 +18,17 @@ public final class ReturnUrls {
   }
 
   /** Returns the URL of the request form, to which chases are also posted. */
-  static String request(CaseView view, String review) {
+  public static String request(CaseView view, String review) {
     return CaseHeader.url(view.caller(), view.reference()) + Urls.of("reviews", review, "agencies");
   }
 
-  static String request(CaseView view, String review, String step) {
+  public static String request(CaseView view, String review, String step) {
     return request(view, review) + "?step=" + Urls.encode(step);
   }
 
   /** Returns the URL of the form that takes an agency's contact and chases its return. */
-  static String chase(CaseView view, String review, String step, String agency) {
-    return request(view, review, step) + "&chase=" + Urls.encode(agency);
+  public static String chase(CaseView view, String review, String step, String... agencies) {
+    return request(view, review, step)
+        + Arrays.stream(agencies).map(agency -> "&chase=" + Urls.encode(agency)).collect(Collectors.joining());
   }
 }

@@ -30,7 +30,7 @@ import org.candour.web.cases.CaseHeader;
  * @param respondents who can respond for each agency; empty outside the business unit
  * @param lastEmailed when each task was last emailed, by its code
  */
-record ReturnsPageBuilder(
+public record ReturnsPageBuilder(
     CaseView view,
     Map<String, Respondents> respondents,
     Map<String, Instant> lastEmailed,
@@ -71,7 +71,8 @@ record ReturnsPageBuilder(
     return CaseHeader.url(view.caller(), view.reference());
   }
 
-  private ReturnsPage.Section section(ReviewStatus review, StepStatus step) {
+  /** Builds the table of one step, which the case overview also shows. */
+  public ReturnsPage.Section section(ReviewStatus review, StepStatus step) {
     List<ReturnRow> rows =
         step.agencies().stream()
             .map(agency -> row(review, step, agency))
@@ -99,7 +100,7 @@ record ReturnsPageBuilder(
     String name = view.framework().register().agencyName(agency);
     Respondents people = respondents.getOrDefault(agency, Respondents.NONE);
     if (step.byAgency().containsKey(agency)) {
-      return answered(review, step, agency, name, contacts(people));
+      return answered(review, step, agency, name, respondents.containsKey(agency) ? contacts(people) : List.of());
     }
     Optional<StepDeadline> due =
         step.owedBy(Optional.of(agency)).due().stream()

@@ -22,7 +22,7 @@ public class ReturnsTab {
   @Inject Config config;
 
   /** Returns whether this user's partnership sends emails. A practice area never does. */
-  boolean sendsEmail(Caller caller) {
+  public boolean sendsEmail(Caller caller) {
     return config.getOptionalValue("candour.mail.host", String.class).isPresent()
         && !SandboxId.isSandbox(caller.who().partnership());
   }

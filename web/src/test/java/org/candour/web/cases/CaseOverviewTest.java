@@ -1,5 +1,13 @@
 package org.candour.web.cases;
 
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.Assessment;
+import org.candour.web.returns.ReturnsPageBuilder;
+import org.candour.application.returns.Respondents;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.application.organisations.Contact;
+import java.util.stream.Stream;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -16,13 +24,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class CaseOverviewTest {
-  private static CasePage page(CaseView view, @Nullable String review) {
-    return new CaseOverviewBuilder(view)
-        .page(true, review, () -> Map.of(firstAgency(view), "Priya Nair, 01632 960 412"));
+  static CasePage page(CaseView view, @Nullable String review) {
+    return new CaseOverviewBuilder(view).page(true, review, returns(view));
   }
 
-  private static String firstAgency(CaseView view) {
-    return view.framework().agencies().keySet().iterator().next();
+  /** Gives the first agency a contact, whom only the business unit is told about. */
+  private static ReturnsPageBuilder returns(CaseView view) {
+    Contact contact =
+        new Contact(new PersonId("priya"), "Priya Nair", Optional.of("priya@example.org"), Optional.of("01632 960 412"), false);
+    Map<String, Respondents> respondents =
+        Map.of(view.framework().agencies().keySet().iterator().next(), new Respondents(List.of(contact), List.of(), Optional.empty()));
+    return new ReturnsPageBuilder(view, view.caller().runs() ? respondents : Map.of(), Map.of(), true);
   }
 
   private static String html(CaseView view, CasePage page) {
@@ -66,14 +78,10 @@ class CaseOverviewTest {
     for (CasePageFixture fixture : withOverdueReturns()) {
       CasePage page = page(fixture.view(), null);
 
-      assertThat(page.next().get(0).name()).isEqualTo("Chase 3 agencies");
+      assertThat(page.next().get(0).name()).isEqualTo("Chase 3 overdue returns");
+ assertThat(page.next().get(0).href().split("&chase=", -1)).hasSize(4);
       assertThat(page.returns().get(0).heading()).endsWith("0 of 3 received");
-      assertThat(page.returns().get(0).rows())
-          .extracting(ReturnsTable.Row::action)
-          .containsOnly("Chase");
-      assertThat(page.returns().get(0).rows())
-          .extracting(ReturnsTable.Row::contact)
-          .contains("Priya Nair, 01632 960 412");
+      assertThat(html(fixture.view(), page)).contains("01632 960 412", ">Chase<", ">Add a contact<");
     }
   }
 
@@ -86,17 +94,40 @@ class CaseOverviewTest {
             new Caller(unit.who(), "Member", List.of(), Set.of(), false, false, unit.framework()));
 
     assertThat(page(view, null).returns().get(0).rows())
-        .allSatisfy(row -> assertThat(row.action() + row.contact()).isEmpty());
+        .allSatisfy(row -> assertThat(row.chase() + row.addContactUrl()).isEmpty());
     assertThat(ManageCasePage.of(view).options())
         .extracting(ManageCasePage.Option::href)
         .noneMatch(href -> href.endsWith("/erasure") || href.endsWith("/set-aside"));
   }
 
   @Test
+  void a_case_with_three_reviews_shows_one_at_a_time() {
+    CasePageFixture fixture = withOverdueReturns().get(0);
+    CaseView one = fixture.view();
+    CaseView view = fixture.view(withCopiesOfTheReview(one.assessment()));
+
+    assertThat(page(view, "review-3").reviews())
+        .extracting(review -> review.id() + " " + review.shown())
+        .containsExactly("review-1 false", "review-2 false", "review-3 true");
+    assertThat(page(view, "no-such-review").reviews().get(0).shown()).isTrue();
+    assertThat(page(view, null).reviews()).allMatch(review -> review.status().startsWith("Stage: "));
+    assertThat(html(view, page(view, "review-2"))).containsOnlyOnce("class=\"cd-stages\"").contains("?review=review-3");
+  }
+
+  private static Assessment withCopiesOfTheReview(Assessment whole) {
+    ReviewStatus r = whole.reviews().get(0);
+    List<ReviewStatus> reviews =
+        Stream.of("review-1", "review-2", "review-3")
+            .map(id -> new ReviewStatus(id, r.type(), r.version(), r.opened(), r.agency(), r.tests(), r.steps(), r.offers(), r.closed(), r.ended(), r.prohibited()))
+            .toList();
+    return new Assessment(whole.knownAt(), whole.about(), whole.reference(), whole.facts(), reviews, whole.itself(), List.of());
+  }
+
+  @Test
   void a_broken_hash_chain_is_reported() {
     CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
 
-    assertThat(html(view, new CaseOverviewBuilder(view).page(false, null, Map::of)))
+    assertThat(html(view, new CaseOverviewBuilder(view).page(false, null, returns(view))))
         .contains("integrity check");
     assertThat(html(view, page(view, null))).doesNotContain("integrity check");
   }

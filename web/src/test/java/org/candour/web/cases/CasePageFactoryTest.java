@@ -368,7 +368,7 @@ class CasePageFactoryTest {
             .filter(page -> page.contains("No agencies have been asked yet"))
             .toList();
     assertFalse(pages.isEmpty());
-    pages.forEach(page -> assertTrue(page.contains("/reviews/review-1/agencies\""), page));
+    pages.forEach(page -> assertTrue(page.contains("/reviews/review-1/agencies?step="), page));
   }
 
   private static List<String> tabs(CasePageFixture scenes, Caller caller) {
@@ -394,7 +394,7 @@ class CasePageFactoryTest {
     return TestPageRenderer.page(
         "cases/case.vm",
         CaseHeader.page(scenes.caller(), view.title()),
-        new CaseOverviewBuilder(view).page(true, null, Map::of));
+        CaseOverviewTest.page(view, null));
   }
 
   private static String stepsPage(CasePageFixture scenes) {

@@ -32,7 +32,7 @@ class PathsOnThePageTest {
     return TestPageRenderer.page(
         "cases/case.vm",
         CaseHeader.page(paths.caller(post), view.title()),
-        new CaseOverviewBuilder(view).page(true, null, Map::of));
+        CaseOverviewTest.page(view, null));
   }
 
   private String history(String post) {
