@@ -140,7 +140,7 @@ class AccessIT extends BrowserTest {
     assertTrue(isMentioned(v, aCase));
     page.navigate(meeting);
     int items = page.locator(".app-quorum").count();
-    page.navigate(aCase);
+    page.navigate(aCase + "/manage");
     page.locator("a:has-text('Declare a conflict of interest')").click();
     assertAccessible(page);
     screenshot(page, "conflict");
@@ -154,8 +154,8 @@ class AccessIT extends BrowserTest {
     v.assertNotFound(aCase);
 
     v.signInAs("Grace Adeyemi");
-    page.navigate(aCase);
-    page.locator("a:has-text('See who may open this case')").click();
+    page.navigate(aCase + "/manage");
+    page.locator("a:has-text('Who can see this case')").click();
     v.assertShows("Susan Bright");
     v.assertShows("People excluded by a conflict of interest");
     assertAccessible(page);

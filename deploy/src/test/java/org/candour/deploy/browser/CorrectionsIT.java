@@ -49,7 +49,7 @@ class CorrectionsIT extends BrowserTest {
     v.press("Continue");
     assertEquals("Invented words.", page.locator("[name='value-safeguarding-lead']").inputValue());
     v.press("Continue");
-    v.assertShows("This is what stands now");
+    v.assertShows("different from the current one");
     v.answer("value-safeguarding-lead", "Head of year");
     assertAccessible(page);
     screenshot(page, "correct-value");
@@ -152,6 +152,7 @@ class CorrectionsIT extends BrowserTest {
             "seriously-harmed", "yes",
             "place", "our-area");
     String aCase = v.refers("child-rapid-review", "tvp", BrowserUser.weekdaysAgo(3), facts);
+    page.navigate(aCase + "/steps");
     String aStep = page.locator(".app-tasks a[href*='/steps/']").first().getAttribute("href");
     page.navigate(aStep.replaceAll("/steps/.*", "/steps/publication/plan-day"));
     assertAccessible(page);
@@ -184,7 +185,8 @@ class CorrectionsIT extends BrowserTest {
             "seriously-harmed", "yes",
             "place", "our-area");
     String aCase = v.refers("child-rapid-review", "tvp", BrowserUser.weekdaysAgo(3), facts);
-    page.locator("a:has-text('Open another review in this case')").click();
+    page.locator("a:has-text('Manage case')").click();
+    page.locator("a:has-text('Open another review')").click();
     v.assertShows("Already opened in this case");
     assertAccessible(page);
     screenshot(page, "open-review-types");

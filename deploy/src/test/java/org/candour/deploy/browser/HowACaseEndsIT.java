@@ -42,7 +42,7 @@ class HowACaseEndsIT extends BrowserTest {
     v.signInAs("Angela Dunn");
     String goesOn = referred(v, "Child Rowan");
     String twice = referred(v, "Child Rowan or Rowen");
-    page.navigate(twice);
+    page.navigate(twice + "/manage");
     page.locator("a:has-text('opened by mistake')").click();
     v.press("Continue");
     v.assertShows("Enter why the case was opened by mistake");
@@ -56,7 +56,7 @@ class HowACaseEndsIT extends BrowserTest {
     screenshot(page, "mistake-check");
     v.press("Close the case");
     v.assertShows("This case was opened by mistake");
-    v.assertShows("is owed nothing");
+    v.assertShows("it has no tasks");
     assertAccessible(page);
     screenshot(page, "mistake-closed");
     page.locator(".app-inset--attention a:has-text('" + reference(goesOn) + "')").click();
@@ -78,10 +78,10 @@ class HowACaseEndsIT extends BrowserTest {
     v.signInAs("Grace Adeyemi");
     v.open("/cases");
     String aCase = page.locator("tbody th a").first().getAttribute("href");
-    page.navigate(aCase);
+    page.navigate(aCase + "/manage");
     assertEquals(1, page.locator("a:has-text('opened by mistake')").count());
     v.signInAs("Imran Qureshi");
-    page.navigate(aCase);
+    page.navigate(aCase + "/manage");
     assertEquals(0, page.locator("a:has-text('opened by mistake')").count());
     v.assertNotFound(aCase + "/set-aside");
   }

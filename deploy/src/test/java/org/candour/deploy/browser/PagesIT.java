@@ -58,7 +58,7 @@ class PagesIT extends BrowserTest {
     if (cases.count() > 0) {
       String first = cases.first().getAttribute("href");
       all.addAll(List.of(first, first + "/timeline", first + "/history", first + "/facts"));
-      all.addAll(List.of(first + "/access", first + "/conflict"));
+      all.addAll(List.of(first + "/manage", first + "/access", first + "/conflict"));
       all.addAll(List.of(first + "/steps", first + "/known", first + "/meetings"));
       page.navigate(first + "/steps");
       page.locator(".app-tasks a").all().forEach(a -> all.add(a.getAttribute("href")));
@@ -223,7 +223,7 @@ class PagesIT extends BrowserTest {
     unit.open("/cases");
     String aCase = page.locator("tbody th a").first().getAttribute("href");
     page.navigate(aCase + "/history");
-    page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Who has opened it")).click();
+    page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Access log")).click();
     unit.assertShows("Angela Dunn");
     unit.assertShows("Its history");
     assertAccessible(page);
@@ -237,8 +237,8 @@ class PagesIT extends BrowserTest {
             "document.documentElement.scrollWidth - document.documentElement.clientWidth"));
     screenshot(narrow, "readings-narrow");
     unit.signInAs("Marie Lennox");
-    page.navigate(aCase);
-    assertEquals(0, page.locator("a:has-text('Who has opened it')").count());
+    page.navigate(aCase + "/history");
+    assertEquals(0, page.locator("a:has-text('Access log')").count());
     assertEquals(404, page.navigate(aCase + "/readings").status());
   }
 

@@ -93,9 +93,9 @@ class BusinessManagerIT extends AbstractUserStory {
 
   private void asksTheAgencies(StoryUser grace) {
     grace.opens(aCase);
-    grace.reads("None has been asked yet");
+    grace.reads("No agencies have been asked yet");
     job("Ask the agencies");
-    grace.follows("Ask the agencies");
+    grace.follows("Request agency returns");
     grace.ticks("agencies", "mkuh");
     grace.answers("words", "Please look at the last two years.");
     grace.presses("Request returns");
@@ -219,7 +219,7 @@ class BusinessManagerIT extends AbstractUserStory {
     job("Find a case");
     grace.page().locator("#find-text").fill("hawthorn child");
     grace.presses("Search");
-    grace.reads("Case " + reference + " (CH)");
+    grace.reads(reference);
     assertFalse(grace.page().url().contains("hawthorn"), grace.page().url());
     grace.followsTo("/cases/" + reference);
     job("History");

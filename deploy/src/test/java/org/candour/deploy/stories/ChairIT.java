@@ -60,7 +60,7 @@ class ChairIT extends AbstractUserStory {
   private static void oneMemberAgreesElsewhere(StoryUser david, String aCase) {
     david.opens(aCase);
     david.follows("Settle the disagreement: with MK Together Safeguarding Partnership");
-    david.reads("Each member agrees here for their own part");
+    david.reads("Each member responds here");
     david.chooses("nfa");
     david.untracked().answersTheRest();
     david.presses("Record");

@@ -89,7 +89,7 @@ class NewColleagueIT extends AbstractUserStory {
     jo.reads("Getting started", "Your tasks");
     jo.goesTo("Cases");
     jo.followsTo(jo.page().locator("tbody th a").first().getAttribute("href"));
-    jo.reads("What you need to do");
+    jo.reads("What happened");
   }
 
   private static void anotherUserTriesTheLink(StoryUser other, String link) {

@@ -80,7 +80,7 @@ class ScrutineerIT extends AbstractUserStory {
 
   private static void agrees(StoryUser imran, String aCase) {
     imran.opens(aCase);
-    imran.reads("What you need to do");
+    imran.reads("Your next task");
     imran.followsTo("/steps/scrutineer/endorse");
     imran.chooses("agrees");
     imran.presses("Record");

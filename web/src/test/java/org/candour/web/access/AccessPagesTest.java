@@ -154,7 +154,7 @@ class AccessPagesTest {
   @Test
   void show_who_answers_for_an_agency_and_propose_its_contact() {
     String html = render(view(true, true), List.of());
-    assertTrue(html.contains("Until there is one, the case is open to Bob."), html);
+    assertTrue(html.contains("the case can be opened by Bob."), html);
     assertTrue(html.contains("action=\"/p/x/cases/T-1/access/contact\""), html);
     assertTrue(html.contains("<option value=\"p-4\" selected>Di, Officer"), html);
     assertFalse(html.contains("/access/no-longer"), "nobody was named");

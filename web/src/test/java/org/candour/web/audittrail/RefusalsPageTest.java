@@ -72,7 +72,7 @@ class RefusalsPageTest {
 
   @Test
   void says_why_where_no_rule_refused() {
-    assertTrue(page(refused(Optional.empty(), true)).contains("had changed meanwhile"));
-    assertTrue(page(refused(Optional.empty(), false)).contains("No rule of the policy"));
+    assertTrue(page(refused(Optional.empty(), true)).contains("changed while they were working"));
+    assertTrue(page(refused(Optional.empty(), false)).contains("No policy rule applied"));
   }
 }

@@ -148,7 +148,7 @@ class CasePageFactoryTest {
       assertTrue(open.contains(address), open);
       assertFalse(restricted.contains(address), "what is not shown is no link");
       assertTrue(restricted.contains("Restricted"), restricted);
-      assertTrue(restricted.contains("It is not shown to you"), restricted);
+      assertTrue(restricted.contains("You can see only what you"), restricted);
     }
   }
 
@@ -248,7 +248,7 @@ class CasePageFactoryTest {
     String page = paper(view, List.of(), null);
     assertTrue(page.contains("You cannot see this paper. Who can see it: "), page);
     assertTrue(page.contains("Ask the business unit if you need to see it."), page);
-    assertFalse(page.contains("Put together now"), page);
+    assertFalse(page.contains("Compiled just now"), page);
   }
 
   @Test

@@ -60,7 +60,7 @@ class CorrectionFormTest {
                       form(view, scenes.caller(), entry, "field", id).orElseThrow().prefilled();
                   String html = render("value", filled);
                   assertTrue(html.contains("value-" + id), html);
-                  assertTrue(html.contains("This is what stands now"), id + " in " + html);
+                  assertTrue(html.contains("different from the current one"), id + " in " + html);
                 }
               });
     }

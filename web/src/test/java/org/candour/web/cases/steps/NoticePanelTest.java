@@ -59,7 +59,7 @@ class NoticePanelTest {
         "cases/steps/step.vm", CaseHeader.subpage(view, page.heading()), page);
   }
 
-  private static final String OTHERS = "No mail from here reaches these.";
+  private static final String OTHERS = "We cannot email the following.";
 
   @Test
   void is_sent_with_one_click_and_names_recipients_to_notify_manually() {
@@ -93,7 +93,7 @@ class NoticePanelTest {
                 false,
                 Optional.empty(),
                 Optional.of(new NoticeView.Notified(new AtInstant(since), List.of(ANN)))));
-    assertTrue(told.contains("It went to Ann Field by mail"), told);
+    assertTrue(told.contains("It was sent to Ann Field by email"), told);
     assertTrue(told.indexOf(OTHERS) < told.indexOf("Ben Ford"), told);
     assertTrue(told.contains("Record it yourself"), told);
     assertFalse(told.contains("Send the notice"), told);
