@@ -261,7 +261,8 @@ public final class CasePageFixture {
     return view(caller(), journal, List.of(), assessment);
   }
 
-  private CaseView view(Caller caller, List<JournalEntry> history, List<PaperStatus> papers, Assessment assessment) {
+  private CaseView view(
+      Caller caller, List<JournalEntry> history, List<PaperStatus> papers, Assessment assessment) {
     return new CaseView(
         caller,
         "case",

@@ -1,9 +1,7 @@
 package org.candour.application.cases;
 
-import org.candour.application.returns.ReturnRequestService;
-import org.candour.application.returns.Respondents;
-import java.util.Map;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
@@ -16,6 +14,8 @@ import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
+import org.candour.application.returns.Respondents;
+import org.candour.application.returns.ReturnRequestService;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.ReadKind;
 
@@ -99,7 +99,10 @@ public record CaseService(CommandRunner runner, QueryRunner queries) {
         reference,
         (request, opened) ->
             Optional.of(
-                new Verified(currentView(request, opened), isIntact(request, opened.row().id()), ReturnRequestService.outstandingRespondents(request, opened))));
+                new Verified(
+                    currentView(request, opened),
+                    isIntact(request, opened.row().id()),
+                    ReturnRequestService.outstandingRespondents(request, opened))));
   }
 
   private static boolean isIntact(RequestContext request, String id) {

@@ -1,6 +1,5 @@
 package org.candour.application.returns;
 
-import org.candour.engine.assessment.StepStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +12,7 @@ import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
 import org.candour.domain.pathway.Owner;
+import org.candour.engine.assessment.StepStatus;
 
 /**
  * The business unit's side of agency returns: requesting them, chasing them and whom to contact.

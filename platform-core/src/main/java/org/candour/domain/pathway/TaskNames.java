@@ -35,7 +35,9 @@ final class TaskNames {
     }
     List<String> words = List.of(name.split(" ", -1));
     List<String> participles = words.stream().filter(VERBS::containsKey).toList();
-    if (participles.size() != 1 || name.contains(",") || words.stream().anyMatch(CLAUSE::contains)) {
+    if (participles.size() != 1
+        || name.contains(",")
+        || words.stream().anyMatch(CLAUSE::contains)) {
       return name;
     }
     int at = words.indexOf(participles.get(0));

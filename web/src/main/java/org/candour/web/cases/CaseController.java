@@ -1,7 +1,5 @@
 package org.candour.web.cases;
 
-import org.candour.web.returns.ReturnsTab;
-import org.candour.web.returns.ReturnsPageBuilder;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -28,6 +26,8 @@ import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
+import org.candour.web.returns.ReturnsPageBuilder;
+import org.candour.web.returns.ReturnsTab;
 import org.jspecify.annotations.Nullable;
 
 /** The pages of a case: its overview, steps, papers, facts, meetings and history. */
@@ -70,7 +70,12 @@ public class CaseController {
     return pages.show(
         "cases/case.vm",
         frame,
-        new CaseOverviewBuilder(view, head).page(verified.holds(), review, new ReturnsPageBuilder(view, verified.respondents(), Map.of(), returnsTab.sendsEmail(caller))));
+        new CaseOverviewBuilder(view, head)
+            .page(
+                verified.holds(),
+                review,
+                new ReturnsPageBuilder(
+                    view, verified.respondents(), Map.of(), returnsTab.sendsEmail(caller))));
   }
 
   /** An agency contact whose only request this is gets no menu. */

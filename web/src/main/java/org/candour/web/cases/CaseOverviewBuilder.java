@@ -1,19 +1,15 @@
 package org.candour.web.cases;
 
-import org.candour.domain.pathway.Owner;
-import org.candour.web.returns.ReturnsPageBuilder;
-import java.util.UUID;
-import org.candour.web.family.FamilyCard;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
@@ -22,6 +18,8 @@ import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.StatutoryClock;
 import org.candour.web.common.Urls;
+import org.candour.web.family.FamilyCard;
+import org.candour.web.returns.ReturnsPageBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the case overview. */
@@ -48,7 +46,9 @@ record CaseOverviewBuilder(CaseView view, CaseHeader head) {
         head,
         intact,
         view.assessment().reviews().stream().map(each -> summary(each, review)).toList(),
-        view.assessment().mistake().isPresent() || !view.reads(review.review()) ? List.of() : StageView.of(review, progress, view),
+        view.assessment().mistake().isPresent() || !view.reads(review.review())
+            ? List.of()
+            : StageView.of(review, progress, view),
         progress.outcome().map(o -> OutcomeView.of(o, review, view, head.base())).stream().toList(),
         next,
         noTaskMessage(review, tasks),
@@ -61,7 +61,7 @@ record CaseOverviewBuilder(CaseView view, CaseHeader head) {
         MeetingLine.next(view, now()),
         new CaseNotices(view, head.base()).links(),
         new CasePageFactory(view).latestEvents(LATEST_ENTRIES),
- UUID.randomUUID().toString());
+        UUID.randomUUID().toString());
   }
 
   /** Prefers a review that the reader sees in full, then one that is overdue, then a live one. */

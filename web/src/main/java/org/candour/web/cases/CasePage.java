@@ -1,9 +1,9 @@
 package org.candour.web.cases;
 
-import org.candour.web.returns.ReturnsPage;
-import org.candour.web.family.FamilyCard;
 import java.util.List;
 import org.candour.web.common.Link;
+import org.candour.web.family.FamilyCard;
+import org.candour.web.returns.ReturnsPage;
 
 /**
  * View model of the case overview. It shows one review at a time. A list of at most one element
@@ -37,7 +37,7 @@ public record CasePage(
     List<MeetingLine> meeting,
     List<Link> notices,
     List<HistoryItem> latest,
- String key) {
+    String key) {
 
   /**
    * One review of the case.

@@ -120,7 +120,7 @@ public record ClockView(
                     CaseDates.dayAndMonth(marks.get(i).day()),
                     percent(marks.get(i).offset()),
                     percent(tickEnd(marks.get(i), centres[i])),
- percent(centres[i])))
+                    percent(centres[i])))
         .toList();
   }
 

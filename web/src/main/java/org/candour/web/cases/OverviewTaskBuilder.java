@@ -1,6 +1,5 @@
 package org.candour.web.cases;
 
-import org.candour.web.returns.ReturnUrls;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.web.reports.ReportSummary;
+import org.candour.web.returns.ReturnUrls;
 
 /** Lists the open tasks of one review as its reader meets them: their own, and other people's. */
 record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
@@ -137,7 +137,9 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
             .toList();
     if (runs && !late.isEmpty()) {
       return task(
-          late.size() == 1 ? "Chase the overdue return" : "Chase " + late.size() + " overdue returns",
+          late.size() == 1
+              ? "Chase the overdue return"
+              : "Chase " + late.size() + " overdue returns",
           ReturnUrls.chase(view, review.review(), step.step().id(), late.toArray(String[]::new)),
           "Waiting for " + describe(late),
           task.deadline(),

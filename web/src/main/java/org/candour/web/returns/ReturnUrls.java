@@ -1,7 +1,7 @@
 package org.candour.web.returns;
 
-import java.util.stream.Collectors;
 import java.util.Arrays;
+import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
@@ -29,6 +29,8 @@ public final class ReturnUrls {
   /** Returns the URL of the form that takes an agency's contact and chases its return. */
   public static String chase(CaseView view, String review, String step, String... agencies) {
     return request(view, review, step)
-        + Arrays.stream(agencies).map(agency -> "&chase=" + Urls.encode(agency)).collect(Collectors.joining());
+        + Arrays.stream(agencies)
+            .map(agency -> "&chase=" + Urls.encode(agency))
+            .collect(Collectors.joining());
   }
 }

@@ -100,7 +100,12 @@ public record ReturnsPageBuilder(
     String name = view.framework().register().agencyName(agency);
     Respondents people = respondents.getOrDefault(agency, Respondents.NONE);
     if (step.byAgency().containsKey(agency)) {
-      return answered(review, step, agency, name, respondents.containsKey(agency) ? contacts(people) : List.of());
+      return answered(
+          review,
+          step,
+          agency,
+          name,
+          respondents.containsKey(agency) ? contacts(people) : List.of());
     }
     Optional<StepDeadline> due =
         step.owedBy(Optional.of(agency)).due().stream()

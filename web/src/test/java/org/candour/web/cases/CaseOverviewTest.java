@@ -1,23 +1,23 @@
 package org.candour.web.cases;
 
-import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.assessment.Assessment;
-import org.candour.web.returns.ReturnsPageBuilder;
-import org.candour.application.returns.Respondents;
-import org.candour.domain.tenancy.PersonId;
-import org.candour.application.organisations.Contact;
-import java.util.stream.Stream;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.organisations.Contact;
 import org.candour.application.request.Caller;
+import org.candour.application.returns.Respondents;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
+import org.candour.web.returns.ReturnsPageBuilder;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,10 +31,18 @@ class CaseOverviewTest {
   /** Gives the first agency a contact, whom only the business unit is told about. */
   private static ReturnsPageBuilder returns(CaseView view) {
     Contact contact =
-        new Contact(new PersonId("priya"), "Priya Nair", Optional.of("priya@example.org"), Optional.of("01632 960 412"), false);
+        new Contact(
+            new PersonId("priya"),
+            "Priya Nair",
+            Optional.of("priya@example.org"),
+            Optional.of("01632 960 412"),
+            false);
     Map<String, Respondents> respondents =
-        Map.of(view.framework().agencies().keySet().iterator().next(), new Respondents(List.of(contact), List.of(), Optional.empty()));
-    return new ReturnsPageBuilder(view, view.caller().runs() ? respondents : Map.of(), Map.of(), true);
+        Map.of(
+            view.framework().agencies().keySet().iterator().next(),
+            new Respondents(List.of(contact), List.of(), Optional.empty()));
+    return new ReturnsPageBuilder(
+        view, view.caller().runs() ? respondents : Map.of(), Map.of(), true);
   }
 
   private static String html(CaseView view, CasePage page) {
@@ -79,9 +87,10 @@ class CaseOverviewTest {
       CasePage page = page(fixture.view(), null);
 
       assertThat(page.next().get(0).name()).isEqualTo("Chase 3 overdue returns");
- assertThat(page.next().get(0).href().split("&chase=", -1)).hasSize(4);
+      assertThat(page.next().get(0).href().split("&chase=", -1)).hasSize(4);
       assertThat(page.returns().get(0).heading()).endsWith("0 of 3 received");
-      assertThat(html(fixture.view(), page)).contains("01632 960 412", ">Chase<", ">Add a contact<");
+      assertThat(html(fixture.view(), page))
+          .contains("01632 960 412", ">Chase<", ">Add a contact<");
     }
   }
 
@@ -110,17 +119,40 @@ class CaseOverviewTest {
         .extracting(review -> review.id() + " " + review.shown())
         .containsExactly("review-1 false", "review-2 false", "review-3 true");
     assertThat(page(view, "no-such-review").reviews().get(0).shown()).isTrue();
-    assertThat(page(view, null).reviews()).allMatch(review -> review.status().startsWith("Stage: "));
-    assertThat(html(view, page(view, "review-2"))).containsOnlyOnce("class=\"cd-stages\"").contains("?review=review-3");
+    assertThat(page(view, null).reviews())
+        .allMatch(review -> review.status().startsWith("Stage: "));
+    assertThat(html(view, page(view, "review-2")))
+        .containsOnlyOnce("class=\"cd-stages\"")
+        .contains("?review=review-3");
   }
 
   private static Assessment withCopiesOfTheReview(Assessment whole) {
     ReviewStatus r = whole.reviews().get(0);
     List<ReviewStatus> reviews =
         Stream.of("review-1", "review-2", "review-3")
-            .map(id -> new ReviewStatus(id, r.type(), r.version(), r.opened(), r.agency(), r.tests(), r.steps(), r.offers(), r.closed(), r.ended(), r.prohibited()))
+            .map(
+                id ->
+                    new ReviewStatus(
+                        id,
+                        r.type(),
+                        r.version(),
+                        r.opened(),
+                        r.agency(),
+                        r.tests(),
+                        r.steps(),
+                        r.offers(),
+                        r.closed(),
+                        r.ended(),
+                        r.prohibited()))
             .toList();
-    return new Assessment(whole.knownAt(), whole.about(), whole.reference(), whole.facts(), reviews, whole.itself(), List.of());
+    return new Assessment(
+        whole.knownAt(),
+        whole.about(),
+        whole.reference(),
+        whole.facts(),
+        reviews,
+        whole.itself(),
+        List.of());
   }
 
   @Test
