@@ -5,11 +5,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.domain.body.Register;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
@@ -22,9 +24,7 @@ import org.candour.engine.validation.Authority;
 public enum PrimaryRole {
   BUSINESS_UNIT,
   SCRUTINEER,
-  /**
-   * Holds a post that chairs a body, approves policy changes, or decides or endorses in a review.
-   */
+  /** Holds a post that chairs a body, approves policy, or decides, endorses or settles alone. */
   CHAIR,
   /** Holds any other post or seat, or deputises for a member. */
   MEMBER,
@@ -59,11 +59,14 @@ public enum PrimaryRole {
   }
 
   private static boolean decidesAlone(Set<String> posts, Framework framework) {
-    return framework.reviews().values().stream()
-        .flatMap(type -> type.steps().stream())
-        .filter(step -> !(step instanceof Step.Obligation))
-        .anyMatch(
-            step -> step.owner() instanceof Owner.HolderOf holder && posts.contains(holder.post()));
+    Stream<Owner> deciders =
+        framework.reviews().values().stream()
+            .flatMap(type -> type.steps().stream())
+            .filter(step -> !(step instanceof Step.Obligation))
+            .map(Step::owner);
+    return Stream.concat(
+            deciders, framework.ladders().values().stream().flatMap(EscalationPath::owners))
+        .anyMatch(owner -> owner instanceof Owner.HolderOf holder && posts.contains(holder.post()));
   }
 
   /** Returns the code used in the REST API. */

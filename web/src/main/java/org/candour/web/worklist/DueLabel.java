@@ -20,11 +20,14 @@ public record DueLabel(String text, String urgency) {
    *
    * @param dueBefore the first instant that counts as late
    * @param target whether it is only a target, which is never overdue
-   * @param lateBy how late it is, such as "2 working days", if that is known
+   * @param lateBy how late it is, such as "2 working days", if that is known; less than one unit is
+   *     left unsaid
    */
   static DueLabel of(Instant dueBefore, boolean target, Optional<String> lateBy, Instant now) {
     if (!now.isBefore(dueBefore)) {
-      String late = lateBy.map(by -> by + " ").orElse("") + (target ? "past target" : "overdue");
+      String late =
+          lateBy.filter(by -> Character.isDigit(by.charAt(0))).map(by -> by + " ").orElse("")
+              + (target ? "past target" : "overdue");
       return new DueLabel(Sentence.capitalise(late), target ? "soon" : "late");
     }
     LocalDate today = LondonTime.dayOf(now);

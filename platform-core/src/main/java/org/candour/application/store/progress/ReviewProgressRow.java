@@ -43,6 +43,9 @@ public record ReviewProgressRow(
     if (phase == Phase.COMPLETED) {
       return "Completed";
     }
-    return stage.isEmpty() ? "In progress" : stage;
+    if (!stage.isEmpty()) {
+      return stage;
+    }
+    return outcome.isEmpty() ? "In progress" : "Decided";
   }
 }
