@@ -15,13 +15,13 @@ import org.candour.engine.validation.Authority;
  * Emails about accounts that need confirmation: to the business unit while one is waiting, and to
  * the invited address once it is confirmed. They do not identify the account.
  */
-public record AccountRequestNotifier(MailEnqueuer telling) {
+public record AccountRequestNotifier(MailEnqueuer context) {
   private static final String WAITING = "account/waiting";
   private static final String CONFIRMED = "account/confirmed";
 
   /** Notifies the business unit. Requests that arrive together share one line in one email. */
   public void requested(AccountRequest request) {
-    telling.enqueue(
+    context.enqueue(
         authority().businessUnitMembers(),
         MailKind.YOURS,
         journalId(),
@@ -36,14 +36,14 @@ public record AccountRequestNotifier(MailEnqueuer telling) {
   public void confirmed(AccountRequest request) {
     OutboxRow row =
         OutboxRow.of(
-            Ids.next(telling.now()),
+            Ids.next(context.now()),
             request.account(),
             MailKind.YOURS.code(),
             journalId(),
             CONFIRMED,
             Long.toString(request.place()),
-            telling.now());
-    telling.tx().repository(OutboxRepository.class).put(telling.p(), List.of(row));
+            context.now());
+    context.tx().repository(OutboxRepository.class).put(context.p(), List.of(row));
   }
 
   static boolean handles(String about) {
@@ -73,17 +73,17 @@ public record AccountRequestNotifier(MailEnqueuer telling) {
   }
 
   private boolean hasAccountToDecide(PersonId recipient) {
-    JournalSubject partnership = JournalSubject.ofPartnership(telling.p().value());
+    JournalSubject partnership = JournalSubject.ofPartnership(context.p().value());
     Roster roster =
-        Engine.roster(telling.data().journal(partnership, journalId()).entries(), Instant.MAX);
+        Engine.roster(context.data().journal(partnership, journalId()).entries(), Instant.MAX);
     return authority().isBusinessUnit(recipient) && !roster.pendingAccounts().isEmpty();
   }
 
   private Authority authority() {
-    return Authority.at(telling.now(), telling.data().history(), telling.data().appointments());
+    return Authority.at(context.now(), context.data().history(), context.data().appointments());
   }
 
   private String journalId() {
-    return Ids.ofPartnership(telling.p());
+    return Ids.ofPartnership(context.p());
   }
 }

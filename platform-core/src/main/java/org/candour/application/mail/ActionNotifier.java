@@ -67,19 +67,19 @@ public record ActionNotifier(
   }
 
   private void enqueue(ActionStatus action, MailKind kind, long place) {
-    MailEnqueuer telling = MailEnqueuer.of(change.request());
+    MailEnqueuer context = MailEnqueuer.of(change.request());
     ActionOwners owners =
         ActionOwners.of(
             caseFile, Authority.at(after.about(), caseFile.frameworks(), caseFile.appointments()));
     List<PersonId> recipients =
-        telling.reachablePeople().stream()
+        context.reachablePeople().stream()
             .filter(person -> !person.equals(change.person()))
             .filter(
                 person -> {
                   boolean opens = Engine.checkAccess(caseFile, after, person).open();
                   return owners.isAssignedTo(person, action, opens)
                       || (opens
-                          && telling.isFor(
+                          && context.isFor(
                               person,
                               personId ->
                                   owners.isAssignedTo(
@@ -89,6 +89,6 @@ public record ActionNotifier(
                 })
             .sorted(Comparator.comparing(PersonId::value))
             .toList();
-    telling.enqueue(recipients, kind, caseId, outboxKey(action.action()), Long.toString(place));
+    context.enqueue(recipients, kind, caseId, outboxKey(action.action()), Long.toString(place));
   }
 }

@@ -20,41 +20,41 @@ import org.candour.engine.people.InvitedPerson;
  * <p>A link is generated when its email is rendered, so its secret is never stored. A retried email
  * gets a new link.
  */
-public record InvitationLinkIssuer(MailEnqueuer telling) {
+public record InvitationLinkIssuer(MailEnqueuer context) {
   private static final String ABOUT = "invitation";
 
   /** Enqueues the invitation as a separate, immediate email. */
   public void send(InvitedPerson invitedPerson) {
     OutboxRow row =
         OutboxRow.of(
-            Ids.next(telling.now()),
+            Ids.next(context.now()),
             invitedPerson.person(),
             MailKind.INVITED.code(),
-            Ids.ofPartnership(telling.p()),
+            Ids.ofPartnership(context.p()),
             ABOUT,
             Long.toString(invitedPerson.place()),
-            telling.now());
-    telling
+            context.now());
+    context
         .tx()
         .repository(OutboxRepository.class)
-        .put(telling.p(), List.of(row.unbatched(telling.now())));
+        .put(context.p(), List.of(row.unbatched(context.now())));
   }
 
   /** Generates a link to be passed on manually. */
   public IssuedInvitationLink issue(InvitedPerson invitedPerson, String name) {
     Secret secret = Secret.generate();
-    telling
+    context
         .tx()
         .repository(ProvisioningRepository.class)
         .invite(
-            telling.p(),
+            context.p(),
             new PersonLinkRow(
                 secret.hash(),
                 invitedPerson.person(),
                 invitedPerson.place(),
-                telling.now(),
+                context.now(),
                 invitedPerson.until()));
-    return new IssuedInvitationLink(telling.p(), name, secret, invitedPerson.until());
+    return new IssuedInvitationLink(context.p(), name, secret, invitedPerson.until());
   }
 
   /**
@@ -65,17 +65,17 @@ public record InvitationLinkIssuer(MailEnqueuer telling) {
     return invited(row.person())
         .filter(
             invitedPerson ->
-                invitedPerson.isPending() && telling.now().isBefore(invitedPerson.until()))
+                invitedPerson.isPending() && context.now().isBefore(invitedPerson.until()))
         .filter(invitedPerson -> Long.toString(invitedPerson.place()).equals(row.occurrence()))
         .map(invitedPerson -> issue(invitedPerson, ""));
   }
 
   private Optional<InvitedPerson> invited(PersonId person) {
     PartnershipData.Journal journal =
-        telling
+        context
             .data()
             .journal(
-                JournalSubject.ofPartnership(telling.p().value()), Ids.ofPartnership(telling.p()));
+                JournalSubject.ofPartnership(context.p().value()), Ids.ofPartnership(context.p()));
     return Engine.roster(journal.entries(), Instant.MAX).invitation(person);
   }
 }

@@ -10,6 +10,8 @@ import org.candour.application.request.CapacityFormatter;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.PersonRow;
+import org.candour.application.store.reports.LetterheadRepository;
+import org.candour.application.store.reports.LetterheadRow;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
@@ -68,8 +70,7 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
     PartnershipData data = context.data();
     String name = data.names().getOrDefault(person.value(), person.value());
     String role = CapacityFormatter.of(person, data, framework, LondonTime.dayOf(context.now()));
-    return data.telephone(person)
-        .map(number -> new MailSender(name, role, "Telephone: " + number, "ring me"))
+    return data.telephone(person).or(this::officeTelephone).map(number -> new MailSender(name, role, "Telephone: " + number, "ring me"))
         .or(() -> address(person).map(address -> new MailSender(name, role, address, "email me")))
         .orElseGet(() -> new MailSender(name, role, "", "contact me"));
   }
@@ -83,6 +84,12 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
 
   private MailSender businessUnit() {
     String name = framework.words().getOrDefault("business unit", "Business unit");
-    return new MailSender(Sentence.capitalise(name), "", "", "contact us");
+    return officeTelephone()
+        .map(number -> new MailSender(Sentence.capitalise(name), "", "Telephone: " + number, "ring us"))
+        .orElseGet(() -> new MailSender(Sentence.capitalise(name), "", "", "contact us"));
+  }
+
+  private Optional<String> officeTelephone() {
+    return context.tx().repository(LetterheadRepository.class).find(context.p()).map(LetterheadRow::telephone).filter(number -> !number.isBlank());
   }
 }

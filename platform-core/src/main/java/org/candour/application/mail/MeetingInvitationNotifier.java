@@ -21,7 +21,7 @@ import org.candour.engine.meetings.Invitees;
 import org.candour.engine.meetings.MeetingStatus;
 
 /** Emails meeting invitations, and updates when a meeting is rescheduled or cancelled. */
-public record MeetingInvitationNotifier(MailEnqueuer telling) {
+public record MeetingInvitationNotifier(MailEnqueuer context) {
 
   /**
    * Notifies everyone who is currently expected at the meeting.
@@ -29,7 +29,7 @@ public record MeetingInvitationNotifier(MailEnqueuer telling) {
    * @param journal the body's journal, including the change
    */
   public void changed(String body, String meeting, PartnershipData.Journal journal) {
-    if (!telling.reachablePeople().isEmpty()) {
+    if (!context.reachablePeople().isEmpty()) {
       meetingStatus(body, meeting, journal)
           .ifPresent(
               meetingStatus ->
@@ -43,17 +43,17 @@ public record MeetingInvitationNotifier(MailEnqueuer telling) {
 
   private Optional<MeetingStatus> meetingStatus(
       String body, String meeting, PartnershipData.Journal journal) {
-    return Engine.assess(bodyFile(body, meeting, journal), meeting, telling.now());
+    return Engine.assess(bodyFile(body, meeting, journal), meeting, context.now());
   }
 
   private BodyFile bodyFile(String body, String meeting, PartnershipData.Journal journal) {
-    return telling.data().bodyFile(body, journal, Optional.of(meeting), telling.now());
+    return context.data().bodyFile(body, journal, Optional.of(meeting), context.now());
   }
 
   /** Invites the given people, at most once for each change to the meeting. */
   public void invite(
       Collection<PersonId> people, String body, String meeting, List<JournalEntry> journal) {
-    telling.enqueue(
+    context.enqueue(
         people,
         MailKind.MEETING,
         Ids.ofBody(body),
@@ -99,21 +99,21 @@ public record MeetingInvitationNotifier(MailEnqueuer telling) {
    * over or the recipient no longer has a role.
    */
   Optional<RenderedMail.Invitation> render(OutboxRow row) {
-    LocalDate today = LondonTime.dayOf(telling.now());
-    if (telling.data().appointments().at(telling.now()).heldBy(row.person(), today).isEmpty()) {
+    LocalDate today = LondonTime.dayOf(context.now());
+    if (context.data().appointments().at(context.now()).heldBy(row.person(), today).isEmpty()) {
       return Optional.empty();
     }
     int slash = row.about().lastIndexOf('/');
     String body = row.about().substring(0, slash);
     String meeting = row.about().substring(slash + 1);
     PartnershipData.Journal journal =
-        telling.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+        context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
     int number = changes(meeting, journal.entries());
     return meetingStatus(body, meeting, journal)
         .filter(meetingStatus -> Integer.toString(number).equals(row.occurrence()))
         .filter(
             meetingStatus ->
-                telling.now().isBefore(LondonTime.endOf(meetingStatus.startsAt().day())))
+                context.now().isBefore(LondonTime.endOf(meetingStatus.startsAt().day())))
         .map(
             meetingStatus ->
                 new RenderedMail.Invitation(

@@ -10,7 +10,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.MinutesStatus;
 
 /** Renders the notification that minutes await a user's confirmation. */
-public record MinutesMailRenderer(MailEnqueuer telling) {
+public record MinutesMailRenderer(MailEnqueuer context) {
   private static final String ABOUT = "minutes/";
 
   /** Returns the key that identifies a meeting's minutes in the outbox. */
@@ -24,10 +24,10 @@ public record MinutesMailRenderer(MailEnqueuer telling) {
 
   /** Returns empty if the minutes no longer await the recipient. */
   Optional<MailItem> render(OutboxRow row) {
-    return telling
+    return context
         .tx()
         .repository(DraftMinutesRepository.class)
-        .assignedTo(telling.p(), row.person())
+        .assignedTo(context.p(), row.person())
         .stream()
         .filter(
             meetingRow -> outboxKey(meetingRow.body(), meetingRow.meeting()).equals(row.about()))
@@ -36,10 +36,10 @@ public record MinutesMailRenderer(MailEnqueuer telling) {
   }
 
   private String name(String body) {
-    return telling
+    return context
         .data()
         .history()
-        .on(LondonTime.dayOf(telling.now()))
+        .on(LondonTime.dayOf(context.now()))
         .flatMap(framework -> framework.body(body))
         .map(Body::name)
         .orElse(body);
@@ -50,7 +50,7 @@ public record MinutesMailRenderer(MailEnqueuer telling) {
     boolean returned =
         MinutesStatus.in(
                 meeting.meeting(),
-                telling.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries())
+                context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries())
             .waiting()
             .isEmpty();
     return MailItem.of(

@@ -55,11 +55,11 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
   }
 
   /** Returns a partnership's notice rows that have not yet been settled. */
-  public static List<OutboxRow> unsettled(MailEnqueuer telling) {
-    return telling
+  public static List<OutboxRow> unsettled(MailEnqueuer context) {
+    return context
         .tx()
         .repository(OutboxRepository.class)
-        .ofKind(telling.p(), MailKind.NOTICE.code(), SETTLED);
+        .ofKind(context.p(), MailKind.NOTICE.code(), SETTLED);
   }
 
   /** Returns the notices that the caller is responsible for sending, in policy order. */

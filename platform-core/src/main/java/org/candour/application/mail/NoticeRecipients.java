@@ -35,7 +35,7 @@ public record NoticeRecipients(
 
   /** Resolves the recipients from the current state of a case. */
   public static NoticeRecipients of(
-      MailEnqueuer telling,
+      MailEnqueuer context,
       String caseId,
       CaseFile caseFile,
       Assessment whole,
@@ -43,8 +43,8 @@ public record NoticeRecipients(
       Step.Obligation duty) {
     Comparator<PersonId> byId = Comparator.comparing(PersonId::value);
     Set<PersonId> told = new TreeSet<>(byId);
-    deliveredByMail(telling, caseId, sent(caseFile, whole, review, duty)).forEach(told::add);
-    Set<PersonId> reached = telling.reachablePeople();
+    deliveredByMail(context, caseId, sent(caseFile, whole, review, duty)).forEach(told::add);
+    Set<PersonId> reached = context.reachablePeople();
     Set<PersonId> to = new TreeSet<>(byId);
     Set<PersonId> without = new TreeSet<>(byId);
     List<String> others = new ArrayList<>();
@@ -62,12 +62,12 @@ public record NoticeRecipients(
    * deliveries.
    */
   private static Stream<PersonId> deliveredByMail(
-      MailEnqueuer telling, String caseId, List<KnownEntry> sent) {
+      MailEnqueuer context, String caseId, List<KnownEntry> sent) {
     Set<String> places =
         sent.stream().map(entry -> Long.toString(entry.place())).collect(Collectors.toSet());
     return places.isEmpty()
         ? Stream.empty()
-        : telling.tx().repository(OutboxRepository.class).sent(telling.p(), caseId).stream()
+        : context.tx().repository(OutboxRepository.class).sent(context.p(), caseId).stream()
             .filter(row -> row.kind().equals(MailKind.NOTICE.code()))
             .filter(row -> places.contains(row.occurrence()))
             .map(OutboxRow::person);

@@ -12,7 +12,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 
 /** Notifies users that a policy version awaits their approval, was returned or needs checking. */
-public record PolicyNotifier(MailEnqueuer telling) {
+public record PolicyNotifier(MailEnqueuer context) {
   /** The reason for the notification. */
   public enum News {
     /** The version awaits the recipient's approval. */
@@ -30,10 +30,10 @@ public record PolicyNotifier(MailEnqueuer telling) {
    * @param occurrence a deduplication key that distinguishes reuses of a version number
    */
   public void enqueue(Collection<PersonId> people, News news, int version, String occurrence) {
-    telling.enqueue(
+    context.enqueue(
         people,
         MailKind.POLICY,
-        Ids.ofPartnership(telling.p()),
+        Ids.ofPartnership(context.p()),
         news.name().toLowerCase(Locale.ROOT) + "/" + version,
         occurrence);
   }
@@ -85,17 +85,17 @@ public record PolicyNotifier(MailEnqueuer telling) {
   }
 
   private boolean awaitsApproval(int version) {
-    return hasDraftIn(State.SENT) && telling.data().history().newest() + 1 == version;
+    return hasDraftIn(State.SENT) && context.data().history().newest() + 1 == version;
   }
 
   private boolean hasDraftIn(State state) {
-    return telling.tx().repository(DraftRepository.class).all(telling.p()).stream()
+    return context.tx().repository(DraftRepository.class).all(context.p()).stream()
         .anyMatch(draftRow -> draftRow.state() == state);
   }
 
   private Optional<Framework> futureVersion(int version) {
-    LocalDate today = LondonTime.dayOf(telling.now());
-    return telling.data().history().versions().stream()
+    LocalDate today = LondonTime.dayOf(context.now());
+    return context.data().history().versions().stream()
         .filter(
             framework -> framework.version() == version && framework.inForceFrom().isAfter(today))
         .findFirst();

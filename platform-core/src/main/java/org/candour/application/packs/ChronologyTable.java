@@ -24,7 +24,7 @@ record ChronologyTable(List<String> heads, List<Line> lines) {
   /** A period without entries longer than this many days is flagged. */
   static final int GAP_DAYS = 28;
 
-  private static final String MARKS = "To look at";
+  private static final String MARKS = "Points to check";
 
   ChronologyTable {
     heads = List.copyOf(heads);
@@ -60,7 +60,7 @@ record ChronologyTable(List<String> heads, List<Line> lines) {
     return before
         .flatMap(last -> day.map(now -> ChronoUnit.DAYS.between(last, now) - 1))
         .filter(days -> days > GAP_DAYS)
-        .map(days -> "Gap: nobody tells anything of the " + days + " days before.");
+        .map(days -> "Gap: no agency recorded anything in the previous " + days + " days.");
   }
 
   private static Optional<String> others(Line line, Map<LocalDate, Set<String>> agenciesByDay) {
@@ -70,7 +70,7 @@ record ChronologyTable(List<String> heads, List<Line> lines) {
             .toList();
     return others.isEmpty()
         ? Optional.empty()
-        : Optional.of("Compare with " + Sentence.and(others) + ", of the same day.");
+        : Optional.of("Compare with " + Sentence.and(others) + " on the same day.");
   }
 
   private static List<String> with(List<String> cells, String last) {

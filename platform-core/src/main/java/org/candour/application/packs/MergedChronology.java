@@ -31,7 +31,7 @@ import org.candour.engine.validation.KnownEntry;
  * and the policy's papers that merge entries.
  */
 record MergedChronology(PackReviewSnapshot of) {
-  private static final String NAME = "What happened, by day";
+  private static final String NAME = "Merged chronology";
   private static final String AGENCY = "Agency";
 
   /** One entry in an agency's chronology. */
@@ -149,7 +149,7 @@ record MergedChronology(PackReviewSnapshot of) {
     return of.part(
         "paper/" + of.review().review() + "/" + id + "/" + of.lastChange(from),
         name,
-        "As all agencies tell it, the earliest first",
+        "From all agencies, earliest first",
         of.omitted(from),
         passages);
   }

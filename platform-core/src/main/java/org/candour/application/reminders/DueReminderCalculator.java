@@ -18,7 +18,7 @@ import org.candour.domain.time.LondonTime;
  * Determines which reminder is due today. Uses the policy in force or, for a step with its own
  * reminder schedule, the version that its review uses.
  */
-record DueReminderCalculator(MailEnqueuer telling) {
+record DueReminderCalculator(MailEnqueuer context) {
   /**
    * Reminders missed by more days than this are not sent. The item still appears on its owner's
    * work list.
@@ -26,11 +26,11 @@ record DueReminderCalculator(MailEnqueuer telling) {
   private static final int MAX_DAYS_LATE = 7;
 
   private LocalDate today() {
-    return LondonTime.dayOf(telling.now());
+    return LondonTime.dayOf(context.now());
   }
 
   ReminderSchedule defaultSchedule() {
-    return telling
+    return context
         .data()
         .history()
         .on(today())
@@ -42,7 +42,7 @@ record DueReminderCalculator(MailEnqueuer telling) {
    * Returns the schedules specific to the matching steps, across every version that a case may use.
    */
   private Stream<ReminderSchedule> stepSchedules(Predicate<String> steps) {
-    return telling.data().history().versions().stream()
+    return context.data().history().versions().stream()
         .flatMap(version -> version.pathways().stream())
         .flatMap(type -> type.mails().entrySet().stream())
         .filter(entry -> steps.test(entry.getKey()))
@@ -63,7 +63,7 @@ record DueReminderCalculator(MailEnqueuer telling) {
 
   /** Returns the first day that is too far ahead for any reminder. */
   LocalDate windowEnd() {
-    return telling.data().calendar().after(today(), most(ReminderSchedule::longestBefore) + 1);
+    return context.data().calendar().after(today(), most(ReminderSchedule::longestBefore) + 1);
   }
 
   /** Returns the earliest deadline that can still get a reminder. */
@@ -72,7 +72,7 @@ record DueReminderCalculator(MailEnqueuer telling) {
     for (int left = most(ReminderSchedule::longestAfter); left > 0; left--) {
       do {
         day = day.minusDays(1);
-      } while (!telling.data().calendar().isWorkingDay(day));
+      } while (!context.data().calendar().isWorkingDay(day));
     }
     return day.minusDays(MAX_DAYS_LATE);
   }
@@ -83,7 +83,7 @@ record DueReminderCalculator(MailEnqueuer telling) {
    */
   Optional<Reminder> dueReminder(DueItem item) {
     LocalDate last = LondonTime.lastDay(item.row().dueAt());
-    return last.equals(today()) && !item.row().dueAt().isAfter(telling.now())
+    return last.equals(today()) && !item.row().dueAt().isAfter(context.now())
         ? Optional.empty()
         : dueReminder(of(item), last);
   }
@@ -96,9 +96,9 @@ record DueReminderCalculator(MailEnqueuer telling) {
     String step = item.row().step();
     return stepSchedules(step::equals).findAny().isEmpty()
         ? defaultSchedule()
-        : telling
+        : context
             .data()
-            .caseFile(item.subject(), telling.now())
+            .caseFile(item.subject(), context.now())
             .assessment()
             .review(item.row().review().orElse(ReviewType.OF_CASE))
             .flatMap(review -> review.type().mails(step).reminders())
@@ -106,18 +106,18 @@ record DueReminderCalculator(MailEnqueuer telling) {
   }
 
   /** Returns the reminder due today for a deadline with the given last day. */
-  Optional<Reminder> dueReminder(ReminderSchedule ladder, LocalDate last) {
+  Optional<Reminder> dueReminder(ReminderSchedule schedule, LocalDate last) {
     return last.isBefore(today())
-        ? ladder
+        ? schedule
             .after(workingDaysBetween(last, today()))
             .filter(
                 reminder ->
-                    !telling
+                    !context
                         .data()
                         .calendar()
                         .after(last, reminder.days())
                         .isBefore(today().minusDays(MAX_DAYS_LATE)))
-        : ladder.before(workingDaysBetween(today(), last));
+        : schedule.before(workingDaysBetween(today(), last));
   }
 
   /** Counts the working days after {@code from}, up to and including {@code to}. */
@@ -125,7 +125,7 @@ record DueReminderCalculator(MailEnqueuer telling) {
     return (int)
         from.plusDays(1)
             .datesUntil(to.plusDays(1))
-            .filter(telling.data().calendar()::isWorkingDay)
+            .filter(context.data().calendar()::isWorkingDay)
             .count();
   }
 }

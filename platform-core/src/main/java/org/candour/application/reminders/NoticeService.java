@@ -78,8 +78,8 @@ public record NoticeService(QueryRunner queries) {
         partnership, tx, new PartnershipData(partnership, tx, queries.policies(), now), now);
   }
 
-  private static Map<String, List<OutboxRow>> groupByDispatch(MailEnqueuer telling) {
-    return NoticeQueries.unsettled(telling).stream()
+  private static Map<String, List<OutboxRow>> groupByDispatch(MailEnqueuer context) {
+    return NoticeQueries.unsettled(context).stream()
         .collect(
             Collectors.groupingBy(NoticeService::dispatchKey, TreeMap::new, Collectors.toList()));
   }
@@ -103,21 +103,21 @@ public record NoticeService(QueryRunner queries) {
         .store()
         .inTransactionWithRetry(
             tx -> {
-              MailEnqueuer telling = mailEnqueuer(partnership, tx);
+              MailEnqueuer context = mailEnqueuer(partnership, tx);
               List<OutboxRow> rows =
-                  groupByDispatch(telling).getOrDefault(dispatchKey(outboxRow), List.of());
-              if (!rows.isEmpty() && allFinished(rows) && !telling.data().closed()) {
+                  groupByDispatch(context).getOrDefault(dispatchKey(outboxRow), List.of());
+              if (!rows.isEmpty() && allFinished(rows) && !context.data().closed()) {
                 sender
-                    .filter(caller -> noRecipientsRemain(telling, outboxRow))
-                    .ifPresent(caller -> recordGiven(telling, caller, rows));
-                markSettled(telling, rows);
+                    .filter(caller -> noRecipientsRemain(context, outboxRow))
+                    .ifPresent(caller -> recordGiven(context, caller, rows));
+                markSettled(context, rows);
               }
               return rows;
             });
   }
 
-  private static boolean noRecipientsRemain(MailEnqueuer telling, OutboxRow outboxRow) {
-    PartnershipData.Loaded loaded = telling.data().caseFile(outboxRow.subject(), telling.now());
+  private static boolean noRecipientsRemain(MailEnqueuer context, OutboxRow outboxRow) {
+    PartnershipData.Loaded loaded = context.data().caseFile(outboxRow.subject(), context.now());
     ReviewStepKey of = NoticeQueries.step(outboxRow);
     return loaded
         .assessment()
@@ -131,7 +131,7 @@ public record NoticeService(QueryRunner queries) {
                     .map(
                         duty ->
                             NoticeRecipients.of(
-                                telling,
+                                context,
                                 outboxRow.subject(),
                                 loaded.caseFile(),
                                 loaded.assessment(),
@@ -146,10 +146,10 @@ public record NoticeService(QueryRunner queries) {
         .store()
         .inTransactionWithRetry(
             tx -> {
-              MailEnqueuer telling = mailEnqueuer(partnership, tx);
-              return telling
+              MailEnqueuer context = mailEnqueuer(partnership, tx);
+              return context
                   .data()
-                  .caseFile(outboxRow.subject(), telling.now())
+                  .caseFile(outboxRow.subject(), context.now())
                   .journal()
                   .entries()
                   .stream()
@@ -165,12 +165,12 @@ public record NoticeService(QueryRunner queries) {
   /**
    * Records the step as done, unless it has since been recorded manually or is no longer required.
    */
-  private static void recordGiven(MailEnqueuer telling, Caller caller, List<OutboxRow> rows) {
+  private static void recordGiven(MailEnqueuer context, Caller caller, List<OutboxRow> rows) {
     OutboxRow outboxRow = rows.get(0);
     ReviewStepKey step = NoticeQueries.step(outboxRow);
     RequestContext request =
-        new RequestContext(caller, telling.data(), telling.tx(), telling.now());
-    Optional<CaseRow> row = telling.tx().cases().byId(telling.p(), outboxRow.subject());
+        new RequestContext(caller, context.data(), context.tx(), context.now());
+    Optional<CaseRow> row = context.tx().cases().byId(context.p(), outboxRow.subject());
     rows.stream()
         .filter(otherOutboxRow -> otherOutboxRow.state() == State.SENT)
         .flatMap(otherOutboxRow -> otherOutboxRow.endedAt().stream())
@@ -180,7 +180,7 @@ public record NoticeService(QueryRunner queries) {
                 new CaseCommandHandler(new CommandContext(request, reportedAt(last)))
                     .appendIfAccepted(
                         row.orElseThrow(),
-                        telling.data().caseFile(outboxRow.subject(), telling.now()).journal(),
+                        context.data().caseFile(outboxRow.subject(), context.now()).journal(),
                         List.of(
                             StepDone.byMail(
                                 step.review(),
@@ -197,17 +197,17 @@ public record NoticeService(QueryRunner queries) {
         Optional.empty());
   }
 
-  private static void markSettled(MailEnqueuer telling, List<OutboxRow> rows) {
+  private static void markSettled(MailEnqueuer context, List<OutboxRow> rows) {
     for (OutboxRow row : rows) {
-      telling
+      context
           .tx()
           .repository(OutboxRepository.class)
           .end(
-              telling.p(),
+              context.p(),
               List.of(row.id()),
               row.state(),
               NoticeQueries.SETTLED,
-              row.endedAt().orElse(telling.now()));
+              row.endedAt().orElse(context.now()));
     }
   }
 }

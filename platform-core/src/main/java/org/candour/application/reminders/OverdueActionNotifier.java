@@ -28,21 +28,21 @@ import org.candour.engine.validation.Authority;
  * whom the plan is passed on are notified once, and any additional reminder recipients at each
  * reminder.
  */
-record OverdueActionNotifier(MailEnqueuer telling, DueReminderCalculator ladders) {
+record OverdueActionNotifier(MailEnqueuer context, DueReminderCalculator schedules) {
 
   void notifyRecipients(RequestContext request) {
     for (ActionItem item :
         new ActionAccessPolicy(request)
-            .list(ActionFilter.open().before(LondonTime.dayOf(telling.now())))) {
-      ladders
-          .dueReminder(ladders.defaultSchedule(), item.row().by())
+            .list(ActionFilter.open().before(LondonTime.dayOf(context.now())))) {
+      schedules
+          .dueReminder(schedules.defaultSchedule(), item.row().by())
           .filter(Reminder::overdue)
           .ifPresent(reminder -> notifyRecipients(item, reminder));
     }
   }
 
   private void notifyRecipients(ActionItem item, Reminder reminder) {
-    PartnershipData.Loaded loaded = telling.data().caseFile(item.row().caseId(), telling.now());
+    PartnershipData.Loaded loaded = context.data().caseFile(item.row().caseId(), context.now());
     loaded
         .assessment()
         .plan()
@@ -62,7 +62,7 @@ record OverdueActionNotifier(MailEnqueuer telling, DueReminderCalculator ladders
       ReviewStatus review,
       ActionStatus action) {
     Authority authority =
-        Authority.at(telling.now(), telling.data().history(), telling.data().appointments());
+        Authority.at(context.now(), context.data().history(), context.data().appointments());
     ActionOwners owners = ActionOwners.of(loaded.caseFile(), authority);
     String day = item.row().by().toString();
     Set<PersonId> passedOn =
@@ -88,7 +88,7 @@ record OverdueActionNotifier(MailEnqueuer telling, DueReminderCalculator ladders
   }
 
   private void notifyRecipients(Set<PersonId> people, ActionItem item, String occurrence) {
-    telling.enqueue(
+    context.enqueue(
         people.stream().sorted(Comparator.comparing(PersonId::value)).toList(),
         MailKind.UNDONE,
         item.row().caseId(),

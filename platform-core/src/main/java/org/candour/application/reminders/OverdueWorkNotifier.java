@@ -13,17 +13,17 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.validation.Authority;
 
 /** Notifies the additional recipients named by the policy that another party's work is overdue. */
-record OverdueWorkNotifier(MailEnqueuer telling, DueReminderCalculator ladders) {
+record OverdueWorkNotifier(MailEnqueuer context, DueReminderCalculator schedules) {
   private static final String AGENCY = "agency:";
 
   void notifyRecipients(DueItem item) {
-    ladders
+    schedules
         .dueReminder(item)
         .filter(turn -> turn.overdue() && !turn.tells().isEmpty())
         .ifPresent(
             turn -> {
               PartnershipData.Loaded loaded =
-                  telling.data().caseFile(item.subject(), telling.now());
+                  context.data().caseFile(item.subject(), context.now());
               loaded
                   .assessment()
                   .review(item.row().review().orElse(ReviewType.OF_CASE))
@@ -33,7 +33,7 @@ record OverdueWorkNotifier(MailEnqueuer telling, DueReminderCalculator ladders) 
 
   private void notifyRecipients(
       DueItem item, Reminder turn, PartnershipData.Loaded loaded, ReviewStatus review) {
-    telling.enqueue(
+    context.enqueue(
         turn.tells().stream()
             .flatMap(
                 who ->
@@ -51,7 +51,7 @@ record OverdueWorkNotifier(MailEnqueuer telling, DueReminderCalculator ladders) 
 
   private boolean representsOwningAgency(PersonId person, String owes) {
     return owes.startsWith(AGENCY)
-        && Authority.at(telling.now(), telling.data().history(), telling.data().appointments())
+        && Authority.at(context.now(), context.data().history(), context.data().appointments())
             .represents(person, owes.substring(AGENCY.length()));
   }
 }

@@ -71,18 +71,18 @@ public record ReminderService(QueryRunner queries) {
         .store()
         .inTransactionWithRetry(
             tx -> {
-              MailEnqueuer telling = mailEnqueuer(partnership, tx);
-              LocalDate today = LondonTime.dayOf(telling.now());
+              MailEnqueuer context = mailEnqueuer(partnership, tx);
+              LocalDate today = LondonTime.dayOf(context.now());
               boolean hours =
-                  telling.data().calendar().isWorkingDay(today)
-                      && !LocalTime.ofInstant(telling.now(), LondonTime.LONDON)
+                  context.data().calendar().isWorkingDay(today)
+                      && !LocalTime.ofInstant(context.now(), LondonTime.LONDON)
                           .isBefore(EARLIEST_TIME);
-              return hours && !telling.data().closed() && !telling.reachablePeople().isEmpty()
+              return hours && !context.data().closed() && !context.reachablePeople().isEmpty()
                   ? Stream.of(
-                          telling.reachablePeople().stream(),
-                          telling.reachablePeople().stream()
-                              .flatMap(by -> telling.data().coveredBy(by, today).stream()),
-                          authority(telling).businessUnitMembers().stream())
+                          context.reachablePeople().stream(),
+                          context.reachablePeople().stream()
+                              .flatMap(by -> context.data().coveredBy(by, today).stream()),
+                          authority(context).businessUnitMembers().stream())
                       .flatMap(persons -> persons)
                       .distinct()
                       .sorted(Comparator.comparing(PersonId::value))
@@ -91,8 +91,8 @@ public record ReminderService(QueryRunner queries) {
             });
   }
 
-  private static Authority authority(MailEnqueuer telling) {
-    return Authority.at(telling.now(), telling.data().history(), telling.data().appointments());
+  private static Authority authority(MailEnqueuer context) {
+    return Authority.at(context.now(), context.data().history(), context.data().appointments());
   }
 
   private MailEnqueuer mailEnqueuer(PartnershipId partnership, Store.Tx tx) {
@@ -108,32 +108,32 @@ public record ReminderService(QueryRunner queries) {
           .store()
           .inTransactionWithRetry(
               tx -> {
-                MailEnqueuer telling = mailEnqueuer(who.partnership(), tx);
+                MailEnqueuer context = mailEnqueuer(who.partnership(), tx);
                 remind(
-                    telling, new RequestContext(caller.get(), telling.data(), tx, telling.now()));
+                    context, new RequestContext(caller.get(), context.data(), tx, context.now()));
                 return who;
               });
     }
   }
 
-  private static void remind(MailEnqueuer telling, RequestContext request) {
+  private static void remind(MailEnqueuer context, RequestContext request) {
     Set<String> recentlyNotified =
-        telling
+        context
             .tx()
             .repository(OutboxRepository.class)
-            .since(telling.p(), telling.now().minus(QUIET_PERIOD))
+            .since(context.p(), context.now().minus(QUIET_PERIOD))
             .stream()
             .filter(row -> row.person().equals(request.person()))
             .map(row -> row.subject() + "/" + row.about())
             .collect(Collectors.toSet());
-    DueReminderCalculator ladders = new DueReminderCalculator(telling);
+    DueReminderCalculator schedules = new DueReminderCalculator(context);
     WorkListQueries lists = new WorkListQueries(request);
     Set<String> ownerCodes = lists.callerOwnerCodes();
     ownerCodes.remove(JournalWriter.UNIT);
-    Instant from = LondonTime.startOf(ladders.windowStart()).plusNanos(1000);
-    Instant before = LondonTime.startOf(ladders.windowEnd()).plusNanos(1000);
+    Instant from = LondonTime.startOf(schedules.windowStart()).plusNanos(1000);
+    Instant before = LondonTime.startOf(schedules.windowEnd()).plusNanos(1000);
     for (DueItem item : due(request, lists, Optional.of(ownerCodes), from, before, PAGES)) {
-      ladders
+      schedules
           .dueReminder(item)
           .filter(
               turn ->
@@ -141,24 +141,24 @@ public record ReminderService(QueryRunner queries) {
                       || !recentlyNotified.contains(item.subject() + "/" + about(item.row())))
           .ifPresent(
               turn ->
-                  telling.enqueue(
-                      recipients(telling, request, item.subject()),
+                  context.enqueue(
+                      recipients(context, request, item.subject()),
                       kind(turn),
                       item.subject(),
                       about(item.row()),
                       occurrence(item.row().occurrence(), turn)));
     }
-    if (request.caller().runs() && ladders.notifiesOthers()) {
-      Instant morning = LondonTime.startOf(LondonTime.dayOf(telling.now())).plusNanos(1000);
+    if (request.caller().runs() && schedules.notifiesOthers()) {
+      Instant morning = LondonTime.startOf(LondonTime.dayOf(context.now())).plusNanos(1000);
       due(request, lists, Optional.empty(), from, morning, PAGES_OF_ALL).stream()
           .filter(item -> !item.row().owes().equals(JournalWriter.UNIT))
-          .forEach(item -> new OverdueWorkNotifier(telling, ladders).notifyRecipients(item));
+          .forEach(item -> new OverdueWorkNotifier(context, schedules).notifyRecipients(item));
     }
     if (request.caller().runs()) {
-      new OverdueActionNotifier(telling, ladders).notifyRecipients(request);
+      new OverdueActionNotifier(context, schedules).notifyRecipients(request);
     }
-    remindOfActions(telling, request, recentlyNotified, ladders);
-    remindOfTasks(telling, request, ladders);
+    remindOfActions(context, request, recentlyNotified, schedules);
+    remindOfTasks(context, request, schedules);
   }
 
   private static MailKind kind(Reminder turn) {
@@ -178,17 +178,17 @@ public record ReminderService(QueryRunner queries) {
    * advance reminder.
    */
   private static void remindOfTasks(
-      MailEnqueuer telling, RequestContext request, DueReminderCalculator ladders) {
+      MailEnqueuer context, RequestContext request, DueReminderCalculator schedules) {
     for (PrivateTask task : NoteService.tasks(request)) {
       LocalDate by = task.note().by().orElseThrow();
-      ladders
-          .dueReminder(ladders.defaultSchedule(), by)
+      schedules
+          .dueReminder(schedules.defaultSchedule(), by)
           .filter(
               turn ->
-                  turn.overdue() || task.note().at().isBefore(telling.now().minus(QUIET_PERIOD)))
+                  turn.overdue() || task.note().at().isBefore(context.now().minus(QUIET_PERIOD)))
           .ifPresent(
               turn ->
-                  telling.enqueue(
+                  context.enqueue(
                       List.of(request.person()),
                       kind(turn),
                       task.caseId(),
@@ -199,21 +199,21 @@ public record ReminderService(QueryRunner queries) {
 
   /** Sends reminders for the user's post-review actions. */
   private static void remindOfActions(
-      MailEnqueuer telling,
+      MailEnqueuer context,
       RequestContext request,
       Set<String> lately,
-      DueReminderCalculator ladders) {
+      DueReminderCalculator schedules) {
     for (ActionItem item :
         new ActionAccessPolicy(request)
-            .list(ActionFilter.open().before(ladders.windowEnd()).assignedToCaller())) {
+            .list(ActionFilter.open().before(schedules.windowEnd()).assignedToCaller())) {
       String about = ActionNotifier.outboxKey(item.row().action());
-      ladders
-          .dueReminder(ladders.defaultSchedule(), item.row().by())
+      schedules
+          .dueReminder(schedules.defaultSchedule(), item.row().by())
           .filter(turn -> turn.overdue() || !lately.contains(item.row().caseId() + "/" + about))
           .ifPresent(
               turn ->
-                  telling.enqueue(
-                      recipients(telling, request, item.row().caseId()),
+                  context.enqueue(
+                      recipients(context, request, item.row().caseId()),
                       kind(turn),
                       item.row().caseId(),
                       about,
@@ -225,20 +225,20 @@ public record ReminderService(QueryRunner queries) {
    * Returns the user and, if they also have access to the case, the person covering for them today.
    */
   private static List<PersonId> recipients(
-      MailEnqueuer telling, RequestContext request, String caseId) {
+      MailEnqueuer context, RequestContext request, String caseId) {
     return Stream.concat(
             Stream.of(request.person()),
-            telling
+            context
                 .data()
-                .cover(request.person(), LondonTime.dayOf(telling.now()))
+                .cover(request.person(), LondonTime.dayOf(context.now()))
                 .map(CoverPeriod::by)
-                .filter(by -> hasAccess(telling, caseId, by))
+                .filter(by -> hasAccess(context, caseId, by))
                 .stream())
         .toList();
   }
 
-  private static boolean hasAccess(MailEnqueuer telling, String caseId, PersonId person) {
-    PartnershipData.Loaded loaded = telling.data().caseFile(caseId, telling.now());
+  private static boolean hasAccess(MailEnqueuer context, String caseId, PersonId person) {
+    PartnershipData.Loaded loaded = context.data().caseFile(caseId, context.now());
     return Engine.checkAccess(loaded.caseFile(), loaded.assessment(), person).open();
   }
 

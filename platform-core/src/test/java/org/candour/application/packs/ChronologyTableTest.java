@@ -21,14 +21,14 @@ class ChronologyTableTest {
   private static List<String> flags(ChronologyTable.Line... lines) {
     Passage.Table table =
         (Passage.Table) new ChronologyTable(List.of("Agency"), List.of(lines)).table("By day");
-    assertEquals(List.of("Agency", "To look at"), table.heads());
+    assertEquals(List.of("Agency", "Points to check"), table.heads());
     return table.rows().stream().map(row -> row.get(1)).toList();
   }
 
   @Test
   void flags_a_long_gap_with_no_entries() {
     assertEquals(
-        List.of("", "", "Gap: nobody tells anything of the 29 days before."),
+        List.of("", "", "Gap: no agency recorded anything in the previous 29 days."),
         flags(
             line("2026-01-01", "Police"),
             line("2026-01-30", "Police"), // a gap of 28 days
@@ -39,7 +39,7 @@ class ChronologyTableTest {
   void flags_days_with_entries_from_several_agencies() {
     assertEquals(
         List.of(
-            "Compare with School, of the same day.", "Compare with Police, of the same day.", ""),
+            "Compare with School on the same day.", "Compare with Police on the same day.", ""),
         flags(line("2026-01-01", "Police"), line("2026-01-01", "School"), line("", "School")));
   }
 }

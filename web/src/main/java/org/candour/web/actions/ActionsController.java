@@ -28,6 +28,7 @@ import org.candour.web.common.Page;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.form.FormData;
+import org.candour.web.mail.EmailAvailability;
 import org.jspecify.annotations.Nullable;
 
 /** Lists actions across all cases, and as a printable report for a board. */
@@ -38,6 +39,7 @@ public class ActionsController {
   @Inject Casework casework;
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
+  @Inject EmailAvailability email;
 
   @PathParam("partnership")
   String partnership = "";
@@ -97,7 +99,7 @@ public class ActionsController {
                         terms(formData, reference)));
     return PageResponses.redirectTo(
         ActionsPage.base(caller) + "?which=" + ActionSearchCriteria.ProgressFilter.OVERDUE.code(),
-        FlashMessage.REMINDED);
+        email.isEnabled(caller) ? FlashMessage.REMINDED : FlashMessage.NOT_REMINDED);
   }
 
   /**

@@ -20,6 +20,7 @@ import org.candour.engine.progress.StatutoryClock;
 import org.candour.web.common.Urls;
 import org.candour.web.family.FamilyCard;
 import org.candour.web.returns.ReturnsPageBuilder;
+import org.candour.web.meetings.CaseMeetingsPage;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the case overview. */
@@ -59,6 +60,7 @@ record CaseOverviewBuilder(CaseView view, CaseHeader head) {
         Math.max(0, tasks.size() - MAX_TASKS),
         FamilyCard.of(view),
         MeetingLine.next(view, now()),
+CaseMeetingsPage.outstanding(view),
         new CaseNotices(view, head.base()).links(),
         new CasePageFactory(view).latestEvents(LATEST_ENTRIES),
         UUID.randomUUID().toString());
@@ -109,7 +111,7 @@ record CaseOverviewBuilder(CaseView view, CaseHeader head) {
 
   private String noTaskMessage(ReviewStatus review, List<OverviewTask> others) {
     if (!others.isEmpty()) {
-      return "You have no tasks in this review at the moment. We will email you when you do.";
+      return "You have no tasks in this review at the moment.";
     }
     return view.reads(review.review()) && review.steps().stream().allMatch(StepStatus::isDone)
         ? "This review has no outstanding tasks."

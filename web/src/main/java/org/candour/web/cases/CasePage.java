@@ -4,6 +4,7 @@ import java.util.List;
 import org.candour.web.common.Link;
 import org.candour.web.family.FamilyCard;
 import org.candour.web.returns.ReturnsPage;
+import org.candour.web.meetings.CaseMeetingsPage;
 
 /**
  * View model of the case overview. It shows one review at a time. A list of at most one element
@@ -35,6 +36,7 @@ public record CasePage(
     int moreTasks,
     FamilyCard family,
     List<MeetingLine> meeting,
+    List<CaseMeetingsPage.Booking> bookings,
     List<Link> notices,
     List<HistoryItem> latest,
     String key) {

@@ -33,18 +33,25 @@ public record CaseMeetingsPage(CaseHeader head, List<Booking> bookings, List<Mee
   static CaseMeetingsPage of(CaseView view, Function<CaseView.MeetingLink, PackStatus> packs) {
     return new CaseMeetingsPage(
         CaseHeader.of(view, "/meetings"),
-        view.assessment().reviews().stream()
-            .flatMap(
-                review ->
-                    review.steps().stream().flatMap(step -> booking(view, review, step).stream()))
-            .toList(),
-        view.meetings().stream()
+bookings(view),
+view.meetings().stream()
             .sorted(
                 Comparator.comparing((CaseView.MeetingLink link) -> link.startsAt().start())
                     .reversed())
             .map(link -> meeting(view, link, packs.apply(link)))
             .distinct()
             .toList());
+  }
+
+  /** Returns the bookings to offer on the overview: those with a deadline and no meeting yet. */
+  public static List<Booking> outstanding(CaseView view) {
+    return bookings(view).stream().filter(booking -> !booking.booked() && !booking.due().isEmpty()).toList();
+  }
+
+  private static List<Booking> bookings(CaseView view) {
+    return view.assessment().reviews().stream()
+        .flatMap(review -> review.steps().stream().flatMap(step -> booking(view, review, step).stream()))
+        .toList();
   }
 
   private static Optional<Booking> booking(CaseView view, ReviewStatus review, StepStatus step) {

@@ -340,7 +340,7 @@ public class MeetingController {
   }
 
   private String emailWarning(MeetingView view) {
-    if (!view.keeps() || view.caller().scrutinises()) {
+    if (!view.caller().runs()) {
       return "";
     }
     if (!email.isEnabled(view.caller())) {
