@@ -85,7 +85,7 @@ class CanaryCoverageTest {
           Map.entry(Canary.RETURN_CORRECTION, "Correct Corrected"),
           Map.entry(Canary.DRAFT_RETURN, "SaveReturn"),
           Map.entry(Canary.MANAGER_COMMENT, "HandBackReturn"),
-          Map.entry(Canary.STEP_ANSWER, "DoStep"),
+          Map.entry(Canary.STEP_ANSWER, "DoStep SendPack"),
           Map.entry(Canary.OVERRIDE_REASON, "SittingPlanned"),
           Map.entry(Canary.DECISION_REASONS, "DecideItem DecisionMade"),
           Map.entry(Canary.COMMENT_ON_DECISION_RECORD, "AnswerRecord RecordAnswered"),

@@ -85,7 +85,8 @@ class NoticeDeliveryTest {
             "education",
             "district-councils",
             "probation",
-            "youth-justice")
+            "youth-justice",
+            "general-practice")
         .map(agency -> holder("of-" + agency, agency, "practice-review-contact"))
         .toList();
   }
@@ -212,7 +213,7 @@ class NoticeDeliveryTest {
     }
   }
 
-  /** A mail server that rejects one of the ten recipients and stalls once on another. */
+  /** A mail server that rejects one recipient and stalls once on another. */
   private static final class UnreliableHandler implements MessageHandler {
     private final List<String> taken;
     private final AtomicBoolean hangs;
@@ -260,7 +261,7 @@ class NoticeDeliveryTest {
   }
 
   @Test
-  void reaches_nine_of_ten_each_once_and_is_given_when_the_tenth_address_is_right()
+  void reaches_all_but_one_once_each_and_is_given_when_the_last_address_is_right()
       throws Exception {
     List<String> taken = new CopyOnWriteArrayList<>();
     AtomicBoolean hangs = new AtomicBoolean(true);
@@ -279,8 +280,8 @@ class NoticeDeliveryTest {
       assertFalse(hangs.get());
       Instant later = NOW.plus(Duration.ofMinutes(10));
       runJob(own, port, later);
-      assertEquals(9, taken.size(), taken::toString);
-      assertEquals(9, taken.stream().distinct().count());
+      assertEquals(10, taken.size(), taken::toString);
+      assertEquals(10, taken.stream().distinct().count());
       MailView left = own.at(later).mail().view(HANNAH).orElseThrow();
       assertEquals(1, left.notSent().size());
       assertEquals(MailFailure.REFUSED, left.notSent().get(0).why());
@@ -296,7 +297,7 @@ class NoticeDeliveryTest {
       done(own.at(later).mail().execute(HANNAH, again, CommandOptions.now()));
       runJob(own, port, later.plusSeconds(60));
       assertTrue(taken.contains("ward@example.org"), taken::toString);
-      assertEquals(10, taken.size());
+      assertEquals(11, taken.size());
       assertEquals(
           StepStatus.State.MET,
           state(own.at(later.plusSeconds(90)).cases().view(HANNAH, reference).orElseThrow()));

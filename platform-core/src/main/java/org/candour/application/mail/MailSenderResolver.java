@@ -70,7 +70,9 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
     PartnershipData data = context.data();
     String name = data.names().getOrDefault(person.value(), person.value());
     String role = CapacityFormatter.of(person, data, framework, LondonTime.dayOf(context.now()));
-    return data.telephone(person).or(this::officeTelephone).map(number -> new MailSender(name, role, "Telephone: " + number, "ring me"))
+    return data.telephone(person)
+        .or(this::officeTelephone)
+        .map(number -> new MailSender(name, role, "Telephone: " + number, "ring me"))
         .or(() -> address(person).map(address -> new MailSender(name, role, address, "email me")))
         .orElseGet(() -> new MailSender(name, role, "", "contact me"));
   }
@@ -85,11 +87,18 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
   private MailSender businessUnit() {
     String name = framework.words().getOrDefault("business unit", "Business unit");
     return officeTelephone()
-        .map(number -> new MailSender(Sentence.capitalise(name), "", "Telephone: " + number, "ring us"))
+        .map(
+            number ->
+                new MailSender(Sentence.capitalise(name), "", "Telephone: " + number, "ring us"))
         .orElseGet(() -> new MailSender(Sentence.capitalise(name), "", "", "contact us"));
   }
 
   private Optional<String> officeTelephone() {
-    return context.tx().repository(LetterheadRepository.class).find(context.p()).map(LetterheadRow::telephone).filter(number -> !number.isBlank());
+    return context
+        .tx()
+        .repository(LetterheadRepository.class)
+        .find(context.p())
+        .map(LetterheadRow::telephone)
+        .filter(number -> !number.isBlank());
   }
 }

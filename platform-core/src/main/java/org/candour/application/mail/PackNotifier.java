@@ -1,13 +1,9 @@
 package org.candour.application.mail;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.packs.PackRepository;
-import org.candour.application.packs.PackRow;
-import org.candour.application.packs.PackTarget;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.store.Ids;
 import org.candour.domain.journal.JournalSubject;
@@ -20,17 +16,20 @@ import org.candour.engine.meetings.MeetingStatus;
 /** Emails the members of a meeting a link to its pack. */
 public record PackNotifier(MailEnqueuer context) {
   /**
-   * Notifies each person once for each pack.
+   * Notifies each person once of the packs that are sent together.
    *
-   * @param number the number of the latest pack that is sent
+   * @param first the number of the first of those packs
+   * @param last the number of the last
+   * @param pages their total number of pages
    */
-  public void enqueue(Collection<PersonId> people, PackTarget.OfMeeting meeting, int number) {
+  public void enqueue(
+      Collection<PersonId> people, String body, String meeting, int first, int last, int pages) {
     context.enqueue(
         people,
         MailKind.PAPERS,
-        Ids.ofBody(meeting.body()),
-        meeting.about(),
-        Integer.toString(number));
+        Ids.ofBody(body),
+        body + "/" + meeting,
+        first + "/" + last + "/" + pages);
   }
 
   /** Words the email. Empty if the meeting is cancelled or the recipient is no longer expected. */
@@ -41,32 +40,20 @@ public record PackNotifier(MailEnqueuer context) {
     PartnershipData.Journal journal =
         context.data().journal(JournalSubject.ofBody(body), row.subject());
     BodyFile bodyFile = context.data().bodyFile(body, journal, Optional.of(meeting), context.now());
-    List<PackRow> packs =
-        context
-            .tx()
-            .repository(PackRepository.class)
-            .of(context.p(), row.subject(), row.about())
-            .stream()
-            .limit(Integer.parseInt(row.occurrence()))
-            .toList();
     return Engine.assess(bodyFile, meeting, context.now())
-        .filter(status -> !status.calledOff() && !packs.isEmpty())
+        .filter(status -> !status.calledOff())
         .filter(status -> new Invitees(bodyFile, status).people().contains(row.person()))
-        .map(status -> papers(status, packs));
+        .map(status -> papers(status, row.occurrence()));
   }
 
-  private static MailItem papers(MeetingStatus meeting, List<PackRow> packs) {
-    Optional<Instant> sent = packs.get(packs.size() - 1).sent();
-    List<PackRow> together = packs.stream().filter(pack -> pack.sent().equals(sent)).toList();
+  private static MailItem papers(MeetingStatus meeting, String occurrence) {
+    String[] parts = occurrence.split("/", 3);
+    String first = parts[0];
     List<String> path =
         new ArrayList<>(List.of("meetings", meeting.body(), meeting.meeting(), "packs"));
-    if (together.size() == 1) {
-      path.add(Integer.toString(together.get(0).number()));
+    if (first.equals(parts[1])) {
+      path.add(first);
     }
-    return MeetingMailText.papers(
-        meeting,
-        together.size() < packs.size(),
-        together.stream().mapToInt(PackRow::pages).sum(),
-        path);
+    return MeetingMailText.papers(meeting, !first.equals("1"), Integer.parseInt(parts[2]), path);
   }
 }

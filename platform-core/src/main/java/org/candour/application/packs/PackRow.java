@@ -36,7 +36,7 @@ public record PackRow(
   }
 
   /** Returns the page count, which is 0 while the pack is being built. */
-  public int pages() {
+  int pages() {
     return laid.map(PackLayout::read).map(PackLayout::pages).orElse(0);
   }
 }

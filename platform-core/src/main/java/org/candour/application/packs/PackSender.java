@@ -110,13 +110,25 @@ record PackSender(
     tasks().stream()
         .filter(task -> task.obstacle().isEmpty())
         .forEach(task -> complete(change, task, answers));
-    for (PackRow pack : packs.subList(0, status.packs())) {
+    // The latest pack goes with any earlier ones that are unsent, or that it was first sent with.
+    List<PackRow> together =
+        packs.subList(0, status.packs()).stream()
+            .filter(pack -> pack.sent().equals(status.sent()))
+            .toList();
+    for (PackRow pack : together) {
       request
           .tx()
           .repository(PackRepository.class)
           .markSent(request.partnership(), pack.id(), request.now());
     }
-    new PackNotifier(MailEnqueuer.of(request)).enqueue(recipients(), target, status.packs());
+    new PackNotifier(MailEnqueuer.of(request))
+        .enqueue(
+            recipients(),
+            target.body(),
+            target.meeting(),
+            together.get(0).number(),
+            status.packs(),
+            together.stream().mapToInt(PackRow::pages).sum());
   }
 
   private static RollbackException refused(String message, String remedy) {

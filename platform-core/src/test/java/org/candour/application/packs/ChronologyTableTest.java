@@ -38,8 +38,7 @@ class ChronologyTableTest {
   @Test
   void flags_days_with_entries_from_several_agencies() {
     assertEquals(
-        List.of(
-            "Compare with School on the same day.", "Compare with Police on the same day.", ""),
+        List.of("Compare with School on the same day.", "Compare with Police on the same day.", ""),
         flags(line("2026-01-01", "Police"), line("2026-01-01", "School"), line("", "School")));
   }
 }

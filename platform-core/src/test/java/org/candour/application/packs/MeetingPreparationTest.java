@@ -14,6 +14,7 @@ import org.candour.application.PanelFixture;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.AccessCommand;
+import org.candour.application.command.AgencyCommand;
 import org.candour.application.command.AgendaCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.NewMeetingCommand;
@@ -212,6 +213,33 @@ class MeetingPreparationTest {
             });
     done(at.send(at.manager));
     assertThat(at.emailsAboutPapers()).isEmpty();
+
+    done(
+        at.casework
+            .cases()
+            .execute(
+                at.manager,
+                at.reference,
+                new AgencyCommand.NameAgencies("review-1", Set.of("police")),
+                CommandOptions.now()));
+    done(
+        at.casework
+            .cases()
+            .execute(
+                at.panel.who("officer"),
+                at.reference,
+                new ProgressCommand.DoStep(
+                    "review-1", "returns", Optional.of("police"), Optional.of("return"), Map.of()),
+                CommandOptions.now()));
+    at.createPack();
+    done(at.send(at.manager));
+    assertThat(at.emailsAboutPapers())
+        .singleElement()
+        .satisfies(
+            mail -> {
+              assertThat(mail.subject()).startsWith("Late papers: ");
+              assertThat(mail.link().path()).endsWith("packs", "2");
+            });
   }
 
   @Test

@@ -20,7 +20,6 @@ import org.candour.engine.progress.StatutoryClock;
 import org.candour.web.common.Urls;
 import org.candour.web.family.FamilyCard;
 import org.candour.web.returns.ReturnsPageBuilder;
-import org.candour.web.meetings.CaseMeetingsPage;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the case overview. */
@@ -60,7 +59,7 @@ record CaseOverviewBuilder(CaseView view, CaseHeader head) {
         Math.max(0, tasks.size() - MAX_TASKS),
         FamilyCard.of(view),
         MeetingLine.next(view, now()),
-CaseMeetingsPage.outstanding(view),
+        MeetingBooking.outstanding(view),
         new CaseNotices(view, head.base()).links(),
         new CasePageFactory(view).latestEvents(LATEST_ENTRIES),
         UUID.randomUUID().toString());

@@ -4,7 +4,6 @@ import java.util.List;
 import org.candour.web.common.Link;
 import org.candour.web.family.FamilyCard;
 import org.candour.web.returns.ReturnsPage;
-import org.candour.web.meetings.CaseMeetingsPage;
 
 /**
  * View model of the case overview. It shows one review at a time. A list of at most one element
@@ -36,7 +35,7 @@ public record CasePage(
     int moreTasks,
     FamilyCard family,
     List<MeetingLine> meeting,
-    List<CaseMeetingsPage.Booking> bookings,
+    List<MeetingBooking> bookings,
     List<Link> notices,
     List<HistoryItem> latest,
     String key) {

@@ -96,7 +96,8 @@ public enum FlashMessage {
   RETURN_TAKEN_BACK("Your return has been withdrawn. You can change it and send it again."),
   NOTICE("The notice is being sent. The task is complete once everyone has been notified."),
   REMINDED("Reminders are queued for the action owners who have an email address."),
-  NOT_REMINDED("No reminders were sent because email is not set up. Contact the action owners yourself."),
+  NOT_REMINDED(
+      "No reminders were sent because email is not set up. Contact the action owners yourself."),
   NOT_SENT_AGAIN("The email is queued, but cannot be sent because email is not set up."),
   NOTHING_TO_CHASE("That return is no longer outstanding, so no reminder was sent."),
   REQUEST_REPEATED("You had already sent this form. Nothing was sent twice."),

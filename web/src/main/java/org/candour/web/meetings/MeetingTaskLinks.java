@@ -5,9 +5,9 @@ import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Step;
-import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.MeetingBooking;
 import org.candour.web.common.Urls;
 
 /** Leads from a task that is completed by preparing a meeting to the page where that is done. */
@@ -53,19 +53,12 @@ public final class MeetingTaskLinks {
         .or(() -> bookingUrl(view, review, task.decision()));
   }
 
-  /** Returns the page for booking a decision's meeting, if the user may book it now. */
-  public static Optional<String> bookingUrl(CaseView view, ReviewStatus review, String decision) {
-    return review.offers().stream()
-        .filter(offer -> offer.act() == Offer.Act.PLAN_MEETING && offer.step().equals(decision))
+  private static Optional<String> bookingUrl(CaseView view, ReviewStatus review, String decision) {
+    return MeetingBooking.all(view).stream()
         .filter(
-            offer ->
-                offer.open() && view.isTheirs(review.review(), offer) && !view.caller().closed())
-        .findFirst()
-        .map(
-            offer ->
-                CaseHeader.stepsUrl(
-                        CaseHeader.url(view.caller(), view.reference()), review.review())
-                    + Urls.of(decision, "plan-meeting"));
+            booking -> booking.review().equals(review.review()) && booking.step().equals(decision))
+        .map(MeetingBooking::href)
+        .findFirst();
   }
 
   /** Returns the page for recording that such a task was done outside the service. */

@@ -16,7 +16,9 @@ public record PapersPanel(String status, Link next) {
     boolean prepares = caller.runs() && !caller.closed();
     if (pack.packs() == 0) {
       return new PapersPanel(
-          prepares ? "Create the pack once the returns are in." : "The pack has not been created yet.",
+          prepares
+              ? "Create the pack once the returns are in."
+              : "The pack has not been created yet.",
           prepares ? Link.to("Create the pack", packs) : Link.to("", ""));
     }
     if (prepares && pack.sent().isEmpty()) {

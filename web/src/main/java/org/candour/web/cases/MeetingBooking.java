@@ -1,0 +1,71 @@
+package org.candour.web.cases;
+
+import java.util.Comparator;
+import java.util.List;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.web.common.Urls;
+
+/**
+ * A decision for which the user may book a meeting now.
+ *
+ * @param step the id of the decision
+ * @param due its earliest deadline; empty if it has none yet
+ * @param booked whether it already has a meeting that is not over
+ */
+public record MeetingBooking(
+    String review,
+    String step,
+    String decision,
+    String body,
+    String due,
+    String href,
+    boolean booked) {
+  /** Returns the bookings that the user may make in a case. */
+  public static List<MeetingBooking> all(CaseView view) {
+    return view.assessment().reviews().stream()
+        .flatMap(
+            review ->
+                review.offers().stream()
+                    .filter(offer -> offer.act() == Offer.Act.PLAN_MEETING && offer.open())
+                    .filter(
+                        offer -> view.isTheirs(review.review(), offer) && !view.caller().closed())
+                    .flatMap(offer -> review.step(offer.step()).stream())
+                    .map(step -> of(view, review.review(), step)))
+        .toList();
+  }
+
+  /** Returns those to offer on the overview: with a deadline, and no meeting yet. */
+  public static List<MeetingBooking> outstanding(CaseView view) {
+    return all(view).stream()
+        .filter(booking -> !booking.booked() && !booking.due().isEmpty())
+        .toList();
+  }
+
+  private static MeetingBooking of(CaseView view, String review, StepStatus step) {
+    String id = step.step().id();
+    return new MeetingBooking(
+        review,
+        id,
+        step.step().name(),
+        step.takenBy(view.assessment().facts()).map(Owner::name).orElse(""),
+        step.due().stream()
+            .filter(due -> due.isOpen() && !due.target())
+            .flatMap(due -> due.day().stream())
+            .min(Comparator.naturalOrder())
+            .map(LondonTime::format)
+            .orElse(""),
+        CaseHeader.stepsUrl(CaseHeader.url(view.caller(), view.reference()), review)
+            + Urls.of(id, "plan-meeting"),
+        view.meetings().stream()
+            .filter(meeting -> meeting.review().equals(review) && meeting.step().equals(id))
+            .anyMatch(
+                meeting ->
+                    view.assessment()
+                        .about()
+                        .isBefore(LondonTime.endOf(meeting.startsAt().day()))));
+  }
+}
