@@ -186,7 +186,7 @@ class DueDatesTest {
         });
   }
 
-  private static long handlerReads(Sql sql) {
+  static long handlerReads(Sql sql) {
     return sql
         .query("show session status like 'Handler_read%'", row -> row.getLong(2), List.of())
         .stream()

@@ -26,6 +26,7 @@ import org.candour.application.store.progress.ReviewProgressRow.Phase;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.ReviewTimeliness;
 import org.candour.engine.progress.StatutoryClock;
+import org.candour.persistence.sql.Sql;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -136,6 +137,55 @@ class ProgressRepositoryTest {
         .extracting(item -> item.inCase().id())
         .containsExactly(ids.get(1), ids.get(2));
     assertThat(counted).isEqualTo(2);
+  }
+
+  @Test
+  void the_home_page_reads_no_more_rows_when_there_are_more_cases(TestStore db) {
+    addCases(db, 0, 300);
+    long few = rowsRead(db);
+
+    addCases(db, 300, 2_000);
+
+    assertThat(rowsRead(db)).isLessThanOrEqualTo(few * 12 / 10);
+  }
+
+  private static void addCases(TestStore db, int from, int to) {
+    BulkCaseInserter.openCases(db, from, to);
+    db.run(
+        tx -> {
+          List<CaseRow> rows = tx.repository(ProgressRepository.class).outdated(db.here(), "", to);
+          Sql sql = ((JpaTx) tx).sql();
+          sql.update(
+              "insert into review_progress (partnership, subject, review, case_tag, case_calendar, review_type, phase, urgent_at, stage,"
+                  + " outcome, outcome_name, returns_requested, returns_received, clock_caption, clock_start, clock_due_at, clock_unit)"
+                  + " select partnership, id, 'review', tag, reckoned_by, 'rapid', 'initial', opened_at, '', '', '', 0, 0, '', ?, opened_at, 'day'"
+                  + " from review_case where partnership = ? and id >= ?",
+              DAY,
+              db.here().value(),
+              rows.get(0).id());
+          sql.update(
+              "insert into open_task select partnership, id, 'review', 'step', 'post:manager', 'other', 0, '', null, false"
+                  + " from review_case where partnership = ? and id >= ?",
+              db.here().value(),
+              rows.get(0).id());
+        });
+  }
+
+  private static long rowsRead(TestStore db) {
+    Instant later = NOW.plus(Duration.ofDays(30));
+    return db.get(
+        tx -> {
+          Sql sql = ((JpaTx) tx).sql();
+          ProgressRepository progress = tx.repository(ProgressRepository.class);
+          long before = DueDatesTest.handlerReads(sql);
+          assertThat(progress.mostUrgent(db.here(), OWNER, Phase.INITIAL, 10)).hasSize(10);
+          assertThat(progress.clocksEnding(db.here(), OWNER, NOW, later, 10)).hasSize(10);
+          assertThat(progress.undatedTasks(db.here(), OWNER, true, 10)).hasSize(10);
+          assertThat(progress.count(db.here(), OWNER, Phase.INITIAL, 10)).isEqualTo(10);
+          assertThat(progress.countClocksPassed(db.here(), OWNER, later, 10)).isEqualTo(10);
+          assertThat(progress.countOverdueReturns(db.here(), OWNER, later, 10)).isZero();
+          return DueDatesTest.handlerReads(sql) - before;
+        });
   }
 
   @Test

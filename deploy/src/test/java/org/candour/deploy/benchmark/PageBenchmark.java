@@ -57,7 +57,7 @@ class PageBenchmark {
           StoreBenchmarkFixture.MANY);
       PageTimings many = measure(manager, StoreBenchmarkFixture.MANY);
       print("the page of a case", few.aCase(), many.aCase());
-      print("my work", few.mine(), many.mine());
+      print("the home page", few.mine(), many.mine());
       print("everybody's work", few.everybodys(), many.everybodys());
     }
   }

@@ -119,13 +119,17 @@ public record LimitedCasePage(
 
   private static String purpose(ReturnView request) {
     CaseView view = request.inCase();
-    return view.caller().framework().name()
-        + " is carrying out a review"
-        + view.assessment()
+    String activity =
+        view.assessment()
             .review(request.at().review())
-            .map(review -> " (" + review.type().name() + ")")
-            .orElse("")
-        + ". Its purpose is to learn, not to apportion blame.";
+            .map(review -> review.type().name())
+            .filter(name -> name.matches("(?i).*\\breview( \\(.*\\))?"))
+            .map(name -> (name.matches("(?i)[aeiou].*") ? "holding an " : "holding a ") + name)
+            .orElse("reviewing this case");
+    return view.caller().framework().name()
+        + " is "
+        + activity
+        + " to learn from what happened, not to apportion blame.";
   }
 
   private static Optional<Person> subject(CaseView view) {

@@ -1,0 +1,90 @@
+package org.candour.web.cases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.home.BusinessUnitContact;
+import org.candour.application.returns.ReturnLocator;
+import org.candour.application.returns.ReturnView;
+import org.candour.domain.pathway.Owner;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@DisplayName("An agency's request page")
+class LimitedCasePageTest {
+  private static final BusinessUnitContact MANAGER =
+      new BusinessUnitContact(
+          "Grace <Field>", "business manager", Optional.of("01632 960 118 ext. 4"));
+
+  private static Optional<ReturnView> request(CaseView view, String agency) {
+    return view.assessment().reviews().get(0).steps().stream()
+        .filter(step -> step.step().owner() instanceof Owner.ByAgency)
+        .findFirst()
+        .map(
+            step ->
+                new ReturnView(
+                    view,
+                    new ReturnLocator(view.reference(), "review-1", step.step().id(), agency),
+                    "The " + agency,
+                    step,
+                    step.step().asks(),
+                    Optional.of("Look at <March> first."),
+                    List.of(),
+                    Optional.empty()));
+  }
+
+  static Stream<CasePageFixture> asking() {
+    return CasePageFixture.all().filter(fixture -> request(fixture.view(), "police").isPresent());
+  }
+
+  private static String render(CaseView view, String... agencies) {
+    List<ReturnView> requests =
+        Stream.of(agencies).flatMap(agency -> request(view, agency).stream()).toList();
+    return TestPageRenderer.page(
+        "cases/limited.vm",
+        Page.of(view.caller(), MenuSection.CASES, "Information request").withoutNavigation(),
+        LimitedCasePage.of(view, requests, Optional.of(MANAGER)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("asking")
+  void says_what_is_needed_and_who_will_read_it_before_the_start_button(CasePageFixture fixture) {
+    String html = render(fixture.advance().view(), "police");
+
+    assertThat(html)
+        .containsSubsequence(
+            "The police",
+            "cd-due",
+            "Look at &lt;March&gt; first.",
+            "business unit",
+            "/return/police\"",
+            "tel:01632960118\"")
+        .contains("Grace &lt;Field&gt;")
+        .doesNotContain("aria-label=\"Menu\"", "/facts\"", "Assumed");
+    assertThat(fixture.framework.rules().keySet()).noneMatch(html::contains);
+  }
+
+  @Test
+  void gives_a_contact_who_serves_two_organisations_a_request_for_each() {
+    String html = render(asking().findFirst().orElseThrow().advance().view(), "school", "surgery");
+
+    assertThat(html)
+        .containsSubsequence(
+            "The school: ", "/return/school\"", "The surgery: ", "/return/surgery\"");
+  }
+
+  @Test
+  void offers_nothing_to_start_without_a_request() {
+    assertThat(render(asking().findFirst().orElseThrow().view()))
+        .doesNotContain("govuk-button--start", "Secure your records");
+  }
+}
