@@ -78,13 +78,13 @@ public record OpenQuestions(List<Question> notSet, List<Question> readings) {
         .filter(policyStatement -> policyStatement.silent())
         .map(
             policyStatement ->
-                Question.of(
+                new Question(
                     chapter.title() + ": " + policyStatement.topic(),
                     policyStatement.says(),
                     "#" + chapter.id(),
                     policyStatement.at(),
                     clause.rule().id().value(),
-                    ""));
+                    "", NotSetKey.of(chapter, policyStatement)));
   }
 
   private static Question interpretationQuestion(PlainPolicy policy, Rule rule) {

@@ -1,10 +1,13 @@
 package org.candour.web.policy.tasks;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
+import org.candour.application.policy.SetupTaskState;
+import org.candour.proof.ByteString;
 import org.candour.config.TemplateCatalogue;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.web.TestPageRenderer;
@@ -46,5 +49,22 @@ class OpenQuestionsTest {
     OpenQuestions then = OpenQuestions.of(POLICY, Set.of(first.sentence()));
     assertEquals(open.count() - 1, then.count());
     assertTrue(then.all().noneMatch(first::equals));
+  }
+
+  @Test
+  void stays_off_the_list_if_it_was_reviewed_in_the_first_release() {
+    Set<ByteString> stored =
+        Set.of(
+            SetupTaskState.sentenceHash(
+                "Safeguarding partners: Quorum", "Quorum is not set by this framework."),
+            SetupTaskState.sentenceHash(
+                "Safeguarding partners: How it decides",
+                "How this body decides is not set by this framework."));
+
+    assertThat(OpenQuestions.of(POLICY, stored).notSet())
+        .extracting(Question::at)
+        .contains("bodies.safeguarding-partners.chair")
+        .doesNotContain(
+            "bodies.safeguarding-partners.quorum", "bodies.safeguarding-partners.decides by");
   }
 }
