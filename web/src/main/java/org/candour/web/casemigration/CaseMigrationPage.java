@@ -14,9 +14,9 @@ import org.candour.web.form.ErrorSummary;
 /**
  * View model of the dry run and case migration for a published version.
  *
- * @param tries whether the user may start a dry run
+ * @param canDryRun whether the user may start a dry run
  * @param moves whether the user may migrate cases now
- * @param notYet why migration is unavailable; empty if it is available
+ * @param unavailableReason why migration is unavailable; empty if it is available
  * @param all the number of eligible cases, as text
  * @param rows the cases that would change, for selection
  * @param moving the migration's progress; empty if none has been started
@@ -26,15 +26,15 @@ public record CaseMigrationPage(
     String action,
     String key,
     boolean runs,
-    boolean tries,
+    boolean canDryRun,
     boolean moves,
-    String notYet,
+    String unavailableReason,
     String all,
     DryRunPage trial,
     List<Row> rows,
     Pager pager,
     List<Progress> moving,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
   private static final int SIZE = 50;
 
   /** A case and all the changes to it. */
@@ -57,11 +57,11 @@ public record CaseMigrationPage(
       String base,
       String key,
       boolean runs,
-      boolean tries,
-      String notYet,
+      boolean canDryRun,
+      String unavailableReason,
       int page,
       Set<String> ticked,
-      ErrorSummary wrong) {}
+      ErrorSummary errors) {}
 
   static CaseMigrationPage of(
       PageContext asked, Optional<DryRunView> trial, Optional<CaseMigrationView> move) {
@@ -75,15 +75,15 @@ public record CaseMigrationPage(
         address,
         asked.key(),
         asked.runs(),
-        asked.tries(),
-        asked.runs() && tried && !moving && asked.notYet().isEmpty() && able > 0,
-        asked.notYet(),
+        asked.canDryRun(),
+        asked.runs() && tried && !moving && asked.unavailableReason().isEmpty() && able > 0,
+        asked.unavailableReason(),
         DryRunChangeLine.cases(able),
         trial.map(view -> DryRunPage.of(view, asked.base())).orElseGet(DryRunPage::none),
         rows.rows(),
         Pager.of(rows, address + "?page="),
         move.map(view -> progress(view, asked.base())).stream().toList(),
-        asked.wrong());
+        asked.errors());
   }
 
   private static ListRows.Page<Row> rows(PageContext asked, Optional<DryRunView> trial) {

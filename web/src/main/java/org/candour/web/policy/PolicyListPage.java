@@ -75,7 +75,7 @@ public record PolicyListPage(
             ? "This policy has no warnings."
             : "Check these when you next review your policy. They do not stop it from working.",
         warnings.stream()
-            .map(warning -> new Item(warning.says(), "", warning.where(), warning.mend()))
+            .map(warning -> new Item(warning.says(), "", warning.where(), warning.fix()))
             .toList());
   }
 

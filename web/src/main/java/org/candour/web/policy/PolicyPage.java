@@ -40,7 +40,7 @@ public record PolicyPage(
   public record Shortcut(String anchor, String text, String title, String href) {}
 
   /** A non-blocking warning about the document. */
-  public record WarningView(String says, String mend, String where) {
+  public record WarningView(String says, String fix, String where) {
     /** Maps the warnings of a published text, which always parses. */
     public static List<WarningView> all(String yaml, List<FrameworkError> warnings) {
       return warnings.isEmpty()
@@ -72,7 +72,7 @@ public record PolicyPage(
       String href,
       String says,
       String cites,
-      String whenNotKept,
+      String enforcement,
       String colour,
       String assumed) {}
 

@@ -72,19 +72,19 @@ public class SandboxController {
         200, callers.requireCaller(partnership, security), List.of(), FlashMessage.textFor(done));
   }
 
-  private Response showLaunchPage(int status, Caller caller, List<Reason> wrong, String done) {
+  private Response showLaunchPage(int status, Caller caller, List<Reason> errors, String done) {
     return pages.show(
         status,
         "sandbox/outside.vm",
         Page.of(caller, MenuSection.POLICY, "Try your policy in a practice area")
-            .failing(!wrong.isEmpty())
+            .failing(!errors.isEmpty())
             .withBanner(done),
         SandboxLaunchPage.of(
             Urls.of("p", partnership),
             sandboxing.of(caller.who().partnership()),
             casework.drafts().open(caller.who()).filter(draft -> caller.runs()),
             caller.runs(),
-            wrong.stream().map(reason -> FieldError.of(reason, "")).toList()));
+            errors.stream().map(reason -> FieldError.of(reason, "")).toList()));
   }
 
   @POST

@@ -18,7 +18,7 @@ import org.candour.web.form.FieldError;
  * @param changed whether that is a draft that has been saved again since
  * @param draft the id of the open draft; empty if there is none
  * @param checks the URL of that draft's checks page
- * @param begins whether the user may open and close a sandbox
+ * @param canOpen whether the user may open and close a sandbox
  */
 public record SandboxLaunchPage(
     String here,
@@ -27,15 +27,15 @@ public record SandboxLaunchPage(
     boolean changed,
     String draft,
     String checks,
-    boolean begins,
-    ErrorSummary wrong) {
+    boolean canOpen,
+    ErrorSummary errors) {
 
   static SandboxLaunchPage of(
       String base,
       Optional<SandboxRow> sandbox,
       Optional<DraftView> draft,
-      boolean begins,
-      List<FieldError> wrong) {
+      boolean canOpen,
+      List<FieldError> errors) {
     return new SandboxLaunchPage(
         base + "/sandbox",
         sandbox.map(sandboxRow -> Urls.of("p", sandboxRow.sandbox().value(), "work")).orElse(""),
@@ -46,8 +46,8 @@ public record SandboxLaunchPage(
             .isPresent(),
         draft.map(draftView -> draftView.draft().id()).orElse(""),
         base + "/policy/draft/checks",
-        begins,
-        ErrorSummary.of(wrong));
+        canOpen,
+        ErrorSummary.of(errors));
   }
 
   private static boolean isOlder(SandboxPolicyRef text, Optional<DraftView> draft) {

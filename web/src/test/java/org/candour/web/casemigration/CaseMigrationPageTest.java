@@ -29,7 +29,7 @@ class CaseMigrationPageTest {
   private static final CasePageFixture SCENES = CasePageFixture.all().findFirst().orElseThrow();
 
   private static String page(
-      boolean runs, String notYet, Optional<DryRunView> trial, Optional<CaseMigrationView> move) {
+      boolean runs, String unavailableReason, Optional<DryRunView> trial, Optional<CaseMigrationView> move) {
     CaseMigrationPage.PageContext asked =
         new CaseMigrationPage.PageContext(
             3,
@@ -37,7 +37,7 @@ class CaseMigrationPageTest {
             "key-of-the-form",
             runs,
             runs,
-            notYet,
+            unavailableReason,
             1,
             Set.of("T-2"),
             ErrorSummary.of(List.of()));

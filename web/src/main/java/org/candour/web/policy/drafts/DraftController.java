@@ -175,7 +175,7 @@ public class DraftController {
       int status,
       Caller caller,
       String done,
-      List<FieldError> wrong,
+      List<FieldError> errors,
       List<MergeConflictView> clashes,
       FormData formData) {
     if (!casework.drafts().maySeeDrafts(caller.who())) {
@@ -184,14 +184,14 @@ public class DraftController {
     return pages.show(
         status,
         "policy/drafts/draft.vm",
-        PolicyUrls.page(caller, "Draft of your policy").failing(!wrong.isEmpty()).withBanner(done),
+        PolicyUrls.page(caller, "Draft of your policy").failing(!errors.isEmpty()).withBanner(done),
         DraftPage.of(
             caller,
             casework.drafts().open(caller.who()),
             casework.drafts().all(caller.who()),
             casework.versions().all(caller.who()),
             casework.templates().all(caller.who()),
-            wrong,
+            errors,
             clashes,
             formData));
   }

@@ -25,7 +25,7 @@ import org.candour.web.policy.ApprovalResponseFormatter;
  *
  * @param draft its id; empty if no draft is open
  * @param returned the reasons why it was returned for changes, newest first
- * @param behind notes on changes that it lacks from other versions or retains from a withdrawn one
+ * @param staleNotices notes on changes that it lacks from other versions or retains from a withdrawn one
  * @param update the label of the button that updates it
  * @param to the version that it would then be based on; empty if there is none
  * @param runs whether the user may change anything
@@ -41,7 +41,7 @@ public record DraftPage(
     String draft,
     String basedOn,
     List<String> returned,
-    List<String> behind,
+    List<String> staleNotices,
     String update,
     String to,
     boolean runs,
@@ -55,7 +55,7 @@ public record DraftPage(
     String sandbox,
     List<MergeConflictView> clashes,
     List<FormData.HiddenField> asked,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
 
   /**
    * One saved revision.
@@ -70,7 +70,7 @@ public record DraftPage(
       List<DraftRow> all,
       List<VersionView> versions,
       List<TemplateView> templates,
-      List<FieldError> wrong,
+      List<FieldError> errors,
       List<MergeConflictView> clashes,
       FormData formData) {
     return new DraftPage(
@@ -80,7 +80,7 @@ public record DraftPage(
         open.map(
                 draftView -> ApprovalResponseFormatter.all(draftView.returned(), draftView.names()))
             .orElse(List.of()),
-        open.map(draftView -> behind(draftView, versions)).orElse(List.of()),
+        open.map(draftView -> staleNotices(draftView, versions)).orElse(List.of()),
         open.filter(DraftView::newer).isPresent() ? "Update the draft" : "Remove those changes",
         open.flatMap(DraftView::following).map(version -> Integer.toString(version)).orElse(""),
         caller.runs(),
@@ -113,27 +113,27 @@ public record DraftPage(
             : Stream.of("at", "rule")
                 .map(name -> new FormData.HiddenField(name, formData.text(name)))
                 .toList(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 
-  private static List<String> behind(DraftView draft, List<VersionView> versions) {
-    List<String> behind = new ArrayList<>();
+  private static List<String> staleNotices(DraftView draft, List<VersionView> versions) {
+    List<String> staleNotices = new ArrayList<>();
     if (draft.keepsWithdrawn()) {
-      behind.add(
+      staleNotices.add(
           "Version "
               + draft.draft().basedOn()
               + ", which this draft is based on, was withdrawn. Its changes are still in the"
               + " draft, and the approver will see them.");
     }
     if (draft.newer()) {
-      behind.add(
+      staleNotices.add(
           versions.stream()
               .filter(versionView -> draft.following().equals(Optional.of(versionView.version())))
               .findFirst()
               .map(DraftPage::describeMissingVersion)
               .orElse("Another version was published."));
     }
-    return behind;
+    return staleNotices;
   }
 
   private static String describeMissingVersion(VersionView following) {

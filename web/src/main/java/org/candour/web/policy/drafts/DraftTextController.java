@@ -92,8 +92,8 @@ public class DraftTextController {
     UploadedPolicyText file = UploadedPolicyText.of(UploadedFormFile.of(http), draft.draft());
     DraftTextSelector what = selector(formData);
     String now = what.of(draft.policy()).orElseThrow(NotFoundException::new);
-    if (!file.wrong().isEmpty()) {
-      return show(422, caller, what, draft.draft().revision(), now, List.of(), file.wrong());
+    if (!file.errors().isEmpty()) {
+      return show(422, caller, what, draft.draft().revision(), now, List.of(), file.errors());
     }
     if (file.revision().isPresent()) {
       sent.putSingle("revision", Integer.toString(file.revision().get()));
@@ -152,15 +152,15 @@ public class DraftTextController {
       Caller caller, DraftView draft, FormData formData, String written, PolicyImportResult old) {
     DraftTextSelector what = selector(formData);
     int newest = draft.draft().revision();
-    List<MergeConflictView> lacks =
+    List<MergeConflictView> missingChanges =
         old.older() && !old.asks() && formData.text(DraftTextPage.KEEPS).isEmpty()
             ? missingChanges(draft, formData, written, old)
             : List.of();
-    if (!lacks.isEmpty()) {
+    if (!missingChanges.isEmpty()) {
       return show(
           409,
           caller,
-          page(draft, caller, what, newest, written, lacks, List.of())
+          page(draft, caller, what, newest, written, missingChanges, List.of())
               .confirmingMissingChanges(formData.is("by", UploadedPolicyText.FIELD)));
     }
     if (!old.asks()) {
@@ -281,8 +281,8 @@ public class DraftTextController {
       int revision,
       String text,
       List<MergeConflictView> clashes,
-      List<FieldError> wrong) {
-    return show(status, caller, page(open(caller), caller, what, revision, text, clashes, wrong));
+      List<FieldError> errors) {
+    return show(status, caller, page(open(caller), caller, what, revision, text, clashes, errors));
   }
 
   private static DraftTextPage page(
@@ -292,7 +292,7 @@ public class DraftTextController {
       int revision,
       String text,
       List<MergeConflictView> clashes,
-      List<FieldError> wrong) {
+      List<FieldError> errors) {
     PolicyText policy = draft.policy();
     return DraftTextPage.of(
         caller,
@@ -302,13 +302,13 @@ public class DraftTextController {
         policy.text(),
         DraftTextSelector.parts(policy),
         clashes,
-        wrong);
+        errors);
   }
 
   private Response show(int status, Caller caller, DraftTextPage page) {
     boolean failing =
         page.older()
-            || !page.wrong().isEmpty()
+            || !page.errors().isEmpty()
             || !page.clashes().isEmpty()
             || !page.defects().isEmpty();
     return pages.show(

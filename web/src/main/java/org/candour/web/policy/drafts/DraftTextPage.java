@@ -20,7 +20,7 @@ import org.candour.web.form.FieldError;
  * @param part the path of the section shown; empty for the whole document
  * @param parts the separately editable sections
  * @param older whether the text is outdated and would revert the listed changes
- * @param lacks if the text lacks changes by others that can be kept, how it was sent (field or
+ * @param missingChanges if the text lacks changes by others that can be kept, how it was sent (field or
  *     file); otherwise empty
  * @param lines the text split into lines, which validation errors link to
  */
@@ -38,8 +38,8 @@ public record DraftTextPage(
     String back,
     String fileError,
     boolean older,
-    String lacks,
-    ErrorSummary wrong) {
+    String missingChanges,
+    ErrorSummary errors) {
   /** The field that confirms that the user has seen what their text reverts. */
   static final String ASKED = "asked";
 
@@ -47,7 +47,7 @@ public record DraftTextPage(
   static final String KEEPS = "keeps";
 
   /** A validation error on a line. */
-  public record LineError(int line, String says, String mend) {
+  public record LineError(int line, String says, String fix) {
     static LineError of(FrameworkError defect) {
       return new LineError(defect.place().line(), defect.message(), defect.suggestedFix());
     }
@@ -66,7 +66,7 @@ public record DraftTextPage(
       String policy,
       List<Link> parts,
       List<MergeConflictView> clashes,
-      List<FieldError> wrong) {
+      List<FieldError> errors) {
     String action = PolicyUrls.draft(caller) + "/text";
     boolean examples = what.examples();
     return new DraftTextPage(
@@ -85,10 +85,10 @@ public record DraftTextPage(
             : List.of(),
         clashes,
         PolicyUrls.draft(caller),
-        FieldError.messageFor(UploadedPolicyText.FIELD, wrong),
+        FieldError.messageFor(UploadedPolicyText.FIELD, errors),
         false,
         "",
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 
   /** Returns a copy that asks for confirmation before saving an outdated text. */
@@ -104,7 +104,7 @@ public record DraftTextPage(
   private DraftTextPage withPrompt(boolean undoes, String how) {
     return new DraftTextPage(
         action, what, part, revision, text, lines, tabs, parts, defects, clashes, back, fileError,
-        undoes, how, wrong);
+        undoes, how, errors);
   }
 
   /** Returns the validation errors in the policy, or in the definition of its examples. */

@@ -92,7 +92,7 @@ public class ProposalController {
   }
 
   private Response show(
-      int status, Caller caller, String done, FormData formData, List<FieldError> wrong) {
+      int status, Caller caller, String done, FormData formData, List<FieldError> errors) {
     VersionView view =
         casework
             .versions()
@@ -103,7 +103,7 @@ public class ProposalController {
         status,
         "policy/drafts/proposal.vm",
         PolicyUrls.belowVersions(caller, "Version " + version)
-            .failing(!wrong.isEmpty())
+            .failing(!errors.isEmpty())
             .withBanner(done),
         ProposalPage.of(
             caller,
@@ -111,7 +111,7 @@ public class ProposalController {
             casework.versions().approvers(caller.who(), view.writers()).isEmpty(),
             impact(caller, view),
             formData,
-            wrong));
+            errors));
   }
 
   private ProposalPage.Impact impact(Caller caller, VersionView view) {

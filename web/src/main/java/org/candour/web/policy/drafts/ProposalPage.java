@@ -30,15 +30,15 @@ import org.candour.web.policy.PolicyPage;
  * @param text the SHA-256 of the text shown, which is what gets approved
  * @param answers whether the user may approve it
  * @param returns whether the user may return it
- * @param tries whether the user may see its dry run against open cases
- * @param nobody what to do if no eligible approver remains; otherwise empty
+ * @param canDryRun whether the user may see its dry run against open cases
+ * @param noApproverMessage what to do if no eligible approver remains; otherwise empty
  * @param people the URL for making appointments
  * @param warnings the checker's non-blocking warnings
  * @param kept the changes that it retains from its base version, if that was withdrawn
  * @param undoing the scheduled versions that would revert its changes
  * @param examples the examples that have changed
  * @param noted anything noteworthy about its actual or prospective approver
- * @param became who responded, when and why, including to earlier texts with the same number
+ * @param responses who responded, when and why, including to earlier texts with the same number
  */
 public record ProposalPage(
     int version,
@@ -48,7 +48,7 @@ public record ProposalPage(
     String writers,
     String summary,
     List<String> noted,
-    List<String> became,
+    List<String> responses,
     String action,
     String whole,
     String versions,
@@ -56,8 +56,8 @@ public record ProposalPage(
     String key,
     boolean answers,
     boolean returns,
-    boolean tries,
-    String nobody,
+    boolean canDryRun,
+    String noApproverMessage,
     String people,
     String answer,
     String reason,
@@ -67,7 +67,7 @@ public record ProposalPage(
     List<RevertingVersionView> undoing,
     List<SentenceChangeView> changes,
     List<String> examples,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
 
   /**
    * A version's effect on the policy.
@@ -89,7 +89,7 @@ public record ProposalPage(
       boolean stuck,
       Impact told,
       FormData formData,
-      List<FieldError> wrong) {
+      List<FieldError> errors) {
     ProposedVersion proposed = view.proposed().orElseThrow();
     JournalEntry sent = proposed.entry();
     Optional<FrameworkReadResult> read =
@@ -122,13 +122,13 @@ public record ProposalPage(
         PolicyUrls.people(caller),
         formData.text("answer"),
         formData.text("reason"),
-        FieldError.messageFor("reason", wrong),
+        FieldError.messageFor("reason", errors),
         view.policy().map(policyText -> warnings(policyText.text(), read)).orElse(List.of()),
         RetainedChangesView.all(told.kept().stream().toList()),
         RevertingVersionView.all(told.undoing()),
         SentenceChangeView.all(told.changes()),
         told.examples(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 
   private static List<String> warnings(String text, Optional<FrameworkReadResult> read) {
@@ -139,7 +139,7 @@ public record ProposalPage(
                 (warningView.where().isEmpty() ? "" : warningView.where() + ": ")
                     + warningView.says()
                     + " "
-                    + warningView.mend())
+                    + warningView.fix())
         .toList();
   }
 }

@@ -72,9 +72,9 @@ public class SubmitDraftController {
     DraftView draft = open(caller);
     FormData formData = new FormData(sent);
     DateInput from = DateInput.read("from", formData);
-    List<FieldError> wrong = validate(formData, from);
-    if (!wrong.isEmpty()) {
-      return show(422, caller, draft, formData, wrong);
+    List<FieldError> errors = validate(formData, from);
+    if (!errors.isEmpty()) {
+      return show(422, caller, draft, formData, errors);
     }
     LocalDate day = from.when().orElseThrow().day();
     int seen = DraftRevisionToken.parse(formData.text("revision"), draft.draft());
@@ -127,25 +127,25 @@ public class SubmitDraftController {
   }
 
   private List<FieldError> validate(FormData formData, DateInput from) {
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (from.wrong().isPresent()) {
-      wrong.add(FieldError.input("from", "The date " + from.wrong().get()));
+      errors.add(FieldError.input("from", "The date " + from.wrong().get()));
     } else if (from.when().isEmpty()) {
-      wrong.add(FieldError.input("from", "Enter the date it takes effect"));
+      errors.add(FieldError.input("from", "Enter the date it takes effect"));
     } else if (from.when()
         .get()
         .day()
         .isAfter(LondonTime.dayOf(casework.now()).plusYears(MAX_YEARS_AHEAD))) {
-      wrong.add(
+      errors.add(
           FieldError.input("from", "The date must be within the next 2 years. Check the year"));
     }
     String summary = formData.text("summary");
     if (summary.isEmpty()) {
-      wrong.add(FieldError.input("summary", "Enter a summary of the changes"));
+      errors.add(FieldError.input("summary", "Enter a summary of the changes"));
     } else if (summary.length() > MAX_SUMMARY_LENGTH) {
-      wrong.add(FieldError.input("summary", "Shorten the summary of the changes"));
+      errors.add(FieldError.input("summary", "Shorten the summary of the changes"));
     }
-    return wrong;
+    return errors;
   }
 
   private DraftView open(Caller caller) {
@@ -163,11 +163,11 @@ public class SubmitDraftController {
   }
 
   private Response show(
-      int status, Caller caller, DraftView draft, FormData formData, List<FieldError> wrong) {
+      int status, Caller caller, DraftView draft, FormData formData, List<FieldError> errors) {
     return pages.show(
         status,
         "policy/drafts/send.vm",
-        PolicyUrls.belowDraft(caller, "Send for approval").failing(!wrong.isEmpty()),
+        PolicyUrls.belowDraft(caller, "Send for approval").failing(!errors.isEmpty()),
         SubmitDraftPage.of(
             caller,
             draft,
@@ -177,6 +177,6 @@ public class SubmitDraftController {
             casework.versions().revertingVersions(caller.who(), draft),
             casework.now(),
             formData,
-            wrong));
+            errors));
   }
 }

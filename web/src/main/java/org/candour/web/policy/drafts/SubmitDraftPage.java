@@ -25,7 +25,7 @@ import org.candour.web.policy.DraftRevisionToken;
  *     otherwise 0
  * @param earliest the earliest effective date
  * @param approvers who will be asked to approve
- * @param nobody what to do if no eligible approver remains; otherwise empty
+ * @param noApproverMessage what to do if no eligible approver remains; otherwise empty
  * @param people the URL for making appointments
  * @param unchanged whether it says the same as its base version
  * @param undoing the scheduled versions that lack the draft's changes
@@ -41,13 +41,13 @@ public record SubmitDraftPage(
     String summary,
     String summaryError,
     String approvers,
-    String nobody,
+    String noApproverMessage,
     String people,
     boolean unchanged,
     int withdrawn,
     List<RevertingVersionView> undoing,
     List<SentenceChangeView> changes,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
   /** The id of the link to the draft's checks page. */
   static final String CHECKS = "checks";
 
@@ -60,7 +60,7 @@ public record SubmitDraftPage(
       List<RevertingVersion> undoing,
       Instant now,
       FormData formData,
-      List<FieldError> wrong) {
+      List<FieldError> errors) {
     LocalDate tomorrow = LondonTime.dayOf(now).plusDays(1);
     return new SubmitDraftPage(
         PolicyUrls.draft(caller) + "/proposal",
@@ -69,11 +69,11 @@ public record SubmitDraftPage(
         UUID.randomUUID().toString(),
         LondonTime.format(tomorrow),
         Question.Parts.of("from", formData),
-        FieldError.messageFor("from", wrong),
+        FieldError.messageFor("from", errors),
         formData.text("summary").isEmpty()
             ? DraftPolicies.summary(changes)
             : formData.text("summary"),
-        FieldError.messageFor("summary", wrong),
+        FieldError.messageFor("summary", errors),
         approvers(caller, left),
         left.isEmpty() ? PolicyApprovers.noApproverMessage(caller.framework()) : "",
         PolicyUrls.people(caller),
@@ -81,7 +81,7 @@ public record SubmitDraftPage(
         draft.keepsWithdrawn() ? draft.draft().basedOn() : 0,
         RevertingVersionView.all(undoing),
         SentenceChangeView.all(changes),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 
   private static String approvers(Caller caller, List<String> left) {

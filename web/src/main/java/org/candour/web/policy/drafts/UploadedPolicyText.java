@@ -16,9 +16,9 @@ import org.candour.web.policy.DraftRevisionToken;
  * The text of an uploaded policy file.
  *
  * @param revision the draft revision that it was downloaded from, if its name shows that
- * @param wrong the errors, if it could not be read
+ * @param errors the errors, if it could not be read
  */
-record UploadedPolicyText(String text, Optional<Integer> revision, List<FieldError> wrong) {
+record UploadedPolicyText(String text, Optional<Integer> revision, List<FieldError> errors) {
   static final String FIELD = "file";
 
   static UploadedPolicyText of(Optional<UploadedFormFile> sent, DraftRow draft) {
@@ -61,11 +61,11 @@ record UploadedPolicyText(String text, Optional<Integer> revision, List<FieldErr
         .orElse("");
   }
 
-  private static UploadedPolicyText rejected(String says, String mend) {
+  private static UploadedPolicyText rejected(String says, String fix) {
     return new UploadedPolicyText(
         "",
         Optional.empty(),
-        List.of(FieldError.of(Reason.input(FIELD, says).withRemedy(mend), FIELD)));
+        List.of(FieldError.of(Reason.input(FIELD, says).withRemedy(fix), FIELD)));
   }
 
   /** Returns the file name for a download. */

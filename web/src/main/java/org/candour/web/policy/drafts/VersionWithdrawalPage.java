@@ -24,13 +24,13 @@ public record VersionWithdrawalPage(
     String reason,
     String reasonError,
     List<RetainedChangesView> kept,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
   static VersionWithdrawalPage of(
       Caller caller,
       VersionView view,
       List<InheritedChanges> kept,
       FormData formData,
-      List<FieldError> wrong) {
+      List<FieldError> errors) {
     return new VersionWithdrawalPage(
         view.version(),
         LondonTime.format(view.from()),
@@ -38,8 +38,8 @@ public record VersionWithdrawalPage(
         PolicyUrls.versions(caller),
         UUID.randomUUID().toString(),
         formData.text("reason"),
-        FieldError.messageFor("reason", wrong),
+        FieldError.messageFor("reason", errors),
         RetainedChangesView.all(kept),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 }

@@ -129,7 +129,7 @@ public class VersionsController {
   }
 
   private Response withdrawal(
-      int status, Caller caller, int version, FormData formData, List<FieldError> wrong) {
+      int status, Caller caller, int version, FormData formData, List<FieldError> errors) {
     if (!caller.runs()) {
       throw new NotFoundException();
     }
@@ -137,12 +137,12 @@ public class VersionsController {
     return pages.show(
         status,
         "policy/drafts/withdrawal.vm",
-        PolicyUrls.belowVersions(caller, "Withdraw version " + version).failing(!wrong.isEmpty()),
+        PolicyUrls.belowVersions(caller, "Withdraw version " + version).failing(!errors.isEmpty()),
         VersionWithdrawalPage.of(
             caller,
             view,
             casework.versions().survivingChanges(caller.who(), view),
             formData,
-            wrong));
+            errors));
   }
 }

@@ -126,9 +126,9 @@ public record VersionsPage(
   }
 
   private static String withdrawn(VersionView view) {
-    List<String> became = ApprovalResponseFormatter.all(view.answers(), view.names());
-    return view.stands() == Status.WITHDRAWN && !became.isEmpty()
-        ? ". " + became.get(became.size() - 1)
+    List<String> responses = ApprovalResponseFormatter.all(view.answers(), view.names());
+    return view.stands() == Status.WITHDRAWN && !responses.isEmpty()
+        ? ". " + responses.get(responses.size() - 1)
         : "";
   }
 

@@ -17,11 +17,11 @@ public record ChangeSavedPage(
     String back,
     String checks,
     List<Changed> changes,
-    List<String> wrong,
+    List<String> errors,
     List<String> failing) {
   public ChangeSavedPage {
     changes = List.copyOf(changes);
-    wrong = List.copyOf(wrong);
+    errors = List.copyOf(errors);
     failing = List.copyOf(failing);
   }
 }

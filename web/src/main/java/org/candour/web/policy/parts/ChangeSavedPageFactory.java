@@ -21,12 +21,12 @@ import org.candour.config.repair.DraftExampleRunner;
 @ApplicationScoped
 public class ChangeSavedPageFactory {
   @Inject Casework casework;
-  @Inject DraftLoader door;
+  @Inject DraftLoader drafts;
 
   ChangeSavedPage page(OpenDraft draft, SectionEditRequest asking, String revision) {
     int saved = number(revision);
-    ParsedDraft is = door.read(draft.caller(), text(draft, saved).text());
-    ParsedDraft was = door.read(draft.caller(), text(draft, saved - 1).text());
+    ParsedDraft is = drafts.read(draft.caller(), text(draft, saved).text());
+    ParsedDraft was = drafts.read(draft.caller(), text(draft, saved - 1).text());
     List<Changed> changes =
         is.policy().isPresent() && was.policy().isPresent()
             ? PolicyChanges.between(was.policy().get(), is.policy().get()).all()

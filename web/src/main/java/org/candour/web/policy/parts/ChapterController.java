@@ -21,7 +21,7 @@ import org.candour.web.form.FormData;
 @Controller
 @RequestScoped
 public class ChapterController {
-  @Inject DraftLoader door;
+  @Inject DraftLoader drafts;
   @Inject PageResponses pages;
 
   @PathParam("partnership")
@@ -29,7 +29,7 @@ public class ChapterController {
 
   @GET
   public Response all(@Context UriInfo here, @Context SecurityContext security) {
-    OpenDraft draft = door.open(partnership, security);
+    OpenDraft draft = drafts.open(partnership, security);
     String wanted = new FormData(here.getQueryParameters()).text("q");
     return pages.show(
         "policy/parts/chapters.vm",
@@ -40,7 +40,7 @@ public class ChapterController {
   @GET
   @Path("{chapter}")
   public Response show(@PathParam("chapter") String id, @Context SecurityContext security) {
-    OpenDraft draft = door.open(partnership, security);
+    OpenDraft draft = drafts.open(partnership, security);
     PolicyChapter chapter =
         draft
             .read()

@@ -16,13 +16,13 @@ import org.candour.web.policy.PolicyPage.RuleNote;
 /**
  * View model of one chapter of the draft, with an edit link for each sentence.
  *
- * @param wrong the validation errors that belong to no sentence
+ * @param errors the validation errors that belong to no sentence
  */
 public record ChapterPage(
-    String title, String chapters, List<SectionView> sections, List<String> wrong) {
+    String title, String chapters, List<SectionView> sections, List<String> errors) {
   public ChapterPage {
     sections = List.copyOf(sections);
-    wrong = List.copyOf(wrong);
+    errors = List.copyOf(errors);
   }
 
   /**

@@ -48,13 +48,13 @@ public record ChaptersPage(
         draft.changes().stream()
             .filter(otherChanged -> otherChanged.chapters().stream().anyMatch(ids::contains))
             .count();
-    long wrong =
+    long errors =
         draft.defects().stream()
             .filter(defect -> SentenceView.within(defect.place().path(), chapter.at()))
             .count();
     List<String> notes = new ArrayList<>();
     countPhrase(changed, "sentence changed", "sentences changed").ifPresent(notes::add);
-    countPhrase(wrong, "error", "errors").ifPresent(notes::add);
+    countPhrase(errors, "error", "errors").ifPresent(notes::add);
     return new ChapterLine(
         chapter.title(), draft.chaptersUrl() + "/" + chapter.id(), String.join(", ", notes));
   }

@@ -32,7 +32,7 @@ public class CopyReviewTypeController {
   private static final String LIKE = "like";
   private static final String NAME = "name";
 
-  @Inject DraftLoader door;
+  @Inject DraftLoader drafts;
   @Inject DraftSaver saver;
   @Inject PageResponses pages;
 
@@ -45,31 +45,31 @@ public class CopyReviewTypeController {
    * @param seen the draft revision that it is based on
    */
   public record CopyPage(
-      String action, String back, String seen, List<PolicyFieldView> fields, ErrorSummary wrong) {}
+      String action, String back, String seen, List<PolicyFieldView> fields, ErrorSummary errors) {}
 
   @GET
   public Response form(@Context SecurityContext security) {
-    return show(200, door.open(partnership, security), FormData.empty(), List.of());
+    return show(200, drafts.open(partnership, security), FormData.empty(), List.of());
   }
 
   @POST
   public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    OpenDraft draft = door.openForWrite(partnership, security);
+    OpenDraft draft = drafts.openForWrite(partnership, security);
     FormData formData = new FormData(sent);
     EditablePolicy text = saver.text(draft, DraftSaver.baseRevision(draft, formData));
-    List<PolicyFieldError> wrong = new ArrayList<>();
+    List<PolicyFieldError> errors = new ArrayList<>();
     if (!text.layout().has("reviews." + formData.text(LIKE)) || formData.text(LIKE).isEmpty()) {
-      wrong.add(new PolicyFieldError(LIKE, "Select the type of review to copy"));
+      errors.add(new PolicyFieldError(LIKE, "Select the type of review to copy"));
     }
     if (formData.text(NAME).isEmpty()) {
-      wrong.add(new PolicyFieldError(NAME, "Enter a name for the new type of review"));
+      errors.add(new PolicyFieldError(NAME, "Enter a name for the new type of review"));
     }
-    if (!wrong.isEmpty()) {
+    if (!errors.isEmpty()) {
       return show(
           422,
           draft,
           formData,
-          wrong.stream()
+          errors.stream()
               .map(
                   policyFieldError ->
                       FieldError.input(
@@ -82,10 +82,10 @@ public class CopyReviewTypeController {
         formData,
         copy.applyTo(text.yaml()),
         revision -> draft.chaptersUrl() + "/review-" + copy.key().orElse(""),
-        (status, against) -> show(status, door.open(partnership, security), formData, against));
+        (status, against) -> show(status, drafts.open(partnership, security), formData, against));
   }
 
-  private Response show(int status, OpenDraft draft, FormData formData, List<FieldError> wrong) {
+  private Response show(int status, OpenDraft draft, FormData formData, List<FieldError> errors) {
     List<PolicyFormOption> reviews =
         draft
             .read()
@@ -98,7 +98,7 @@ public class CopyReviewTypeController {
             "",
             Map.of(),
             formData,
-            wrong.stream()
+            errors.stream()
                 .map(
                     fieldError ->
                         new PolicyFieldError(fieldError.control(), fieldError.reason().says()))
@@ -112,11 +112,11 @@ public class CopyReviewTypeController {
                 maker.customField(
                     LIKE, "radios", "Which type of review do you want to copy?", reviews),
                 maker.customField(NAME, "text", "Name of the new type of review", List.of())),
-            ErrorSummary.of(wrong));
+            ErrorSummary.of(errors));
     return pages.show(
         status,
         "policy/parts/another.vm",
-        draft.page("Add a type of review").failing(!wrong.isEmpty()),
+        draft.page("Add a type of review").failing(!errors.isEmpty()),
         page);
   }
 }

@@ -35,7 +35,7 @@ import org.candour.web.form.FormData;
 @Controller
 @RequestScoped
 public class DraftChecksController {
-  @Inject DraftLoader door;
+  @Inject DraftLoader drafts;
   @Inject DraftSaver saver;
   @Inject DraftExamplePlayer player;
   @Inject Casework casework;
@@ -47,14 +47,14 @@ public class DraftChecksController {
   @GET
   @RateLimited(RateLimit.POLICY)
   public Response look(@Context SecurityContext security) {
-    return show(200, door.open(partnership, security), List.of());
+    return show(200, drafts.open(partnership, security), List.of());
   }
 
   /** Applies one fix to a whole group of examples. */
   @POST
   @RateLimited(RateLimit.POLICY)
-  public Response mend(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    OpenDraft draft = door.openForWrite(partnership, security);
+  public Response fix(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    OpenDraft draft = drafts.openForWrite(partnership, security);
     FormData formData = new FormData(sent);
     PolicyText policy = saver.policy(draft, DraftSaver.baseRevision(draft, formData));
     ExampleGroup.Results asked =
@@ -79,7 +79,7 @@ public class DraftChecksController {
         formData,
         new PolicyText(policy.text(), examples),
         revision -> draft.url() + "/checks",
-        (status, wrong) -> show(status, door.open(partnership, security), wrong));
+        (status, errors) -> show(status, drafts.open(partnership, security), errors));
   }
 
   /**
@@ -87,7 +87,7 @@ public class DraftChecksController {
    */
   private Optional<ExampleGroup.Results> exampleResults(
       OpenDraft draft, PolicyText policy, Duration timeout) {
-    ParsedDraft read = door.read(draft.caller(), policy.text());
+    ParsedDraft read = drafts.read(draft.caller(), policy.text());
     return read.framework()
         .map(
             framework ->
@@ -105,9 +105,9 @@ public class DraftChecksController {
   /** Returns what blocks the draft from being sent, apart from errors in its text. */
   private List<Link> blockers(OpenDraft draft) {
     TenantUser who = draft.caller().who();
-    List<Link> stops = new ArrayList<>();
+    List<Link> blockers = new ArrayList<>();
     if (casework.versions().changesNothing(who, draft.draft())) {
-      stops.add(
+      blockers.add(
           Link.to(
               "The draft is the same as your policy. Make a change first.", draft.chaptersUrl()));
     }
@@ -117,7 +117,7 @@ public class DraftChecksController {
         .filter(versionView -> versionView.stands() == VersionView.Status.REPLACED)
         .forEach(
             versionView ->
-                stops.add(
+                blockers.add(
                     Link.to(
                         "Version "
                             + versionView.version()
@@ -127,27 +127,27 @@ public class DraftChecksController {
         .filter(versionView -> versionView.stands() == VersionView.Status.WAITS)
         .forEach(
             versionView ->
-                stops.add(
+                blockers.add(
                     Link.to(
                         "Version "
                             + versionView.version()
                             + " is awaiting approval. It must be approved or returned first.",
                         draft.proposalUrl(versionView.version()))));
-    return stops;
+    return blockers;
   }
 
-  private Response show(int status, OpenDraft draft, List<FieldError> wrong) {
+  private Response show(int status, OpenDraft draft, List<FieldError> errors) {
     Optional<ExampleGroup.Results> asked =
         exampleResults(draft, draft.draft().policy(), DraftExamplePlayer.PAGE_TIMEOUT);
     return pages.show(
         status,
         "policy/parts/checks.vm",
-        draft.page("Check the draft").failing(!wrong.isEmpty()),
+        draft.page("Check the draft").failing(!errors.isEmpty()),
         DraftChecksPage.of(
             draft,
             blockers(draft),
             asked.isEmpty() && draft.read().framework().isPresent(),
             asked.map(ExampleGroup.Results::all).orElse(List.of()),
-            ErrorSummary.of(wrong)));
+            ErrorSummary.of(errors)));
   }
 }

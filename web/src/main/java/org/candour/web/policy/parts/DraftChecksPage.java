@@ -10,43 +10,43 @@ import org.candour.web.form.ErrorSummary;
  * View model of what blocks the draft from being sent, with the fixes. The same checks apply when
  * it is sent.
  *
- * @param stops the problems with the draft as a whole, each with a link
- * @param playing whether its examples are still running
+ * @param blockers the problems with the draft as a whole, each with a link
+ * @param examplesRunning whether its examples are still running
  */
 public record DraftChecksPage(
     String action,
     String draft,
     String seen,
-    List<Link> stops,
+    List<Link> blockers,
     List<ProblemView> defects,
     List<ProblemView> warnings,
-    boolean playing,
+    boolean examplesRunning,
     List<ExampleGroup> groups,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
 
   /** One problem, with a link to where it can be fixed. */
-  public record ProblemView(String where, String says, String mend, String href) {}
+  public record ProblemView(String where, String says, String fix, String href) {}
 
   static DraftChecksPage of(
       OpenDraft draft,
-      List<Link> stops,
-      boolean playing,
+      List<Link> blockers,
+      boolean examplesRunning,
       List<ExampleGroup> groups,
-      ErrorSummary wrong) {
+      ErrorSummary errors) {
     FormErrorFormatter plain = draft.plainChecks();
     return new DraftChecksPage(
         draft.url() + "/checks",
         draft.url(),
         draft.revisionToken(draft.draft().draft().revision()),
-        stops,
-        draft.defects().stream().map(defect -> wrong(draft, plain, defect)).toList(),
-        draft.read().warnings().stream().map(defect -> wrong(draft, plain, defect)).toList(),
-        playing,
+        blockers,
+        draft.defects().stream().map(defect -> errors(draft, plain, defect)).toList(),
+        draft.read().warnings().stream().map(defect -> errors(draft, plain, defect)).toList(),
+        examplesRunning,
         groups,
-        wrong);
+        errors);
   }
 
-  private static ProblemView wrong(
+  private static ProblemView errors(
       OpenDraft draft, FormErrorFormatter plain, FrameworkError defect) {
     String at = defect.place().path();
     String where = draft.read().text().map(text -> text.breadcrumb(at)).orElse("");

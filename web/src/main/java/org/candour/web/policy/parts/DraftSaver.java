@@ -31,7 +31,7 @@ import org.candour.web.policy.DraftRevisionToken;
 @ApplicationScoped
 public class DraftSaver {
   @Inject Casework casework;
-  @Inject DraftLoader door;
+  @Inject DraftLoader drafts;
 
   /** Returns the revision that a form was based on. */
   static int baseRevision(OpenDraft draft, FormData formData) {
@@ -105,7 +105,7 @@ public class DraftSaver {
    */
   private List<FieldError> conflictErrors(OpenDraft draft, DraftView now, int seen) {
     String newest = text(draft, now.draft().revision()).yaml();
-    Optional<PlainPolicy> policy = door.read(draft.caller(), newest).policy();
+    Optional<PlainPolicy> policy = drafts.read(draft.caller(), newest).policy();
     FormErrorFormatter plain = FormErrorFormatter.of(newest);
     return now.clashes().stream()
         .map(

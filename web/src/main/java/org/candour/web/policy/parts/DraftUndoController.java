@@ -20,7 +20,7 @@ import org.candour.web.policy.DraftUndoHandler;
 @Controller
 @RequestScoped
 public class DraftUndoController {
-  @Inject DraftLoader door;
+  @Inject DraftLoader drafts;
   @Inject DraftUndoHandler undo;
 
   @PathParam("partnership")
@@ -29,12 +29,12 @@ public class DraftUndoController {
   /** Redirects a GET to the draft, which lists the changes that can be undone. */
   @GET
   public Response changes(@Context SecurityContext security) {
-    return PageResponses.redirectTo(door.open(partnership, security).url());
+    return PageResponses.redirectTo(drafts.open(partnership, security).url());
   }
 
   @POST
   public Response undo(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    OpenDraft draft = door.openForWrite(partnership, security);
+    OpenDraft draft = drafts.openForWrite(partnership, security);
     FormData formData = new FormData(sent);
     String upTo = formData.text("upTo");
     return undo.undo(

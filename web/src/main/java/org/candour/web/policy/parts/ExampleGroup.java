@@ -29,7 +29,7 @@ import org.candour.domain.rule.Rule;
  * @param rule the URL for editing that rule; empty if unavailable
  * @param examples a sample of them
  * @param more the number not listed
- * @param comes whether missing attendees can be added to their meetings
+ * @param canAddAttendees whether missing attendees can be added to their meetings
  * @param wanted the effect of accepting the current outcomes as expected; empty if that is not
  *     possible
  * @param instead the possible replacements for a removed definition
@@ -43,7 +43,7 @@ public record ExampleGroup(
     String rule,
     List<String> examples,
     int more,
-    boolean comes,
+    boolean canAddAttendees,
     String wanted,
     List<PolicyFormOption> instead,
     boolean without,

@@ -52,7 +52,7 @@ public record PolicyFieldView(
 
   /** Builds the field views of one form. */
   record Factory(
-      OpenDraft draft, String at, Map<?, ?> part, FormData said, List<PolicyFieldError> wrong) {
+      OpenDraft draft, String at, Map<?, ?> part, FormData said, List<PolicyFieldError> errors) {
     List<PolicyFieldView> all(List<FormField> blanks) {
       return blanks.stream()
           .filter(formField -> !formField.kind().isOnSeparatePage())
@@ -95,7 +95,7 @@ public record PolicyFieldView(
           groups(blank, first, 0),
           groups(blank, rest, first.size()),
           branches(blank),
-          wrong.stream()
+          errors.stream()
               .filter(policyFieldError -> policyFieldError.name().equals(id(blank.name())))
               .map(PolicyFieldError::says)
               .findFirst()

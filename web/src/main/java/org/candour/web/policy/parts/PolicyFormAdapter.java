@@ -35,16 +35,16 @@ record PolicyFormAdapter(FormData said) implements PolicyFormSubmission {
 
   /** Returns an error for each invalid date. */
   List<PolicyFieldError> dateErrors() {
-    List<PolicyFieldError> wrong = new ArrayList<>();
+    List<PolicyFieldError> errors = new ArrayList<>();
     for (String field : said.fields().keySet()) {
       if (field.endsWith(DAY_SUFFIX)) {
         String name = field.substring(0, field.length() - DAY_SUFFIX.length());
         DateInput.read(name, said)
             .wrong()
-            .ifPresent(message -> wrong.add(new PolicyFieldError(name, "The date " + message)));
+            .ifPresent(message -> errors.add(new PolicyFieldError(name, "The date " + message)));
       }
     }
-    return wrong;
+    return errors;
   }
 
   /** Converts a section's current values to initial form data. */

@@ -39,7 +39,7 @@ import org.candour.web.form.FormData;
 @Controller
 @RequestScoped
 public class PolicySectionController {
-  @Inject DraftLoader door;
+  @Inject DraftLoader drafts;
   @Inject DraftSaver saver;
   @Inject PageResponses pages;
   @Inject ChangeSavedPageFactory saved;
@@ -53,7 +53,7 @@ public class PolicySectionController {
       @Context UriInfo here,
       @Context SecurityContext security) {
     SectionEditRequest asking = SectionEditRequest.of(new FormData(here.getQueryParameters()));
-    OpenDraft draft = door.open(partnership, security, asking);
+    OpenDraft draft = drafts.open(partnership, security, asking);
     if (!revision.isEmpty()) {
       return pages.show(
           "policy/parts/saved.vm",
@@ -67,7 +67,7 @@ public class PolicySectionController {
   @GET
   @Path("{spot}")
   public Response form(@PathParam("spot") String spot, @Context SecurityContext security) {
-    return form(door.open(partnership, security), SectionEditRequest.of(spot));
+    return form(drafts.open(partnership, security), SectionEditRequest.of(spot));
   }
 
   private Response form(OpenDraft draft, SectionEditRequest asking) {
@@ -98,7 +98,7 @@ public class PolicySectionController {
   @Path("{spot}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    OpenDraft draft = door.openForWrite(partnership, security);
+    OpenDraft draft = drafts.openForWrite(partnership, security);
     FormData formData = new FormData(sent);
     SectionEditRequest asking = SectionEditRequest.of(formData);
     int seen = DraftSaver.baseRevision(draft, formData);
@@ -115,10 +115,10 @@ public class PolicySectionController {
     PolicyEditForm sheet = asking.sheet(text);
     PolicyFormAdapter typed = new PolicyFormAdapter(formData);
     PolicyFormSubmission fields = sheet.normalise(typed);
-    List<PolicyFieldError> wrong = new ArrayList<>(typed.dateErrors());
-    wrong.addAll(sheet.validate(fields));
-    if (!wrong.isEmpty()) {
-      return show(422, draft, asking, formData, seen, errors(wrong));
+    List<PolicyFieldError> errors = new ArrayList<>(typed.dateErrors());
+    errors.addAll(sheet.validate(fields));
+    if (!errors.isEmpty()) {
+      return show(422, draft, asking, formData, seen, errors(errors));
     }
     List<YamlEdit> edits = sheet.edits(fields);
     return edits.isEmpty()
@@ -138,12 +138,12 @@ public class PolicySectionController {
       SectionEditRequest asking,
       FormData formData,
       List<FieldError> against) {
-    OpenDraft now = door.open(partnership, security);
+    OpenDraft now = drafts.open(partnership, security);
     return show(status, now, asking, formData, now.draft().draft().revision(), against);
   }
 
-  private static List<FieldError> errors(List<PolicyFieldError> wrong) {
-    return wrong.stream()
+  private static List<FieldError> errors(List<PolicyFieldError> errors) {
+    return errors.stream()
         .map(
             policyFieldError ->
                 FieldError.input(
@@ -157,10 +157,10 @@ public class PolicySectionController {
       SectionEditRequest asking,
       FormData formData,
       int seen,
-      List<FieldError> wrong) {
+      List<FieldError> errors) {
     PolicySectionPage page =
-        new PolicySectionPageFactory(draft, asking, formData, wrong).page(seen);
+        new PolicySectionPageFactory(draft, asking, formData, errors).page(seen);
     return pages.show(
-        status, "policy/parts/part.vm", draft.page(page.title()).failing(!wrong.isEmpty()), page);
+        status, "policy/parts/part.vm", draft.page(page.title()).failing(!errors.isEmpty()), page);
   }
 }

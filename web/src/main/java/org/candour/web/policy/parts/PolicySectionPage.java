@@ -16,7 +16,7 @@ import org.candour.web.form.FormData;
  * @param asked the hidden fields that identify the section
  * @param seen the draft revision that it is based on
  * @param rule the fields for the rule in the source document
- * @param ruled whether the form asks for a rule
+ * @param hasRule whether the form asks for a rule
  * @param shown the primary fields
  * @param more the fields under "More"
  * @param open whether "More" is expanded because it contains an error
@@ -33,13 +33,13 @@ public record PolicySectionPage(
     String about,
     List<FormData.HiddenField> asked,
     String seen,
-    boolean ruled,
+    boolean hasRule,
     RuleFields rule,
     List<PolicyFieldView> shown,
     List<PolicyFieldView> more,
     boolean open,
     List<Link> within,
-    ErrorSummary wrong,
+    ErrorSummary errors,
     String silence,
     String counted) {
 
@@ -48,7 +48,7 @@ public record PolicySectionPage(
    *
    * @param means the effect of entering or omitting it; empty if there is none
    * @param others the number of other sections that use the rule
-   * @param twin the text of another rule that has the same id by mistake; empty if there is none
+   * @param duplicateRule the text of another rule that has the same id by mistake; empty if there is none
    * @param own the option for a document that the policy does not name yet
    * @param same the existing rules that can be reused
    */
@@ -60,7 +60,7 @@ public record PolicySectionPage(
       boolean needed,
       String means,
       int others,
-      String twin,
+      String duplicateRule,
       List<PolicyFieldView.PickView> documents,
       List<PolicyFieldView.PickView> levels,
       List<PolicyFieldView.PickView> aside,

@@ -28,7 +28,7 @@ import org.candour.web.policy.parts.PolicySectionPage.RuleFields;
 
 /** Builds the view model of a section's form, with the input so far. */
 record PolicySectionPageFactory(
-    OpenDraft draft, SectionEditRequest request, FormData said, List<FieldError> wrong) {
+    OpenDraft draft, SectionEditRequest request, FormData said, List<FieldError> errors) {
   private static final List<PolicyFormOption> COMBINATORS =
       List.of(
           new PolicyFormOption("all of", "All of these", ""),
@@ -80,7 +80,7 @@ record PolicySectionPageFactory(
         more,
         more.stream().anyMatch(view -> !view.error().isEmpty()),
         request.adding() ? List.of() : subsectionLinks(form),
-        page.wrong(),
+        page.errors(),
         request.adding() ? "" : notSetValue(text, form.at()),
         exampleDeadline(form));
   }
@@ -135,7 +135,7 @@ record PolicySectionPageFactory(
         more,
         false,
         List.of(),
-        ErrorSummary.of(wrong),
+        ErrorSummary.of(errors),
         "",
         "");
   }
@@ -146,7 +146,7 @@ record PolicySectionPageFactory(
         at,
         value,
         said,
-        wrong.stream()
+        errors.stream()
             .map(
                 fieldError ->
                     new PolicyFieldError(fieldError.control(), fieldError.reason().says()))
@@ -232,14 +232,14 @@ record PolicySectionPageFactory(
         rules.size() > 1
             ? PolicySectionPage.picks("f-rule-same", rules, List.of(said.text(RuleForm.SAME)))
             : List.of(),
-        FieldError.messageFor(PolicyFieldView.id(RuleForm.SAYS), wrong),
-        FieldError.messageFor(PolicyFieldView.id(RuleForm.DOCUMENT), wrong),
-        FieldError.messageFor(PolicyFieldView.id(RuleForm.LEVEL), wrong),
+        FieldError.messageFor(PolicyFieldView.id(RuleForm.SAYS), errors),
+        FieldError.messageFor(PolicyFieldView.id(RuleForm.DOCUMENT), errors),
+        FieldError.messageFor(PolicyFieldView.id(RuleForm.LEVEL), errors),
         own(said.is(RuleForm.DOCUMENT, NewSourceDocument.OWN)),
         said.text(NewSourceDocument.NAME),
-        FieldError.messageFor(PolicyFieldView.id(NewSourceDocument.NAME), wrong),
+        FieldError.messageFor(PolicyFieldView.id(NewSourceDocument.NAME), errors),
         said.text(NewSourceDocument.LINK),
-        FieldError.messageFor(PolicyFieldView.id(NewSourceDocument.LINK), wrong));
+        FieldError.messageFor(PolicyFieldView.id(NewSourceDocument.LINK), errors));
   }
 
   private static PolicyFieldView.PickView own(boolean picked) {

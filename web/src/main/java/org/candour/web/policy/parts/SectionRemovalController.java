@@ -41,7 +41,7 @@ public class SectionRemovalController {
           "agencies", List.of("agency:"),
           "tags", List.of("tag:"));
 
-  @Inject DraftLoader door;
+  @Inject DraftLoader drafts;
   @Inject DraftSaver saver;
   @Inject Casework casework;
   @Inject PageResponses pages;
@@ -51,13 +51,13 @@ public class SectionRemovalController {
 
   @GET
   public Response confirm(@Context UriInfo here, @Context SecurityContext security) {
-    OpenDraft draft = door.open(partnership, security);
+    OpenDraft draft = drafts.open(partnership, security);
     return show(200, draft, new FormData(here.getQueryParameters()).text("at"), List.of());
   }
 
   @POST
   public Response remove(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    OpenDraft draft = door.openForWrite(partnership, security);
+    OpenDraft draft = drafts.openForWrite(partnership, security);
     FormData formData = new FormData(sent);
     String at = formData.text("at");
     int seen = DraftSaver.baseRevision(draft, formData);
@@ -70,10 +70,10 @@ public class SectionRemovalController {
         formData,
         PolicySectionRemoval.of(text, at).text(),
         revision -> draft.sectionUrl(EditablePolicy.parentPath(at), "") + "&saved=" + revision,
-        (status, wrong) -> show(status, door.open(partnership, security), at, wrong));
+        (status, errors) -> show(status, drafts.open(partnership, security), at, errors));
   }
 
-  private Response show(int status, OpenDraft draft, String at, List<FieldError> wrong) {
+  private Response show(int status, OpenDraft draft, String at, List<FieldError> errors) {
     EditablePolicy text =
         draft
             .read()
@@ -94,9 +94,9 @@ public class SectionRemovalController {
             meetings(draft, at),
             out.kept(),
             out.notes(),
-            ErrorSummary.of(wrong));
+            ErrorSummary.of(errors));
     return pages.show(
-        status, "policy/parts/removal.vm", draft.page("Remove").failing(!wrong.isEmpty()), page);
+        status, "policy/parts/removal.vm", draft.page("Remove").failing(!errors.isEmpty()), page);
   }
 
   private static Link referenceLink(OpenDraft draft, FrameworkError defect) {

@@ -25,4 +25,4 @@ public record SectionRemovalPage(
     List<Link> meetings,
     List<String> kept,
     List<String> notes,
-    ErrorSummary wrong) {}
+    ErrorSummary errors) {}

@@ -18,7 +18,7 @@ import org.candour.domain.rule.RuleDescription;
  * @param change the URL for editing it; empty if it can be edited only as text
  * @param removal the URL for removing it; empty if it is less than a whole section
  * @param was its previous wording; empty if unchanged
- * @param wrong the validation errors in what it describes
+ * @param errors the validation errors in what it describes
  */
 public record SentenceView(
     String topic,
@@ -29,7 +29,7 @@ public record SentenceView(
     String removal,
     boolean changed,
     String was,
-    List<String> wrong) {
+    List<String> errors) {
 
   static SentenceView of(
       OpenDraft draft,
@@ -63,18 +63,18 @@ public record SentenceView(
             .filter(was -> !was.isEmpty())
             .map(PolicyStatement::joinLines)
             .orElse(""),
-        wrong(draft, policyStatement, defects));
+        errors(draft, policyStatement, defects));
   }
 
-  private static List<String> wrong(
+  private static List<String> errors(
       OpenDraft draft, PolicyStatement policyStatement, List<FrameworkError> defects) {
-    List<String> wrong = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
     for (FrameworkError defect : defects) {
       if (within(defect.place().path(), policyStatement.at())) {
-        wrong.add(draft.plainChecks().line(defect));
+        errors.add(draft.plainChecks().line(defect));
       }
     }
-    return wrong;
+    return errors;
   }
 
   static boolean within(String path, String at) {

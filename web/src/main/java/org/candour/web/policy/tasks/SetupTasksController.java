@@ -54,13 +54,13 @@ public class SetupTasksController {
         200, callers.requireCaller(partnership, security), FlashMessage.textFor(done), List.of());
   }
 
-  private Response show(int status, Caller caller, String done, List<FieldError> wrong) {
+  private Response show(int status, Caller caller, String done, List<FieldError> errors) {
     String base = Urls.of("p", partnership);
     return pages.show(
         status,
         "policy/tasks.vm",
         Page.of(caller, MenuSection.POLICY, "Finish setting up your policy")
-            .failing(!wrong.isEmpty())
+            .failing(!errors.isEmpty())
             .withBanner(done),
         new SetupTasksPage(
             base + "/policy/tasks",
@@ -70,7 +70,7 @@ public class SetupTasksController {
                 Link.to("Refer your first case", base + "/refer"),
                 Link.to("Try your policy in a practice area", base + "/sandbox")),
             open(caller),
-            ErrorSummary.of(wrong)));
+            ErrorSummary.of(errors)));
   }
 
   /** Leaves a choice as it is, or confirms an interpretation, which is recorded in the journal. */

@@ -12,7 +12,7 @@ import org.candour.web.form.ErrorSummary;
  * @param first the first things to do
  */
 public record SetupTasksPage(
-    String here, String policy, List<Link> first, OpenQuestions open, ErrorSummary wrong) {
+    String here, String policy, List<Link> first, OpenQuestions open, ErrorSummary errors) {
   public SetupTasksPage {
     first = List.copyOf(first);
   }

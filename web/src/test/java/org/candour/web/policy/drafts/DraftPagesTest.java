@@ -282,7 +282,7 @@ class DraftPagesTest {
   /** A user who deliberately reverted a colleague's change confirms that with one click. */
   @Test
   void let_the_user_choose_whether_to_overwrite_the_changes_of_others() {
-    List<MergeConflictView> lacks =
+    List<MergeConflictView> missingChanges =
         List.of(new MergeConflictView("The panel", "It meets monthly.", "It meets."));
     DraftTextPage view =
         DraftTextPage.of(
@@ -292,7 +292,7 @@ class DraftPagesTest {
             "name: x",
             "",
             List.of(),
-            lacks,
+            missingChanges,
             List.of());
     String html = page("text.vm", view.confirmingMissingChanges(false));
     assertTrue(html.contains("It meets monthly."), html);
@@ -383,7 +383,7 @@ class DraftPagesTest {
     assertTrue(withdrawal.contains("They will still take effect on 1 March 2026"), withdrawal);
   }
 
-  private static String send(List<String> approvers, boolean unchanged, List<FieldError> wrong) {
+  private static String send(List<String> approvers, boolean unchanged, List<FieldError> errors) {
     return page(
         "send.vm",
         SubmitDraftPage.of(
@@ -395,7 +395,7 @@ class DraftPagesTest {
             UNDOING,
             NOW,
             FormData.empty(),
-            wrong));
+            errors));
   }
 
   @Test
@@ -410,8 +410,8 @@ class DraftPagesTest {
     String same = send(List.of("Ben Yardley"), true, List.of());
     assertTrue(same.contains("There is nothing to send yet"), same);
     assertFalse(same.contains("name=\"summary\""), same);
-    String wrong = send(List.of(), false, List.of(FieldError.input("checks", "Two things")));
-    assertTrue(wrong.contains("/policy/draft/checks\""), wrong);
+    String errors = send(List.of(), false, List.of(FieldError.input("checks", "Two things")));
+    assertTrue(errors.contains("/policy/draft/checks\""), errors);
   }
 
   @Test
@@ -471,7 +471,7 @@ class DraftPagesTest {
     for (Charset saved :
         List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16, Charset.forName("Cp1252"))) {
       UploadedPolicyText file = file("policy.yaml", "name: Café\r\n".getBytes(saved));
-      assertEquals(List.of(), file.wrong());
+      assertEquals(List.of(), file.errors());
       assertEquals("name: Café\r\n", file.text());
     }
     String downloaded = UploadedPolicyText.downloadName("policy", draft(List.of()).draft());
@@ -483,21 +483,21 @@ class DraftPagesTest {
   void refuse_a_non_text_file_with_a_clear_message() {
     UploadedPolicyText word =
         file("Policy.docx", latin("PK\3\4 [Content_Types].xml word/document.xml"));
-    assertEquals("“Policy.docx” is a Word document", word.wrong().get(0).reason().says());
+    assertEquals("“Policy.docx” is a Word document", word.errors().get(0).reason().says());
     assertEquals(
         "“Policy.rtf” is formatted text (RTF)",
-        file("Policy.rtf", latin("{\\rtf1 name: x}")).wrong().get(0).reason().says());
+        file("Policy.rtf", latin("{\\rtf1 name: x}")).errors().get(0).reason().says());
     assertEquals(
         "“a.yaml” is a web page",
-        file("a.yaml", latin("<!DOCTYPE html>\n<p>name: x")).wrong().get(0).reason().says());
+        file("a.yaml", latin("<!DOCTYPE html>\n<p>name: x")).errors().get(0).reason().says());
     assertEquals(
         "“a.yaml” is not a text file",
-        file("a.yaml", latin("name: x\0\0")).wrong().get(0).reason().says());
+        file("a.yaml", latin("name: x\0\0")).errors().get(0).reason().says());
     UploadedPolicyText large =
         UploadedPolicyText.of(
             Optional.of(new UploadedFormFile("all.yaml", ByteString.utf8(""), true)),
             draft(List.of()).draft());
-    assertEquals("“all.yaml” is too large for a policy", large.wrong().get(0).reason().says());
+    assertEquals("“all.yaml” is too large for a policy", large.errors().get(0).reason().says());
     String html =
         page(
             "text.vm",
@@ -509,7 +509,7 @@ class DraftPagesTest {
                 "",
                 DraftTextSelector.parts(policy()),
                 List.of(),
-                word.wrong()));
+                word.errors()));
     assertTrue(html.contains("id=\"file-error\""), html);
     assertTrue(html.contains("<option value=\"agencies\">"), html);
   }
