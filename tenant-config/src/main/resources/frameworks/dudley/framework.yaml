@@ -9,10 +9,11 @@ in force from: 2021-02-23
 to be reviewed by: 2021-04-30
 changes: >-
   Fourth version. Questions, guidance and rules are reworded in plain English. Each step has a name for the task and a name for its
-  completion. An agency can again confirm that its attached individual management review is complete, instead of answering each section. A
-  draft report without its overview or summary is recorded and flagged rather than refused.
-  Scoping returns can list key events, and chronologies say whether the person was seen.
-  A practice review is due to be published within 6 months, as Working Together requires. Preparatory tasks close once the decision is made.
+  completion. An agency can again confirm that its attached individual management review is complete, instead of answering each section.
+  A draft report without its overview or summary is recorded and flagged rather than refused. Scoping returns can list key events, and
+  chronologies say whether the person was seen. A practice review is due to be published within 6 months, as Working Together requires.
+  Preparatory tasks close once the decision is made. Reviews are divided into stages. The report to the national Panel is drafted from
+  the case record. GP surgeries are added as an agency. Sending a request to agencies completes that task.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020

@@ -6,9 +6,10 @@ version: 4
 in force from: 2020-03-09
 changes: >-
   Fourth version. Questions, guidance and rules are reworded in plain English, and each step has a name for the task and a name for its
-  completion.
-  Agency summaries can list key events, which are merged into one chronology.
-  A practice review is due to be published within 6 months, as Working Together requires. Preparatory tasks close once the decision is made.
+  completion. Agency summaries can list key events, which are merged into one chronology. A practice review is due to be published
+  within 6 months, as Working Together requires. Preparatory tasks close once the decision is made. Reviews are divided into stages. The
+  report to the national Panel is drafted from the case record. GP surgeries are added as an agency. Sending a request to agencies
+  completes that task.
 
 documents:
   Framework: KSCMP Practice Improvement Framework, 2020

@@ -7,8 +7,8 @@ version: 4
 in force from: 2024-10-01
 changes: >-
   Fourth version. Questions, guidance and rules are reworded in plain English, and each step has a name for the task and a name for its
-  completion.
-  Chronologies say whether the person was seen and mark key events.
+  completion. Chronologies say whether the person was seen and mark key events. Reviews are divided into stages. The report to the
+  national Panel is drafted from the case record. GP surgeries are added as an agency.
 
 documents:
   Handbook: MK Together Partnership Handbook, October 2024

@@ -7,8 +7,8 @@ version: 4
 in force from: 2014-04-15
 changes: >-
   Fourth version. Questions, guidance and rules are reworded in plain English, and each step has a name for the task and a name for its
-  completion.
-  Chronologies say whether the child was seen and mark key events.
+  completion. Chronologies say whether the child was seen and mark key events. Reviews are divided into stages. The report to the
+  national Panel is drafted from the case record. Sending a request to agencies completes that task.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014

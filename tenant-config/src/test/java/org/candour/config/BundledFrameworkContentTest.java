@@ -23,6 +23,7 @@ import org.candour.config.mutation.RuleRegister;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -125,6 +126,20 @@ class BundledFrameworkContentTest {
   @MethodSource("shipped")
   void has_a_business_unit_that_runs_its_reviews(PartnershipId partnership) {
     assertFalse(BundledFrameworks.framework(partnership).running().isEmpty());
+  }
+
+  @Test
+  void names_every_step_as_a_task_and_as_completed_as_do_the_templates() {
+    Stream.concat(
+            BundledFrameworks.all().values().stream(),
+            TemplateCatalogue.all().stream().map(template -> template.framework()))
+        .flatMap(framework -> framework.pathways().stream())
+        .flatMap(review -> review.steps().stream())
+        .forEach(
+            step -> {
+              assertThat(step.labels().task()).as(step.id()).isPresent();
+              assertThat(step.labels().done()).as(step.id()).isPresent();
+            });
   }
 
   private static Set<String> inventory() {

@@ -8,7 +8,7 @@ import org.candour.domain.rule.RuleDescription;
 record ConditionDescriber(FrameworkDisplayNames naming, Optional<Criterion> onlyWhen) {
   /** Returns the condition as a sentence, or {@code otherwise} if there is none. */
   RuleDescription asSentence(String otherwise) {
-    return after("This only applies where").orElse(RuleDescription.of(otherwise));
+    return after("This is only for cases where").orElse(RuleDescription.of(otherwise));
   }
 
   /** Appends the condition to a line, with its sub-conditions listed below. */

@@ -60,7 +60,10 @@ final class PolicySearch {
     String titles = parent + " " + topic.title() + " ";
     return Stream.concat(passages(topic), Stream.of(new Passage("", "")))
         .filter(passage -> countWords(titles + passage.text()) == words.size())
-        .max(Comparator.comparingLong(passage -> countWords(passage.text())))
+        .max(
+            Comparator.<Passage>comparingLong(passage -> countWords(passage.text()))
+                // A statement starts with its topic, so an early match is the most relevant.
+                .thenComparing(passage -> firstMatch(passage.text()), Comparator.reverseOrder()))
         .map(
             passage ->
                 new Match(
@@ -76,6 +79,11 @@ final class PolicySearch {
   private long countWords(String text) {
     String normalised = normalise(text);
     return words.stream().filter(normalised::contains).count();
+  }
+
+  private int firstMatch(String text) {
+    String normalised = normalise(text);
+    return words.stream().mapToInt(normalised::indexOf).filter(at -> at >= 0).min().orElse(0);
   }
 
   private static String normalise(String text) {
@@ -116,9 +124,7 @@ final class PolicySearch {
     if (text.length() <= MAX_EXCERPT) {
       return text;
     }
-    String normalised = normalise(text);
-    int first = words.stream().mapToInt(normalised::indexOf).filter(i -> i >= 0).min().orElse(0);
-    int from = text.lastIndexOf(' ', first - MAX_EXCERPT / 4) + 1;
+    int from = text.lastIndexOf(' ', firstMatch(text) - MAX_EXCERPT / 4) + 1;
     int to = text.indexOf(' ', from + MAX_EXCERPT);
     return (from > 0 ? "… " : "")
         + (to < 0 ? text.substring(from) : text.substring(from, to) + " …");

@@ -110,8 +110,8 @@ class PolicyPageTest {
 
   @Test
   void find_words_that_are_split_between_a_title_and_a_sentence() {
-    assertThat(search("QUORUM of the Review Group?").get(0).href())
-        .startsWith(URL + "?section=body-review-group#rule-");
+    assertThat(search("QUORUM: review group?").get(0).href())
+        .isEqualTo(URL + "?section=body-review-group#rule-MK-C-10");
   }
 
   @Test
