@@ -172,7 +172,7 @@ examples:
     from: notified
     absent: [practice-review-contact]
     rows:
-      - { when: { appoint: ann, agency: kent-police, post: practice-review-contact }, then: { unheld: { practice-review-contact: [county-council, icb, hospitals, community-health, mental-health, education, district-councils, probation, youth-justice] } } }
+      - { when: { appoint: ann, agency: kent-police, post: practice-review-contact }, then: { unheld: { practice-review-contact: [county-council, icb, hospitals, community-health, mental-health, general-practice, education, district-councils, probation, youth-justice] } } }
 
   stages:
     name: The rapid review goes through its stages in order

@@ -29,7 +29,10 @@ class CaseMigrationPageTest {
   private static final CasePageFixture SCENES = CasePageFixture.all().findFirst().orElseThrow();
 
   private static String page(
-      boolean runs, String unavailableReason, Optional<DryRunView> trial, Optional<CaseMigrationView> move) {
+      boolean runs,
+      String unavailableReason,
+      Optional<DryRunView> trial,
+      Optional<CaseMigrationView> move) {
     CaseMigrationPage.PageContext asked =
         new CaseMigrationPage.PageContext(
             3,

@@ -25,7 +25,8 @@ import org.candour.web.policy.ApprovalResponseFormatter;
  *
  * @param draft its id; empty if no draft is open
  * @param returned the reasons why it was returned for changes, newest first
- * @param staleNotices notes on changes that it lacks from other versions or retains from a withdrawn one
+ * @param staleNotices notes on changes that it lacks from other versions or retains from a
+ *     withdrawn one
  * @param update the label of the button that updates it
  * @param to the version that it would then be based on; empty if there is none
  * @param runs whether the user may change anything

@@ -20,8 +20,8 @@ import org.candour.web.form.FieldError;
  * @param part the path of the section shown; empty for the whole document
  * @param parts the separately editable sections
  * @param older whether the text is outdated and would revert the listed changes
- * @param missingChanges if the text lacks changes by others that can be kept, how it was sent (field or
- *     file); otherwise empty
+ * @param missingChanges if the text lacks changes by others that can be kept, how it was sent
+ *     (field or file); otherwise empty
  * @param lines the text split into lines, which validation errors link to
  */
 public record DraftTextPage(

@@ -48,7 +48,8 @@ public record PolicySectionPage(
    *
    * @param means the effect of entering or omitting it; empty if there is none
    * @param others the number of other sections that use the rule
-   * @param duplicateRule the text of another rule that has the same id by mistake; empty if there is none
+   * @param duplicateRule the text of another rule that has the same id by mistake; empty if there
+   *     is none
    * @param own the option for a document that the policy does not name yet
    * @param same the existing rules that can be reused
    */

@@ -84,7 +84,8 @@ public record OpenQuestions(List<Question> notSet, List<Question> readings) {
                     "#" + chapter.id(),
                     policyStatement.at(),
                     clause.rule().id().value(),
-                    "", NotSetKey.of(chapter, policyStatement)));
+                    "",
+                    NotSetKey.of(chapter, policyStatement)));
   }
 
   private static Question interpretationQuestion(PlainPolicy policy, Rule rule) {
