@@ -4783,23 +4783,54 @@ components:
         address: { type: string, maxLength: 200, description: Their work email address. }
         telephone: { type: string, maxLength: 200 }
     OrganisationEntry:
+      oneOf:
+        - $ref: "#/components/schemas/AddOrganisation"
+        - $ref: "#/components/schemas/ChangeOrganisation"
+        - $ref: "#/components/schemas/AddOrganisationContact"
+      discriminator:
+        propertyName: do
+        mapping:
+          add-organisation: "#/components/schemas/AddOrganisation"
+          change-organisation: "#/components/schemas/ChangeOrganisation"
+          add-contact: "#/components/schemas/AddOrganisationContact"
+    AddOrganisation:
       type: object
-      description: |
-        `add-organisation` takes the details and an optional `contact`. `change-organisation` takes `organisation` and
-        replaces all its details. `add-contact` takes `organisation` and the contact's `name`, `address` and `telephone`.
-      required: [do, name]
+      description: Adds an organisation, optionally with its first contact.
+      required: [do, agency, name]
       additionalProperties: false
       properties:
-        do: { type: string, enum: [add-organisation, change-organisation, add-contact] }
+        do: { type: string, enum: [add-organisation] }
+        agency: { type: string, maxLength: 200, description: The framework's agency that it comes under. }
+        name: { type: string, maxLength: 120 }
+        location: { type: string, maxLength: 60, description: "A town or postcode, required if another has the same name." }
+        mailbox: { type: string, maxLength: 200, description: The team mailbox. }
+        telephone: { type: string, maxLength: 200 }
+        contact: { $ref: "#/components/schemas/NewContact" }
+    ChangeOrganisation:
+      type: object
+      description: Replaces all the details of an organisation.
+      required: [do, organisation, agency, name]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [change-organisation] }
         organisation: { type: string, maxLength: 200, description: The organisation's id. }
         agency: { type: string, maxLength: 200, description: The framework's agency that it comes under. }
-        name: { type: string, maxLength: 200 }
+        name: { type: string, maxLength: 120 }
         location: { type: string, maxLength: 60, description: "A town or postcode, required if another has the same name." }
         mailbox: { type: string, maxLength: 200, description: The team mailbox. }
         telephone: { type: string, maxLength: 200 }
         archived: { type: boolean }
-        address: { type: string, maxLength: 200 }
-        contact: { $ref: "#/components/schemas/NewContact" }
+    AddOrganisationContact:
+      type: object
+      description: Appoints the known person with this email address, or invites a new one.
+      required: [do, organisation, name, address]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [add-contact] }
+        organisation: { type: string, maxLength: 200, description: The organisation's id. }
+        name: { type: string, maxLength: 200 }
+        address: { type: string, maxLength: 200, description: Their work email address. }
+        telephone: { type: string, maxLength: 200 }
     Organisations:
       type: object
       required: [organisations]
@@ -4832,12 +4863,21 @@ components:
         telephone: { type: string }
         invited: { type: boolean, description: Whether they have yet to accept their invitation. }
     ReturnRequest:
+      oneOf:
+        - $ref: "#/components/schemas/RequestReturns"
+        - $ref: "#/components/schemas/ChaseReturns"
+      discriminator:
+        propertyName: do
+        mapping:
+          request-returns: "#/components/schemas/RequestReturns"
+          chase-returns: "#/components/schemas/ChaseReturns"
+    RequestReturns:
       type: object
-      description: "`chase-returns` takes only `agencies` and `newContacts`."
+      description: Asks agencies for their returns. `dueBy` is for a step whose due date is set case by case.
       required: [do]
       additionalProperties: false
       properties:
-        do: { type: string, enum: [request-returns, chase-returns] }
+        do: { type: string, enum: [request-returns] }
         agencies: { type: array, maxItems: 100, description: Ids of agencies and organisations., items: { type: string, maxLength: 200 } }
         organisations:
           type: array
@@ -4889,6 +4929,26 @@ components:
               until: { $ref: "#/components/schemas/GivenDay" }
         answers: { $ref: "#/components/schemas/AnswerMap" }
         why: { type: string, maxLength: 20000 }
+    ChaseReturns:
+      type: object
+      description: Reminds agencies whose returns are outstanding.
+      required: [do, agencies]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [chase-returns] }
+        agencies: { type: array, maxItems: 100, description: Ids of agencies and organisations., items: { type: string, maxLength: 200 } }
+        newContacts:
+          type: array
+          description: Contacts given by email address. Anyone new to the partnership is invited.
+          items:
+            type: object
+            required: [agency, name, address]
+            additionalProperties: false
+            properties:
+              agency: { type: string, maxLength: 200 }
+              name: { type: string, maxLength: 200 }
+              address: { type: string, maxLength: 200 }
+              telephone: { type: string, maxLength: 200 }
     RequestReceipt:
       type: object
       required: [repeated, emailsSent, waiting, agencies, links]

@@ -338,9 +338,10 @@ reviews:
         level: refuse
         tells: [every agency involved]
         asks:
-          records-clause: { name: Does the letter ask agencies to secure their records?, takes: yes or no, personal: no, must be: yes, rule: DU-L-04 }
+          records-clause: { name: Does the letter ask agencies to secure their records?, hint: The request email asks them to do so., takes: yes or no, personal: no, must be: yes, rule: DU-L-04 }
           letter-outline:
             name: Does the letter outline the referral and explain the purpose of the scoping?
+            hint: Agencies cannot read the referral, so outline it in your message to them.
             takes: yes or no
             personal: no
             must be: yes

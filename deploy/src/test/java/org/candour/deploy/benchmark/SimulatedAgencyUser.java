@@ -102,7 +102,7 @@ record SimulatedAgencyUser(PageClient pages, String answer) {
   /** Uploads the spreadsheet and returns the import preview page. */
   String upload(String name, SampleUpload sheet) throws IOException, InterruptedException {
     String page = pages.send(answer + "/chronology/sheet", "file", name, sheet, 200);
-    assertTrue(page.contains("Nothing is saved yet"), page);
+    assertTrue(page.contains("Check them before you save"), page);
     return page;
   }
 

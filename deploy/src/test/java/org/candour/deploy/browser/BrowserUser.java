@@ -207,15 +207,16 @@ public record BrowserUser(Page page, String partnership) {
   /** Answers for the user's own agency on a step that each involved agency must answer. */
   public void answersForAgency(String aCase, String step, String option) {
     choose(aCase, step, "return");
-    Locator atOnce = page.locator("button[name='option'][value='" + option + "']");
-    if (atOnce.count() > 0) {
-      atOnce.click();
+    Locator nilReturn = page.locator("button[name='nil'][value='" + option + "']");
+    if (nilReturn.count() > 0) {
+      nilReturn.click();
+      press("Yes, send a nil return");
     } else {
       if (page.locator("[name='option'][type=radio]").count() > 0) {
         answer("option", option);
       }
       answersTheRest();
-      press("Send");
+      press("Send return");
     }
     assertShows("return has been sent");
   }

@@ -90,7 +90,7 @@ class InvitationIT extends BrowserTest {
     grace.press("Continue");
     grace.assertShows("Check the invitation");
     assertAccessible(graces);
-    grace.press("Invite them");
+    grace.press("Send invitation");
     grace.assertShows("We are emailing the invitation");
     grace.assertShows("Jo Hartley");
     grace.assertShows("not yet accepted");
@@ -124,7 +124,7 @@ class InvitationIT extends BrowserTest {
     new BrowserUser(another, "").assertShows("can only be used once");
     assertEquals(404, another.navigate("/p/mk-together/work").status());
     grace.open("/people");
-    grace.assertShows("Somebody else tried the link of Jo Hartley");
+    grace.assertShows("Another account tried to use the invitation link of Jo Hartley");
     assertAccessible(graces);
     screenshot(graces, "tried");
     grace.open("/refusals");

@@ -58,7 +58,7 @@ class RetentionIT extends BrowserTest {
     BrowserUser v = new BrowserUser(page, "mk-together");
     v.signInAs("Grace Adeyemi");
     v.open("/people/person?who=tom-ferris");
-    page.locator("a:has-text('How long this is kept')").click();
+    page.locator("a:has-text('Retention and legal holds')").click();
     v.answer("reason", "A tribunal has asked for it.");
     v.press("Place a legal hold");
     v.assertShows("This person’s record has been under a legal hold since");

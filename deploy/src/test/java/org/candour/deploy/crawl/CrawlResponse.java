@@ -73,7 +73,7 @@ record CrawlResponse(int status, String head, String body) {
     String unnamed = REFERENCE.matcher(unended).replaceAll("a reference");
     String seeded =
         TRIED.matcher(SEED.matcher(unnamed).replaceAll("$1a seed")).replaceAll("$1a hash");
-    return seeded.contains("What was refused")
+    return seeded.contains(">Refused actions</h1>")
         ? REFUSED.matcher(seeded).replaceAll("of all that was refused")
         : seeded;
   }

@@ -96,6 +96,13 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     post(unit, meeting + "/entries", story.arrival());
     Map<String, String> all = values(unit, story, aCase, meeting);
     all.put("mark", mark);
+    String school =
+        "{'do': 'add-organisation', 'agency': 'education', 'name': 'School of " + mark + "'}";
+    all.put(
+        "organisation", post(unit, base + "/organisations/entries", school).path("id").asText());
+    all.put("add-organisation:name", "Surgery of " + mark);
+    all.put("change-organisation:name", "Academy of " + mark);
+    all.put("add-contact:address", "contact@" + mark.toLowerCase(Locale.ROOT) + ".example");
     all.put("names", mark); // of a subject access request
     all.put("id", "case:" + last(aCase));
     all.put("progress", "false");
@@ -394,6 +401,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     }
     all.put("words", "A few words.");
     all.put("one", "");
+    all.put("chase", review.path("agency").asText());
+    all.putIfAbsent("nil", "");
     all.put("due", "");
     all.put("everybody", "yes");
   }

@@ -185,7 +185,7 @@ class InvitedAddressIT {
     PageSession manager = signIn(service.issuer().draft(ProductionLikeService.OPERATOR));
 
     assertThat(manager.submit(PAGES + "/people", "Not provided", "decline").body())
-        .contains("A link for Jo Hartley")
+        .contains("Invitation link for Jo Hartley")
         .doesNotContain(link);
 
     assertThat(invitee.get(link).body()).contains("Your account was not confirmed");

@@ -149,7 +149,7 @@ class KeycloakIT {
       form.answer("name", "Eve Frost");
       form.answer("what", "Detective Inspector, Thames Valley Police");
       press(manager, "Continue");
-      press(manager, "Invite them");
+      press(manager, "Send invitation");
       String link = manager.locator("#link").innerText();
       manager.navigate(link);
       assertThat(main(manager)).contains("not verified for the email address");

@@ -45,7 +45,7 @@ class AgencyContactIT extends AbstractUserStory {
     assertFalse(asked.has("Juniper"), asked.text());
     tom.opens(asked.link("/return"));
     tom.presses("Tom Ferris");
-    tom.reads("Answer for Thames Valley Police", "Until it is sent, nobody outside");
+    tom.reads("Return from Thames Valley Police", "can see this draft");
   }
 
   private void savesADraft(StoryUser tom) {
@@ -71,15 +71,15 @@ class AgencyContactIT extends AbstractUserStory {
     byte[] template = tom.downloads("Download a spreadsheet with the right columns");
     job("");
     tom.uploads("file", filled(template, "31/2/2025"));
-    tom.presses("Read it");
-    tom.reads("Nothing is saved yet: some cells cannot be read", "A2");
+    tom.presses("Upload and check");
+    tom.reads("Some cells cannot be read", "A2");
     job("Answer as an agency");
     tom.uploads("file", filled(template, "14/2/25"));
-    tom.presses("Read it");
+    tom.presses("Upload and check");
     tom.reads("14 February 2025", "An officer called");
-    tom.presses("They are right: save them");
+    tom.presses("Save entries");
     tom.reads("The chronology has been saved");
-    tom.follows("Back to the answer");
+    tom.follows("Back to the return");
     job("");
   }
 
@@ -110,7 +110,7 @@ class AgencyContactIT extends AbstractUserStory {
   }
 
   private static void letsAColleagueWrite(StoryUser tom) {
-    tom.follows("let them open the case");
+    tom.follows("give them access");
     tom.answers("person", "karen-shaw");
     tom.presses("Add colleague");
     tom.reads("Access to this case has been updated");
@@ -121,8 +121,8 @@ class AgencyContactIT extends AbstractUserStory {
     karen.reads("Last saved by Tom Ferris", "Calls.pdf");
     karen.answers(KNOWN, "Three calls in two years. I have asked both officers.");
     job("Answer as an agency");
-    karen.presses("Send");
-    karen.reads("return has been sent", "You can take it back");
+    karen.presses("Send return");
+    karen.reads("return has been sent", "You can withdraw");
     job("");
   }
 }

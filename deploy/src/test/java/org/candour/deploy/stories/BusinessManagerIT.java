@@ -107,9 +107,9 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.opens(aCase);
     job("Who has not answered");
     grace.reads("Thames Valley Police", "Milton Keynes University Hospital");
-    grace.followsTo("/agencies");
-    grace.presses("Remind all who have not answered");
-    grace.reads("They are reminded");
+    grace.followsTo("/returns");
+    grace.presses("Remind all outstanding agencies");
+    grace.reads("Reminder sent to");
     job("");
   }
 

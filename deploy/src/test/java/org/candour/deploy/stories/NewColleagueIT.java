@@ -31,7 +31,7 @@ class NewColleagueIT extends AbstractUserStory {
     findsTheirWork(jo);
     anotherUserTriesTheLink(openBrowser(PARTNERSHIP), link);
     unit.goesTo("People");
-    unit.reads("Somebody else tried the link of " + JO);
+    unit.reads("Another account tried to use the invitation link of " + JO);
     unit.opens("/p/" + PARTNERSHIP + "/refusals");
     unit.reads("Accept an invitation", "A user with no role in this partnership");
   }
@@ -45,7 +45,7 @@ class NewColleagueIT extends AbstractUserStory {
     unit.answers("what", HOLDS);
     unit.presses("Continue");
     unit.reads("Check the invitation");
-    unit.presses("Invite them");
+    unit.presses("Send invitation");
     unit.reads("We are emailing the invitation", JO, "not yet accepted");
     job("");
   }
@@ -75,7 +75,7 @@ class NewColleagueIT extends AbstractUserStory {
 
   private static void saysWhoCovers(StoryUser jo) {
     LocalDate today = BrowserUser.weekdaysAgo(0);
-    jo.follows("Change telephone, or who covers");
+    jo.follows("Change telephone number or cover");
     jo.answers("telephone", "01632 960 001");
     jo.page().locator("#by").selectOption(new SelectOption().setIndex(1));
     jo.day("from", today);

@@ -103,7 +103,7 @@ final class RequestReceiptBuilder {
       respondents.invitees().forEach(invitee -> inviteAgain(agency, invitee.person()));
     }
     List<Contact> invited =
-        respondents.invitees().stream()
+        finder.invitees(agency).stream()
             .filter(invitee -> invitedNow.contains(invitee.person()))
             .toList();
     return new RequestReceipt.Delivery(
@@ -115,7 +115,9 @@ final class RequestReceiptBuilder {
         emailsSent() ? invited.stream().map(Contact::name).toList() : List.of(),
         respondents.mailbox().filter(address -> sends),
         respondents,
-        invited.stream().anyMatch(invitee -> !finder.gainsAccess(agency, invitee.person())));
+        enrolled.stream()
+            .filter(contact -> contact.invited() && contact.agency().equals(agency))
+            .anyMatch(contact -> !finder.gainsAccess(agency, contact.person())));
   }
 
   private void inviteAgain(String agency, PersonId invitee) {

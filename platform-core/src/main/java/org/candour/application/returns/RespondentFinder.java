@@ -43,8 +43,13 @@ final class RespondentFinder {
             .filter(contact -> hasAccess(loaded.caseFile(), contact.person()))
             .sorted(Comparator.comparing(contact -> !lead.equals(Optional.of(contact.person()))))
             .toList(),
-        all.stream().filter(Contact::invited).toList(),
+        invitees(agency).stream().filter(invitee -> gainsAccess(agency, invitee.person())).toList(),
         request.data().directory().find(agency));
+  }
+
+  /** Returns everyone invited to a role at the agency, whether or not it leads to this case. */
+  List<Contact> invitees(String agency) {
+    return contacts.getOrDefault(agency, List.of()).stream().filter(Contact::invited).toList();
   }
 
   /** Returns whether an invitee would have access to the case as soon as they accepted. */

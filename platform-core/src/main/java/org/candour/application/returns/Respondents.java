@@ -9,7 +9,7 @@ import org.candour.domain.body.Organisation;
  * Who can respond for an agency in a case.
  *
  * @param people those with access to the case, starting with its contact for the case
- * @param invitees those who have yet to accept an invitation
+ * @param invitees those who will have access once they accept their invitation
  * @param organisation its directory entry, if it is a named organisation
  */
 public record Respondents(

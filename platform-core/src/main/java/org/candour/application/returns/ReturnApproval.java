@@ -50,18 +50,16 @@ record ReturnApproval(CommandContext change, RequestContext.OpenedCase opened, R
   void requestApproval(ReturnCommand.AskForWord askForWord, StepStatus standing) {
     if (!((Step.Obligation) standing.step()).agreedFirst()) {
       throw refused(
-          Reason.input("manager", "Nobody has to agree to this answer before it is sent.")
-              .withRemedy("Send it."));
+          Reason.input("manager", "This return does not need a manager’s approval.")
+              .withRemedy("Send it yourself."));
     }
     boolean eligible =
         new AgencyColleagueFinder(change.request(), opened)
             .of(at.agency()).stream().anyMatch(person -> person.equals(askForWord.manager()));
     if (!eligible) {
       throw refused(
-          Reason.input("manager", "This person cannot agree to it.")
-              .withRemedy(
-                  "Choose somebody else of your agency for whom the case opens, and not"
-                      + " yourself."));
+          Reason.input("manager", "This person cannot approve the return.")
+              .withRemedy("Select a colleague in your agency who has access to the case."));
     }
     put(
         new ReturnApprovalRow(
@@ -86,10 +84,10 @@ record ReturnApproval(CommandContext change, RequestContext.OpenedCase opened, R
             .orElseThrow(
                 () ->
                     refused(
-                        Reason.integrity("step", "Nobody waits for your word on this answer.")
-                            .withRemedy("Look at the page again: it may have been changed.")));
+                        Reason.integrity("step", "This return is not waiting for your approval.")
+                            .withRemedy("Reload the page. It may have changed.")));
     if (handBackReturn.reason().isBlank()) {
-      throw refused(Reason.input("reason", "Say what is to be changed."));
+      throw refused(Reason.input("reason", "Enter what needs to change."));
     }
     put(
         new ReturnApprovalRow(

@@ -71,8 +71,8 @@ record ReturnCommandHandler(
   private void requireNotSent() {
     if (views().entry(at).isPresent()) {
       throw refused(
-          Reason.integrity("step", "Your agency has sent this answer already.")
-              .withRemedy("Take it back first, if it has to be changed."));
+          Reason.integrity("step", "Your agency has already sent this return.")
+              .withRemedy("Withdraw it if you need to change it."));
     }
   }
 
@@ -95,7 +95,7 @@ record ReturnCommandHandler(
                 return;
               }
               if (!asked.containsKey(id)) {
-                throw refused(Reason.input(id, "No question called “" + id + "” is asked here."));
+                throw refused(Reason.input(id, "This return has no question “" + id + "”."));
               }
               if (!isBlank(value)) {
                 asked
@@ -199,9 +199,8 @@ record ReturnCommandHandler(
             .orElseThrow(
                 () ->
                     refused(
-                        Reason.integrity("step", "There is nothing to take back.")
-                            .withRemedy(
-                                "Look at the page again: a colleague may have taken it back.")));
+                        Reason.integrity("step", "There is no return to withdraw.")
+                            .withRemedy("Reload the page. A colleague may have withdrawn it.")));
     new ReturnReadCheck(change.request(), opened, at.review())
         .firstReadSince(sent.entry().stamp().recorded(), at.agency())
         .ifPresent(
@@ -209,12 +208,11 @@ record ReturnCommandHandler(
               throw refused(
                   Reason.integrity(
                           "step",
-                          "It has been read by those who decide, on "
+                          "You cannot withdraw the return, because the decision-makers read it on "
                               + LondonTime.format(read)
                               + ".")
                       .withRemedy(
-                          "Correct what is wrong on the page “History” of the case. Everybody sees"
-                              + " what was corrected."));
+                          "Correct it in the case history instead. Its readers will see the correction."));
             });
     new CaseCommandHandler(change)
         .append(

@@ -83,7 +83,7 @@ final class ReturnRequestHandler {
             || !request.deadlines().isEmpty();
     if (fresh.isEmpty() && (alreadyAsked.isEmpty() || (requestStep.isEmpty() && !amends))) {
       throw refused(
-          Reason.input("agencies", "Select at least one agency that has not been asked."));
+          Reason.integrity("agencies", "Select at least one agency that has not been asked."));
     }
     List<JournalEvent> events = new ArrayList<>();
     if (!fresh.isEmpty()) {
@@ -223,7 +223,7 @@ final class ReturnRequestHandler {
   private RequestReceipt chase(ReturnRequestCommand.ChaseReturns chase) {
     step();
     if (chase.agencies().isEmpty() || !outstanding().containsAll(chase.agencies())) {
-      throw refused(Reason.input("agencies", "Select an agency whose return is outstanding."));
+      throw refused(Reason.integrity("agencies", "Select an agency whose return is outstanding."));
     }
     requireListed(chase.agencies(), chase.newContacts().keySet().stream(), Set.of());
     enrolContacts();
@@ -249,7 +249,7 @@ final class ReturnRequestHandler {
   }
 
   private static Reason noAddress(RequestReceipt.Delivery delivery) {
-    return Reason.input(
+    return Reason.integrity(
         ReturnRequestService.contactField(delivery.agency()) + "address",
         "Enter a contact’s email address for " + delivery.name() + ". No reminder has been sent.");
   }

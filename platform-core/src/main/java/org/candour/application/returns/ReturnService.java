@@ -117,10 +117,11 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
                         caseRow.reference(), row.of().review(), row.of().step(), row.of().agency()),
                     caseRow.reference()
                         + (manager
-                            ? ": an answer waits for you to agree"
+                            ? ": approve a return"
                             : back
-                                ? ": your answer was handed back to you"
-                                : ": your answer waits for " + names.getOrDefault(other, other)),
+                                ? ": your return needs changes"
+                                : ": your return is waiting for approval by "
+                                    + names.getOrDefault(other, other)),
                     manager || back));
   }
 

@@ -152,6 +152,32 @@ class OrganisationsTest {
   }
 
   @Test
+  void keeps_the_selected_response_with_its_draft_but_not_among_its_answers(TestStore db) {
+    DirectoryFixture unit = DirectoryFixture.on(db);
+    String mill = unit.addSchool("Mill School", "jo");
+    String reference = unit.refer("ann", "council");
+    unit.onCase(reference, DirectoryFixture.RECORD_REQUEST);
+    unit.onCase(reference, new AgencyCommand.NameAgencies("review-1", Set.of(mill)));
+    ReturnCommand choose =
+        new ReturnCommand.SaveReturn(
+            "review-1",
+            "returns",
+            mill,
+            Map.of(ReturnView.CHOSEN, new Value.Choice("return")),
+            Map.of());
+    done(
+        unit.casework().returns().execute(unit.who("jo"), reference, choose, CommandOptions.now()));
+
+    ReturnView draft =
+        unit.casework()
+            .returns()
+            .view(unit.who("jo"), new ReturnLocator(reference, "review-1", "returns", mill))
+            .orElseThrow();
+    assertThat(draft.chosen()).contains("return");
+    assertThat(draft.seen()).isEmpty();
+  }
+
+  @Test
   void can_share_a_contact_who_then_has_one_account_and_two_returns(TestStore db) {
     DirectoryFixture unit = DirectoryFixture.on(db);
     String mill = unit.addSchool("Mill School", "jo");

@@ -149,11 +149,10 @@ class ManagerReturnApprovalTest {
     refusals(asked.requestApproval("officer", "nurse"));
 
     done(asked.requestApproval("officer", "sergeant"));
+    assertEquals(List.of(asked.reference() + ": approve a return"), asked.workOf("sergeant"));
     assertEquals(
-        List.of(asked.reference() + ": an answer waits for you to agree"),
-        asked.workOf("sergeant"));
-    assertEquals(
-        List.of(asked.reference() + ": your answer waits for sergeant"), asked.workOf("officer"));
+        List.of(asked.reference() + ": your return is waiting for approval by sergeant"),
+        asked.workOf("officer"));
     refusals(asked.sends("officer"));
 
     done(asked.sends("sergeant"));
@@ -172,8 +171,7 @@ class ManagerReturnApprovalTest {
     assertEquals(
         Optional.of("Say when."), asked.seenBy("officer").word().orElseThrow().handedBack());
     assertEquals(
-        List.of(asked.reference() + ": your answer was handed back to you"),
-        asked.workOf("officer"));
+        List.of(asked.reference() + ": your return needs changes"), asked.workOf("officer"));
     assertEquals(List.of(), asked.workOf("sergeant"));
     refusals(asked.sends("sergeant"));
   }

@@ -203,9 +203,7 @@ record ToDoListBuilder(ReviewStatus review, CaseView view, String here, Instant 
                 offer.act() == Act.DO
                     && view.caller().runs()
                     && status.state() == StepStatus.State.OPEN)
-        .flatMap(
-            status ->
-                status.step() instanceof Step.Obligation duty ? duty.requests() : Optional.empty())
+        .flatMap(status -> returnsToRequest(status))
         .map(
             returns ->
                 CaseHeader.url(view.caller(), view.reference())
@@ -217,6 +215,14 @@ record ToDoListBuilder(ReviewStatus review, CaseView view, String here, Instant 
                 here
                     + Urls.of(
                         offer.step(), answersForAgency(offer, step) ? "return" : code(offer)));
+  }
+
+  /** Returns the step that this one requests, or this one if it has yet to be put to any agency. */
+  private static Optional<String> returnsToRequest(StepStatus status) {
+    if (status.step().owner() instanceof Owner.EachInvolvedAgency && status.agencies().isEmpty()) {
+      return Optional.of(status.step().id());
+    }
+    return status.step() instanceof Step.Obligation duty ? duty.requests() : Optional.empty();
   }
 
   /**

@@ -21,6 +21,7 @@ import org.candour.web.people.PeopleUrls;
  * @param links the invitation link just made, if it has to be passed on by hand
  */
 public record OrganisationPage(
+    String id,
     String name,
     String agency,
     String mailbox,
@@ -53,6 +54,7 @@ public record OrganisationPage(
     Caller caller = view.caller();
     boolean changing = form.is("do", "change");
     return new OrganisationPage(
+        organisation.id(),
         organisation.displayName(),
         caller.framework().register().agencyName(organisation.agency()),
         organisation.mailbox().orElse(""),

@@ -9,6 +9,7 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
@@ -42,6 +43,7 @@ import org.candour.web.form.OutcomePage;
 import org.candour.web.people.InvitationLinkPage;
 import org.candour.web.people.PeopleUrls;
 import org.eclipse.microprofile.config.Config;
+import org.jspecify.annotations.Nullable;
 
 /** The directory of named organisations. The business unit changes it; the scrutineer reads it. */
 @Path("p/{partnership}/organisations")
@@ -66,7 +68,7 @@ public class OrganisationsController {
 
   /** Returns the URL of one organisation. */
   public static String url(Caller caller, String organisation) {
-    return url(caller) + "/details?agency=" + Urls.encode(organisation);
+    return url(caller) + "/details?organisation=" + Urls.encode(organisation);
   }
 
   @GET
@@ -110,10 +112,10 @@ public class OrganisationsController {
   /** Shows one organisation. Without an id it leads to the directory. */
   @GET
   @Path("details")
-  public Response details(@Context UriInfo uri, @Context SecurityContext security) {
+  public Response details(
+      @QueryParam("organisation") @Nullable String id, @Context SecurityContext security) {
     DirectoryView view = open(security);
-    String id = new FormData(uri.getQueryParameters()).text("agency");
-    return id.isEmpty()
+    return id == null
         ? PageResponses.redirectTo(url(view.caller()))
         : showDetails(200, view, id, FormData.empty(), List.of());
   }
@@ -123,14 +125,11 @@ public class OrganisationsController {
    */
   @POST
   @Path("details")
-  public Response update(
-      MultivaluedMap<String, String> sent,
-      @Context UriInfo uri,
-      @Context SecurityContext security) {
+  public Response update(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
     DirectoryView view = openToChange(security);
-    String id = new FormData(uri.getQueryParameters()).text("agency");
-    Organisation organisation = view.find(id).orElseThrow(NotFoundException::new);
     FormData form = new FormData(sent);
+    String id = form.text("organisation");
+    Organisation organisation = view.find(id).orElseThrow(NotFoundException::new);
     OrganisationFields fields = new OrganisationFields("", form);
     OrganisationDetails stored =
         new OrganisationFields("", OrganisationPage.stored(organisation)).read();

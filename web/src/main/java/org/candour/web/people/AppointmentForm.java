@@ -161,8 +161,9 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
     }
     lines.add(
         new AnswerLine(
-            "To hold", holding().map(h -> FrameworkNames.holding(framework(), h)).orElse("")));
-    lines.add(new AnswerLine("Acts for", framework().register().agencyName(agency())));
+            "Role", holding().map(h -> FrameworkNames.holding(framework(), h)).orElse("")));
+    lines.add(
+        new AnswerLine("Agency or organisation", framework().register().agencyName(agency())));
     lines.add(new AnswerLine("First day", day(FROM).map(LondonTime::format).orElse("")));
     lines.add(new AnswerLine("Last day", day(UNTIL).map(LondonTime::format).orElse("Not set")));
     lines.addAll(AnswerLine.of(requiredDeclarations(), answers().values()));
@@ -171,7 +172,7 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
             by ->
                 lines.add(
                     new AnswerLine(
-                        "Made by " + by, day(MADE).map(LondonTime::format).orElse("Not said"))));
+                        "Made by " + by, day(MADE).map(LondonTime::format).orElse("Not given"))));
     if (!said.text("why").isEmpty()) {
       lines.add(new AnswerLine("Reason", said.text("why")));
     }
@@ -191,7 +192,7 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
     if (selectedRole().isEmpty()) {
       wrong.add(missingRoleError());
     } else if (agency().isEmpty()) {
-      wrong.add(FieldError.input(AGENCY, "Choose the organisation they act for"));
+      wrong.add(FieldError.input(AGENCY, "Select their agency or organisation"));
     }
     validateDate(FROM, "The first day ", wrong);
     validateDate(UNTIL, "The last day ", wrong);
@@ -205,11 +206,11 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
     String typed = said.text(WHAT);
     int found = matchingRoles().size();
     if (typed.isEmpty()) {
-      return FieldError.input(WHAT, "Enter what they are to hold");
+      return FieldError.input(WHAT, "Enter their role");
     }
     return found == 0
-        ? FieldError.input(WHAT, "Nothing here is called “" + typed + "”. Try another word")
-        : FieldError.input(WHICH, "Choose which of these " + found + " they are to hold");
+        ? FieldError.input(WHAT, "No role matches “" + typed + "”. Try another word")
+        : FieldError.input(WHICH, "Select one of the " + found + " roles found");
   }
 
   /** Validates the declarations. */
@@ -220,9 +221,9 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
         .filter(f -> FieldError.messageFor(ASK + f.id(), wrong).isEmpty())
         .forEach(f -> wrong.add(FieldError.input(ASK + f.id(), "Answer “" + f.label() + "”")));
     if (madeBy().isPresent()) {
-      validateDate(MADE, "The day it was made ", wrong);
+      validateDate(MADE, "The appointment date ", wrong);
       if (FieldError.messageFor(MADE, wrong).isEmpty() && day(MADE).isEmpty()) {
-        wrong.add(FieldError.input(MADE, "Enter the day on which it was made"));
+        wrong.add(FieldError.input(MADE, "Enter the date that the appointment was made"));
       }
     }
     return wrong;

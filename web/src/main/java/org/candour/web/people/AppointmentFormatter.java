@@ -83,7 +83,7 @@ record AppointmentFormatter(PeopleView view) {
                         ? "The link works until "
                             + LondonTime.format(LondonTime.dayOf(invitedPerson.until()))
                             + "."
-                        : "The link ended on "
+                        : "The link expired on "
                             + LondonTime.format(LondonTime.dayOf(invitedPerson.until()))
                             + ". Send it again, or withdraw it.",
                     of(person).stream().map(this::offered).toList()));

@@ -30,7 +30,7 @@ record AppointmentOptions(Framework framework) {
     List<Pick> all = new ArrayList<>();
     framework.posts().values().forEach(post -> all.add(pick(POST + post.id(), post.name())));
     framework.bodies().values().forEach(constitution -> all.addAll(seats(constitution.body())));
-    all.add(pick(AGENCY, "Works for the organisation, and acts for it in cases"));
+    all.add(pick(AGENCY, "Agency contact (works for the organisation and responds for it)"));
     return all;
   }
 
@@ -75,7 +75,7 @@ record AppointmentOptions(Framework framework) {
   /** Returns the agency options. The first stands for the agency of the post or seat. */
   List<Pick> agencies(String picked) {
     List<Pick> picks = new ArrayList<>();
-    picks.add(new Pick("", "The one whose post or seat it is", picked.isEmpty()));
+    picks.add(new Pick("", "The agency that the role belongs to", picked.isEmpty()));
     framework
         .agencies()
         .values()

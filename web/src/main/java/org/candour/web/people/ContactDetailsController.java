@@ -72,7 +72,7 @@ public class ContactDetailsController {
     return pages.show(
         status,
         "people/reach.vm",
-        PeopleUrls.subpage(caller, "How to reach a person").failing(!wrong.isEmpty()),
+        PeopleUrls.subpage(caller, "Contact details").failing(!wrong.isEmpty()),
         form.page(wrong));
   }
 

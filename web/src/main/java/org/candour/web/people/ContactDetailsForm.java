@@ -100,8 +100,8 @@ record ContactDetailsForm(PersonId person, PeopleView view, Caller caller, FormD
   List<FieldError> errors() {
     List<FieldError> wrong = new ArrayList<>();
     if (!said.text(BY).isEmpty()) {
-      validateDate(FROM, "The first day ", "Enter from when they cover", wrong);
-      validateDate(UNTIL, "The last day ", "Enter until when they cover", wrong);
+      validateDate(FROM, "The first day ", "Enter the first day of cover", wrong);
+      validateDate(UNTIL, "The last day ", "Enter the last day of cover", wrong);
     }
     return wrong;
   }

@@ -86,16 +86,16 @@ record EndAppointmentForm(AppointmentStatus held, PeopleView view, Caller caller
   private List<AnswerLine> lines(AppointmentFormatter spans) {
     List<AnswerLine> lines = new ArrayList<>();
     lines.add(new AnswerLine("Person", spans.name(held.appointment().person())));
-    lines.add(new AnswerLine("Holds", spans.role(held) + ". " + spans.period(held.appointment())));
+    lines.add(new AnswerLine("Role", spans.role(held) + ". " + spans.period(held.appointment())));
     lines.add(
         new AnswerLine(
             "Ends",
-            until().map(d -> "At the end of " + LondonTime.format(d)).orElse("Now, at once")));
+            until().map(d -> "At the end of " + LondonTime.format(d)).orElse("Immediately")));
     lines.add(
         new AnswerLine(
-            "Why", because().map(b -> PartnershipEntryFormatter.endReasonText(b)).orElse("")));
+            "Reason", because().map(b -> PartnershipEntryFormatter.endReasonText(b)).orElse("")));
     if (!said.text(REASON).isEmpty()) {
-      lines.add(new AnswerLine("What else is to be said", said.text(REASON)));
+      lines.add(new AnswerLine("Further details", said.text(REASON)));
     }
     return lines;
   }
@@ -103,7 +103,7 @@ record EndAppointmentForm(AppointmentStatus held, PeopleView view, Caller caller
   List<FieldError> errors() {
     List<FieldError> wrong = new ArrayList<>();
     if (!onADay() && !said.is(WHEN, "now")) {
-      wrong.add(FieldError.input(WHEN, "Choose when it ends"));
+      wrong.add(FieldError.input(WHEN, "Select when it ends"));
     }
     if (onADay()) {
       DateInput until = DateInput.read(UNTIL, said);
@@ -113,10 +113,10 @@ record EndAppointmentForm(AppointmentStatus held, PeopleView view, Caller caller
       }
     }
     if (because().isEmpty()) {
-      wrong.add(FieldError.input(BECAUSE, "Choose why it ends"));
+      wrong.add(FieldError.input(BECAUSE, "Select why it is ending"));
     }
     if (TextInput.length(said.text(REASON)) > FieldKind.LONGEST_NARRATIVE) {
-      wrong.add(FieldError.input(REASON, "What else is to be said must be shorter"));
+      wrong.add(FieldError.input(REASON, "Further details must be 20,000 characters or fewer"));
     }
     return wrong;
   }

@@ -130,7 +130,7 @@ public class PendingInvitationController {
             link ->
                 pages.show(
                     "people/link.vm",
-                    PeopleUrls.subpage(caller, "A link for " + link.name()),
+                    PeopleUrls.subpage(caller, "Invitation link for " + link.name()),
                     InvitationLinkPage.of(link, request)))
         .orElseGet(() -> PageResponses.redirectTo(PeopleUrls.people(caller), message));
   }

@@ -111,7 +111,7 @@ public class PeopleController {
     return pages.show(
         wrong.isEmpty() ? 200 : 422,
         "people/seats.vm",
-        PeopleUrls.page(caller, "Seats").failing(!wrong.isEmpty()),
+        PeopleUrls.page(caller, "Membership").failing(!wrong.isEmpty()),
         SeatsPage.of(view(caller, day), caller, formData, wrong));
   }
 
@@ -123,7 +123,7 @@ public class PeopleController {
         casework.record().ofPartnership(caller.who()).orElseThrow(NotFoundException::new);
     return pages.show(
         "people/history.vm",
-        PeopleUrls.page(caller, "History of people"),
+        PeopleUrls.page(caller, "People history"),
         PeopleHistoryPage.of(history, caller));
   }
 
@@ -139,7 +139,7 @@ public class PeopleController {
             .orElseThrow(NotFoundException::new);
     return pages.show(
         "people/readings.vm",
-        PeopleUrls.page(caller, "Who has read what is of no one case"),
+        PeopleUrls.page(caller, "Partnership access log"),
         PartnershipAccessLogPage.of(rows, view(caller, Optional.empty()), caller));
   }
 

@@ -35,15 +35,13 @@ record PeopleErasure(PeopleHistory history, Caller caller) {
 
   private ErasureForm.Subject erasureContext(JournalEntry entry) {
     return new ErasureForm.Subject(
-        "People of the partnership",
+        "People",
         entry.place(),
         history.entryFormatter().title(entry),
         "Entry " + entry.place() + ", " + entry.stamp().happened().words(),
         currentAppointmentsNote(entry)
-            + "What somebody holds or held stays. Whoever has no name any more is shown as “Name"
-            + " erased” wherever they are named. What the sign-in calls them stays, since the"
-            + " record knows them by it.",
-        "If an entry is only wrong, withdraw it, or record the name anew.",
+            + "Their roles are kept. A person whose name is erased is shown as “Name erased”. Their sign-in identifier is kept, because the audit trail refers to it.",
+        "To correct a mistake, withdraw the entry or change the name instead.",
         PeopleUrls.erase(caller, entry.place()),
         PeopleUrls.people(caller) + "/history",
         history.people().tag());
@@ -65,7 +63,9 @@ record PeopleErasure(PeopleHistory history, Caller caller) {
             .toList();
     return now.isEmpty()
         ? ""
-        : "They hold this today: " + Sentence.and(now) + ". Erasing the name ends none of it. ";
+        : "Their current roles are: "
+            + Sentence.and(now)
+            + ". Erasing their name does not end these. ";
   }
 
   /**

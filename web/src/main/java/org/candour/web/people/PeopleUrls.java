@@ -84,17 +84,16 @@ public final class PeopleUrls {
               Urls.of("p", caller.who().partnership().value(), ORGANISATIONS),
               activeTab.equals(ORGANISATIONS)));
     }
-    tabs.add(tab(caller, "Seats", "/seats", activeTab));
+    tabs.add(tab(caller, "Membership", "/seats", activeTab));
     tabs.add(
         Link.to("Non-working days", Urls.of("p", caller.who().partnership().value(), "calendar")));
     if (readsHistory) {
       tabs.add(tab(caller, "History", "/history", activeTab));
     }
     if (caller.maySeeAccessLog()) {
-      tabs.add(tab(caller, "Who has read", ACCESS_LOG, activeTab));
+      tabs.add(tab(caller, "Access log", ACCESS_LOG, activeTab));
       tabs.add(
-          Link.to(
-              "What was refused", Urls.of("p", caller.who().partnership().value(), "refusals")));
+          Link.to("Refused actions", Urls.of("p", caller.who().partnership().value(), "refusals")));
     }
     return tabs;
   }

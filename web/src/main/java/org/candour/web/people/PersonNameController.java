@@ -77,7 +77,7 @@ public class PersonNameController {
     return pages.show(
         status,
         "people/name-" + stage.template() + ".vm",
-        PeopleUrls.subpage(caller, "Name of a person").failing(!wrong.isEmpty()),
+        PeopleUrls.subpage(caller, "Name and email address").failing(!wrong.isEmpty()),
         form(caller, formData).page(wrong));
   }
 

@@ -63,15 +63,14 @@ record PersonNameForm(PeopleView view, Caller caller, FormData said) {
       wrong.add(FieldError.input(ADDRESS, WorkEmailAddress.WRONG.replaceFirst("\\.$", "")));
     }
     if (said.text(WHO).isEmpty()) {
-      wrong.add(FieldError.input(WHO, "Enter what the sign-in calls them"));
+      wrong.add(FieldError.input(WHO, "Enter their sign-in identifier"));
     } else if (said.text(WHO).length() > MAX_ID_LENGTH) {
-      wrong.add(
-          FieldError.input(WHO, "What the sign-in calls them must have at most 80 characters"));
+      wrong.add(FieldError.input(WHO, "The sign-in identifier must be 80 characters or fewer"));
     } else if (said.is("adding", "yes") && known().isPresent()) {
       wrong.add(
           FieldError.input(
               WHO,
-              "This is already known here, as "
+              "This identifier already belongs to "
                   + known().map(new AppointmentFormatter(view)::name).orElse("somebody")));
     }
     return wrong;

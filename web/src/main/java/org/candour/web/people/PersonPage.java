@@ -83,20 +83,20 @@ public record PersonPage(
         left,
         List.of(
             section(
-                "Today",
-                waits ? "" : "Nothing today.",
+                "Current roles",
+                waits ? "" : "No current roles.",
                 AppointmentFormatter.Time.NOW,
                 person,
                 spans,
                 caller),
             section(
-                waits ? "Once they have come in" : "Later",
+                waits ? "Once they accept" : "Future roles",
                 "",
                 AppointmentFormatter.Time.LATER,
                 person,
                 spans,
                 caller),
-            section("Earlier", "", AppointmentFormatter.Time.EARLIER, person, spans, caller)));
+            section("Past roles", "", AppointmentFormatter.Time.EARLIER, person, spans, caller)));
   }
 
   private static String cover(CoverPeriod coverPeriod, AppointmentFormatter spans) {

@@ -116,7 +116,7 @@ public record SeatsPage(
     seat.agency().map(view.framework().register()::agencyName).ifPresent(notes::add);
     if (!seat.posts().isEmpty()) {
       notes.add(
-          "goes with the post of "
+          "comes with the role of "
               + String.join(
                   " or ",
                   seat.posts().stream().map(view.framework().register()::postName).toList()));

@@ -64,7 +64,10 @@ public class WithdrawAppointmentController {
     FormData formData = new FormData(sent);
     String reason = formData.text(REASON);
     if (reason.isEmpty() || TextInput.length(reason) > FieldKind.LONGEST_NARRATIVE) {
-      String says = reason.isEmpty() ? "Say what was wrong" : "What was wrong must be shorter";
+      String says =
+          reason.isEmpty()
+              ? "Enter what was wrong"
+              : "The reason must be 20,000 characters or fewer";
       return show(422, caller, formData, List.of(FieldError.input(REASON, says)));
     }
     return OutcomePage.of(

@@ -232,8 +232,7 @@ public class ChronologyController {
   private static FieldError entryChangedError() {
     return FieldError.input(
         "",
-        "A colleague has changed this entry or taken it out while you had it open. What you wrote"
-            + " stands below: add it if it is still needed");
+        "A colleague changed or removed this entry while you had it open. Your version is below. Add it if it is still needed");
   }
 
   private static FieldError toFieldError(Reason reason) {

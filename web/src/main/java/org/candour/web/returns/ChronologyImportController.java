@@ -88,13 +88,12 @@ public class ChronologyImportController {
     DraftChronology draftChronology = asked.get();
     Optional<UploadedFormFile> file = UploadedFormFile.of(http);
     if (file.isEmpty()) {
-      return refused(draftChronology, "Choose a file");
+      return refused(draftChronology, "Select a file");
     }
     if (file.get().tooLarge()) {
       return refused(
           draftChronology,
-          "This file is larger than 8 MB. Copy the entries alone into the template, without"
-              + " pictures, and choose that");
+          "The file must be 8 MB or smaller. Copy only the entries into the template, without pictures, and upload that");
     }
     try {
       ParsedChronology read =
@@ -129,8 +128,7 @@ public class ChronologyImportController {
     return pages.show(
         status,
         "returns/sheet.vm",
-        CaseHeader.subpage(page.view().inCase(), "A chronology from a spreadsheet")
-            .failing(status != 200),
+        CaseHeader.subpage(page.view().inCase(), "Import a chronology").failing(status != 200),
         page);
   }
 }

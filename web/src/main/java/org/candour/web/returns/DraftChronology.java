@@ -54,7 +54,7 @@ record DraftChronology(ReturnView view, PathwayQuestion ask) {
 
   /** Summarises how much has been entered. */
   String summary() {
-    return value().map(value -> field().words(value) + ".").orElse("Nothing is written yet.");
+    return value().map(value -> field().words(value) + ".").orElse("No entries yet.");
   }
 
   /** Returns a hash that identifies an entry even if its position changes. */

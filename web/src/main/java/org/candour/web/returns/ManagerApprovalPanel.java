@@ -29,19 +29,19 @@ public record ManagerApprovalPanel(String state, String says, String words, List
                 word ->
                     word.handedBack().isPresent()
                         ? word.manager()
-                            + " handed it back on "
+                            + " asked for changes on "
                             + LondonTime.format(word.at())
                             + "."
                         : word.theirs()
                             ? word.writer()
-                                + " asks you to agree to this answer. Read it: if you agree, it"
-                                + " goes at once, and the record says that you agreed."
-                            : "It waits for "
+                                + " has asked you to approve this return. Approving it sends it immediately and records your approval."
+                            : "Waiting for "
                                 + word.manager()
-                                + " to agree, since "
+                                + " to approve it. Requested on "
                                 + LondonTime.format(word.at())
                                 + ".")
-            .orElse("A manager of your agency, who did not write it, agrees before it is sent.");
+            .orElse(
+                "A manager in your agency who did not write the return must approve it before it is sent.");
     boolean awaitsUser =
         view.word().filter(word -> word.theirs() && word.handedBack().isEmpty()).isPresent();
     return new ManagerApprovalPanel(

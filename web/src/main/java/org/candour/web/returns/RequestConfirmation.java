@@ -84,6 +84,9 @@ public record RequestConfirmation(
     if (receipt.deliveries().isEmpty()) {
       return "Agencies will see the change when they open their return.";
     }
+    if (receipt.waiting() && !receipt.emailsSent()) {
+      return "Once the earlier steps are complete, contact each agency yourself. This service is not set up to send email.";
+    }
     if (!receipt.emailsSent()) {
       return "No emails were sent, because this service is not set up to send email. Contact each agency yourself.";
     }

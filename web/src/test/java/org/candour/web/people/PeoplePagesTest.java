@@ -176,7 +176,7 @@ class PeoplePagesTest {
     assertTrue(html.contains("Ann &lt;script&gt; O&#39;Hara"), html);
     assertTrue(html.contains("Since 7 March 2026"), html);
     assertTrue(html.contains("From 25 March 2026"), html);
-    assertTrue(html.contains("Known here, with nothing today"), html);
+    assertTrue(html.contains("People with no current role"), html);
     assertTrue(html.contains("/people/person?who=ann%2F1%20%3Cb%3E"), html);
     assertFalse(html.contains("<script> O"), html);
   }
@@ -210,12 +210,12 @@ class PeoplePagesTest {
     PeopleView view = view(scenes.framework, true);
     SeatsPage page = SeatsPage.of(view, scenes.caller(), FormData.empty(), List.of());
     String html = render("seats", scenes.caller(), page);
-    assertTrue(html.contains("Seats on 16 March 2026"), html);
+    assertTrue(html.contains("Membership on 16 March 2026"), html);
     assertEquals(
         view.vacancies().stream().mapToInt(v -> v.places()).sum(),
         page.bodies().stream().mapToInt(SeatsPage.BodyPart::vacant).sum());
     assertEquals(view.unheld().size(), page.unheld().size());
-    assertEquals(!view.unheld().isEmpty(), html.contains("Posts that every agency is to have"));
+    assertEquals(!view.unheld().isEmpty(), html.contains("Roles that every agency must fill"));
   }
 
   @ParameterizedTest
@@ -273,7 +273,7 @@ class PeoplePagesTest {
     PeopleView view = view(scenes.framework, true);
     AppointmentForm empty = new AppointmentForm(BEN, view, scenes.caller(), formData("who", "ben"));
     String form = render("appoint-form", scenes.caller(), empty.page(empty.errors()));
-    assertTrue(form.contains("Enter what they are to hold"), form);
+    assertTrue(form.contains("Enter their role"), form);
     assertTrue(form.contains("Enter the first day"), form);
     for (String post : scenes.framework.posts().keySet()) {
       AppointmentForm filled =
@@ -316,7 +316,7 @@ class PeoplePagesTest {
     assertEquals(2, empty.errors().size());
     assertTrue(
         render("end-form", scenes.caller(), empty.page(UncoveredWorkSection.none(), empty.errors()))
-            .contains("Choose when"));
+            .contains("Select when"));
     EndAppointmentForm now =
         new EndAppointmentForm(
             held, view, scenes.caller(), formData("when", "now", "because", "left"));
@@ -329,12 +329,12 @@ class PeoplePagesTest {
         UncoveredWorkSection.of(
             new ListRows.LeftVacant(List.of("Nobody is <b>."), List.of(due)), scenes.caller());
     String check = render("end-check", scenes.caller(), now.page(left, List.of()));
-    assertTrue(check.contains("Now, at once"), check);
+    assertTrue(check.contains("Immediately"), check);
     assertTrue(check.contains("Nobody is &lt;b&gt;."), check);
     assertTrue(check.contains("/cases/T-7\">Notify</a>"), check);
     assertFalse(
         render("end-check", scenes.caller(), now.page(UncoveredWorkSection.none(), List.of()))
-            .contains("Then nobody is left"));
+            .contains("These will be left vacant"));
     EndAppointmentForm day =
         new EndAppointmentForm(
             held,
@@ -369,16 +369,17 @@ class PeoplePagesTest {
     PersonNameForm twice =
         new PersonNameForm(
             view, scenes.caller(), formData("who", "ben", "name", "Ben", "adding", "yes"));
-    assertEquals("This is already known here, as Ben Field", twice.errors().get(0).reason().says());
+    assertEquals(
+        "This identifier already belongs to Ben Field", twice.errors().get(0).reason().says());
     PersonNameForm rename = new PersonNameForm(view, scenes.caller(), formData("who", "ben"));
     String html = render("name-form", scenes.caller(), rename.page(List.of()));
-    assertTrue(html.contains("Change name or address of Ben Field"), html);
+    assertTrue(html.contains("Change the name or email address of Ben Field"), html);
     assertTrue(html.contains("value=\"Ben Field\""), html);
     PersonNameForm add = new PersonNameForm(view, scenes.caller(), formData());
     assertTrue(
         render("name-form", scenes.caller(), add.page(add.errors())).contains("Enter the person"));
     assertTrue(
-        render("name-check", scenes.caller(), rename.page(List.of())).contains("Name until now"));
+        render("name-check", scenes.caller(), rename.page(List.of())).contains("Previous name"));
     PersonNameForm reached =
         new PersonNameForm(
             view,
@@ -420,10 +421,10 @@ class PeoplePagesTest {
             "/x",
             "/y",
             "",
-            "Say what was wrong",
+            "Enter what was wrong",
             "tag",
             "key",
-            ErrorSummary.of(List.of(FieldError.input("reason", "Say what was wrong"))));
-    assertTrue(render("withdraw", scenes.caller(), page).contains("It then was never held"));
+            ErrorSummary.of(List.of(FieldError.input("reason", "Enter what was wrong"))));
+    assertTrue(render("withdraw", scenes.caller(), page).contains("treated as never held"));
   }
 }

@@ -136,8 +136,8 @@ class ChronologyPagesTest {
     ChronologyImportPage page = ChronologyImportPage.of(draftChronology, "ours.xlsx", read);
     assertEquals(List.of(part, EARLY), ChronologyImportCodec.decode(ASKED, page.read()));
     String html = sheet(page);
-    assertTrue(html.contains("NHS &lt;number&gt;” is left out"), html);
-    assertTrue(html.contains("They are right: save them"), html);
+    assertTrue(html.contains("NHS &lt;number&gt;” does not match"), html);
+    assertTrue(html.contains("Save entries"), html);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package org.candour.web.returns;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -142,6 +143,45 @@ class ReturnPagesTest {
     assertTrue(
         render(now, returnForm.said(), returnForm.concurrentEdits())
             .contains("Never seen.</textarea>"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("asking")
+  void show_no_rule_ids_and_send_no_nil_return_unconfirmed(CasePageFixture scenes) {
+    ReturnView view = of(scenes.advance().view());
+
+    assertThat(render(view, FormData.empty(), List.of()))
+        .doesNotContain("app-rule", "Assumed", "name=\"do\" value=\"answer\"");
+  }
+
+  @Test
+  void keep_the_selected_type_of_return_with_the_draft() {
+    ReturnView blank =
+        asking()
+            .map(fixture -> of(fixture.advance().view()))
+            .filter(view -> new ReturnForm(view, FormData.empty()).options().size() > 1)
+            .findFirst()
+            .orElseThrow();
+    String second = new ReturnForm(blank, FormData.empty()).options().get(1).id();
+    ReturnView saved =
+        new ReturnView(
+            blank.inCase(),
+            blank.at(),
+            blank.agencyName(),
+            blank.standing(),
+            blank.asks(),
+            blank.words(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            Optional.of(second));
+
+    assertThat(new ReturnForm(blank, formData("option", second)).save())
+        .map(command -> ((ReturnCommand.SaveReturn) command).answers().get(ReturnView.CHOSEN))
+        .contains(new Value.Choice(second));
+    assertThat(render(saved, FormData.empty(), List.of()))
+        .contains("value=\"" + second + "\" checked");
   }
 
   @Test
