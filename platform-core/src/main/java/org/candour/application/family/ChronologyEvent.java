@@ -72,23 +72,21 @@ public record ChronologyEvent(
    * Returns the ids of the members whose first name, or that of an alias, is a word in the text.
    */
   public List<String> mentioned(Family family) {
-    Set<String> words =
+    String text =
         cells.values().stream()
             .filter(Value.Text.class::isInstance)
-            .flatMap(
-                cell -> SearchNormaliser.terms(cell.words().replaceAll("['’]s\\b", "")).stream())
-            .collect(Collectors.toSet());
+            .map(cell -> asWords(cell.words().replaceAll("['’]s\\b", "")))
+            .collect(Collectors.joining());
     return family.members().stream()
         .filter(
             member ->
                 member.identity().names().stream()
-                    .map(ChronologyEvent::firstWord)
-                    .anyMatch(words::contains))
+                    .anyMatch(name -> text.contains(asWords(FamilyMember.shortForm(name)))))
         .map(FamilyMember::id)
         .toList();
   }
 
-  private static String firstWord(String name) {
-    return SearchNormaliser.of(name).split(" ", 2)[0];
+  private static String asWords(String text) {
+    return " " + SearchNormaliser.of(text) + " ";
   }
 }

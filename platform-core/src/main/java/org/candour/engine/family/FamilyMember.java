@@ -6,9 +6,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.time.Age;
 import org.candour.domain.time.PartialDate;
@@ -19,6 +21,9 @@ import org.candour.domain.time.PartialDate;
  * @param details the known details by {@link FamilyFields} id; unknown and erased ones are dropped
  */
 public record FamilyMember(String id, Map<String, Value> details) {
+  private static final Set<String> TITLES =
+      Set.of("mr", "mrs", "ms", "miss", "mx", "dr", "adult", "baby", "child");
+
   /** A relationship to another member. */
   public record Link(Relationship relationship, String to) {}
 
@@ -56,8 +61,15 @@ public record FamilyMember(String id, Map<String, Value> details) {
     return name().orElse(isUnborn() ? "Unborn baby" : "Name not known");
   }
 
+  /** Returns the first name, or the whole of a name such as "Mrs Reed" or "Child Rowan". */
   public Optional<String> firstName() {
-    return name().map(name -> name.split("\\s+", 2)[0]);
+    return name().map(FamilyMember::shortForm);
+  }
+
+  /** Returns what a person with this name is called in running text. */
+  public static String shortForm(String name) {
+    String first = name.split("\\s+", 2)[0];
+    return TITLES.contains(SearchNormaliser.of(first)) ? name : first;
   }
 
   public Optional<String> otherNames() {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.rule.Rule;
@@ -56,6 +57,13 @@ public record Question(
   /** Returns the collapsed rows. */
   public List<Entry> more() {
     return entries.stream().filter(entry -> !entry.shown()).toList();
+  }
+
+  /** Whether the options are short enough to share one line. */
+  public boolean isYesOrNo() {
+    return !options.isEmpty()
+        && options.stream()
+            .allMatch(option -> Set.of("Yes", "No", "Not known").contains(option.label()));
   }
 
   /** A selectable option. */

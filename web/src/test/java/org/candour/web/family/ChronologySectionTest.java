@@ -95,6 +95,18 @@ class ChronologySectionTest {
   }
 
   @Test
+  void does_not_take_a_title_for_a_first_name() {
+    Family family =
+        new Family(
+            new FamilyMember(Family.SUBJECT, Map.of("name", new Value.Text("Child Rowan"))),
+            List.of());
+
+    assertThat(event("police", "2026", "A child cried.", "").mentioned(family)).isEmpty();
+    assertThat(event("police", "2026", "Child Rowan’s aunt rang.", "").mentioned(family))
+        .containsExactly(Family.SUBJECT);
+  }
+
+  @Test
   void stays_small_with_5000_events_over_many_years() {
     List<ChronologyEvent> many =
         IntStream.range(0, 5_000)
