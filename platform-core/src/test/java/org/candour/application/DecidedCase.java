@@ -32,6 +32,11 @@ import org.candour.persistence.TestStore;
 /** A case that the panel decided with every required member present. */
 public record DecidedCase(PanelFixture at, String reference, String meeting) {
   public static DecidedCase on(TestStore db) {
+    return on(db, CommandOptions.now());
+  }
+
+  /** The same, with these options for the decision. */
+  public static DecidedCase on(TestStore db, CommandOptions deciding) {
     PanelFixture before = PanelFixture.appointed(db);
     String reference = referred(before);
     AtInstant starts = new AtInstant(PanelFixture.TEN);
@@ -69,7 +74,7 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
     PanelFixture decides = before.minutes(30);
     decides.execute(
         meeting,
-        CommandOptions.now(),
+        deciding,
         new AgendaCommand.DecideItem(
             item,
             "review",

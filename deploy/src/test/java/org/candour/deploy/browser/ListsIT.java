@@ -146,7 +146,7 @@ class ListsIT extends BrowserTest {
     v.signInAs("Grace Adeyemi");
     page.navigate(aCase + "/notes");
     v.press("Mark as completed");
-    v.open("/work");
+    v.open("/work?whose=mine");
     assertFalse(page.content().contains("Ring the ward"));
   }
 }

@@ -339,6 +339,7 @@ final class CanarySteps {
     subject.post(DECIDER, notes, "{'note': 'note-1', 'text': '$DECIDER_NOTE'}");
     subject.post(UNIT, subject.caseUrl() + "/shared-notes", "{'text': '$SHARED_NOTE'}");
     endAnAppointment();
+    subject.post(UNIT, subject.api() + "/letterhead", TenantTestData.LETTERHEAD);
     String retention = subject.api() + "/retention";
     hold(retention + "/cases/" + subject.id("reference") + "/entries");
     hold(retention + "/people/entries?person=" + subject.id("person"));

@@ -227,6 +227,12 @@ final class OwnTenantCrawl {
           .findFirst()
           .map(OwnTenantCrawl::lastStepOf);
     }
+    if (asked.template().endsWith("/{review}/report")) {
+      return Stream.concat(homeForms.stream(), otherForms.stream())
+          .filter(form -> form.action().contains("/report/sections/"))
+          .findFirst()
+          .map(OwnTenantCrawl::submissionOf);
+    }
     return Stream.of(homeForms, otherForms)
         .flatMap(
             forms ->
@@ -243,6 +249,15 @@ final class OwnTenantCrawl {
     fields.add(Map.entry("include:" + search.from().of("", "id"), "whole"));
     fields.add(Map.entry("copy", "full"));
     return new ScrapedForm(search.action() + "/bundle", fields, search.from(), false);
+  }
+
+  /** The form that submits a report is shown only once the case is decided. */
+  private static ScrapedForm submissionOf(ScrapedForm section) {
+    List<Map.Entry<String, String>> fields = new ArrayList<>(section.fields());
+    fields.removeIf(field -> field.getKey().equals("do"));
+    fields.add(Map.entry("do", "submit"));
+    return new ScrapedForm(
+        section.action().replaceFirst("/sections/.*", ""), fields, section.from(), false);
   }
 
   /** Pairs a POST route with the page form that submits to it. */

@@ -33,6 +33,10 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   private static final ObjectMapper JSON = new ObjectMapper();
   static final ZoneId LONDON = ZoneId.of("Europe/London");
 
+  /** A letterhead whose logo is a PNG image of one pixel. */
+  static final String LETTERHEAD =
+      "{'logo': 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNgAAAAAgABSK+kcQAAAABJRU5ErkJggg=='}";
+
   /**
    * The script that creates one record of every kind.
    *
@@ -76,6 +80,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
       post(unit, aCase + "/entries", entry.replace("MARK", mark));
     }
     anAction(unit, aCase, story.agency(), mark);
+    post(unit, base + "/letterhead", LETTERHEAD);
     String bodies = base + "/bodies/" + story.body() + "/meetings";
     // starts now, because arrivals cannot be recorded before the day of a meeting
     Instant starts = Instant.now().truncatedTo(ChronoUnit.SECONDS);

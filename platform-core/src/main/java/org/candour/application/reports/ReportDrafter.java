@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.document.pdf.Passage;
+import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
@@ -219,6 +220,9 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
 
   /** The agency has its own column, so it is dropped from the end of the role. */
   private String role(Attendee attendee) {
+    if (attendee.posts().isEmpty() && attendee.as().seated()) {
+      return attendee.as() == AttendanceClass.DEPUTY ? "Deputy" : "Member";
+    }
     return attendee
         .agency()
         .map(agency -> attendee.shownAs().replace(" (" + record.agencyName(agency) + ")", ""))

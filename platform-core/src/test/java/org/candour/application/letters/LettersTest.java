@@ -20,6 +20,7 @@ import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.ReadKind;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.pathway.Owner;
 import org.candour.engine.Northshire;
 import org.candour.persistence.OnDatabase;
@@ -99,6 +100,21 @@ class LettersTest {
         .contains("panel@example.org", "Your reference: A fall.");
     assertThat(letter.says()).hasSize(4).last().asString().contains("director");
     assertThat(letter.marking()).doesNotContain("DRAFT");
+  }
+
+  @Test
+  void does_not_give_the_reason_for_meeting_early_as_the_reason_for_the_decision(TestStore db) {
+    Optional<String> why = Optional.of("The chair is away next week.");
+    DecidedCase on =
+        DecidedCase.on(
+            db,
+            new CommandOptions(
+                EntryBasis.ACT, Optional.empty(), why, Optional.empty(), Optional.empty()));
+    assertThat(on.now().history().toString()).contains(why.get());
+
+    assertThat(letter(on, "manager", LetterKind.NATIONAL, "").orElseThrow())
+        .contains("It was serious.")
+        .doesNotContain(why.get());
   }
 
   @Test
