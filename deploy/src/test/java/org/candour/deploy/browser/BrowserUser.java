@@ -140,7 +140,8 @@ public record BrowserUser(Page page, String partnership) {
   }
 
   public void does(String aCase, String step, String option, LocalDate when) {
-    choose(aCase, step, "do");
+    // A step that requests returns is listed with the request form, so open its own form directly.
+    page.navigate(aCase + "/reviews/review-1/steps/" + step + "/do");
     if (!option.isEmpty()) {
       answer("option", option);
       if (page.locator("input[name='seen']").count() == 0) {

@@ -29,7 +29,7 @@ class CorrectionsIT extends BrowserTest {
 
   /** Returns the correction link of the entry with this title. */
   private static Locator correct(Page page, String title) {
-    return page.locator(".moj-timeline__item:has(h2:has-text('" + title + "')) + .app-policy a")
+    return page.locator(".moj-timeline__item:has(h3:has-text('" + title + "')) + .app-policy a")
         .first();
   }
 
@@ -106,7 +106,7 @@ class CorrectionsIT extends BrowserTest {
         v.refers("child-rapid-review", "dudley-council", BrowserUser.weekdaysAgo(10), facts);
     v.does(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
     page.navigate(aCase + "/history");
-    correct(page, "Scoping template and letter sent").click();
+    correct(page, "Agency returns requested").click();
     v.answer("field", "withdrawn");
     v.press("Continue");
     v.assertShows("Withdraw this entry?");
@@ -114,7 +114,7 @@ class CorrectionsIT extends BrowserTest {
     v.press("Withdraw the entry");
     v.assertShows("Withdrawn in entry");
     page.navigate(aCase + "/steps");
-    assertTrue(page.locator(".app-tasks a[href$='/steps/scoping-sent/do']").count() > 0);
+    assertTrue(page.locator(".app-tasks a[href$='?step=scoping-returned']").count() > 0);
   }
 
   @Test

@@ -19,12 +19,14 @@ import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.StatutoryClock;
 import org.candour.web.common.Urls;
 import org.candour.web.family.FamilyCard;
+import org.candour.web.returns.ReturnsPage;
 import org.candour.web.returns.ReturnsPageBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the case overview. */
 record CaseOverviewBuilder(CaseView view, CaseHeader head) {
-  private static final int MAX_TASKS = 6;
+  private static final int MAX_TASKS = 4;
+  private static final int MAX_TASKS_BELOW_RETURNS = 3;
   private static final int LATEST_ENTRIES = 6;
 
   CaseOverviewBuilder(CaseView view) {
@@ -42,6 +44,9 @@ record CaseOverviewBuilder(CaseView view, CaseHeader head) {
     List<OverviewTask> tasks = new ArrayList<>(tasks(review, progress));
     List<OverviewTask> next = tasks.stream().filter(t -> !t.href().isEmpty()).limit(1).toList();
     tasks.removeAll(next);
+    List<ReturnsPage.Section> tables =
+        currentReturns(review, progress).map(step -> returns.section(review, step)).toList();
+    int shown = tables.isEmpty() ? MAX_TASKS : MAX_TASKS_BELOW_RETURNS;
     return new CasePage(
         head,
         intact,
@@ -54,9 +59,9 @@ record CaseOverviewBuilder(CaseView view, CaseHeader head) {
         noTaskMessage(review, tasks),
         progress.clock().map(clock -> ClockView.of(clock, now())).stream().toList(),
         ReferralSummary.of(review, view, head.base()).stream().toList(),
-        currentReturns(review, progress).map(step -> returns.section(review, step)).toList(),
-        tasks.stream().limit(MAX_TASKS).toList(),
-        Math.max(0, tasks.size() - MAX_TASKS),
+        tables,
+        tasks.stream().limit(shown).toList(),
+        Math.max(0, tasks.size() - shown),
         FamilyCard.of(view),
         MeetingLine.next(view, now()),
         MeetingBooking.outstanding(view),
