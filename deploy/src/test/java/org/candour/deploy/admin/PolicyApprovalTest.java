@@ -152,7 +152,8 @@ class PolicyApprovalTest {
     List<String> before =
         office.versions().find(office.who(CAT), waits.version()).orElseThrow().noted();
     assertTrue(
-        before.get(0).startsWith("A person with the same name wrote in it"), before::toString);
+        before.get(0).startsWith("A person with the same name edited this version"),
+        before::toString);
     assertEquals(
         List.of(), office.versions().find(office.who(BEN), waits.version()).orElseThrow().noted());
     done(

@@ -289,7 +289,10 @@ class ApiIT {
     String request = "{'do': 'do-duty', 'note': 'Nine decisions were looked at.'}";
     assertTrue(owesAudit(scrutineer));
     assertTrue(
-        team.post(at, request).expectStatus(403).reasons().contains("is for the Independent"));
+        team.post(at, request)
+            .expectStatus(403)
+            .reasons()
+            .contains("can only be recorded by the Independent"));
     JsonNode body =
         scrutineer.post(at, request, "Idempotency-Key", "the-audit").expectStatus(200).body();
     JsonNode audit = body.path("duties").get(0);
@@ -1514,7 +1517,7 @@ class ApiIT {
     assertFalse(rule.path("cites").path("section").asText().isEmpty());
     TestApiClient.ApiResponse other =
         team.post(entries, leader.replace("mkcc", "tvp").formatted("")).expectStatus(422);
-    assertTrue(other.reasons().contains("agency: The post of"), other::reasons);
+    assertTrue(other.reasons().contains("agency: The role of"), other::reasons);
     team.post(entries, leader.formatted(",'answers':{'chairs-scrutiny':false}")).expectStatus(200);
   }
 

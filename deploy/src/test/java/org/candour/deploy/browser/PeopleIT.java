@@ -98,7 +98,7 @@ class PeopleIT extends BrowserTest {
     v.assertShows("Member of the SAR Panel");
     checkPage(page, "people-seats", narrow);
     v.open("/people/history");
-    v.assertShows("Invented Person ends: Police, Rapid Review meeting");
+    v.assertShows("Invented Person, role ended: Police, Rapid Review meeting");
     v.assertShows("Operator of the service");
     checkPage(page, "people-history", narrow);
   }
@@ -166,7 +166,7 @@ class PeopleIT extends BrowserTest {
     page.locator("#value").check();
     v.answer("reason", "Asked for by the person and granted.");
     v.press("Continue");
-    v.assertShows("Permanently erase this data?");
+    v.assertShows("Permanently erase these answers?");
     screenshot(page, "people-erase");
     v.press("Erase the answers");
     v.assertShows("Confirm that you understand this cannot be undone");

@@ -88,7 +88,7 @@ class RetentionIT extends BrowserTest {
     v.answer("reason", "Sent twice.");
     v.press("Continue");
     v.press("Close the case");
-    page.locator("a:has-text('Retention period')").click();
+    page.navigate(aCase + "/retention");
     v.assertShows("It must be kept until");
     v.answer("reason", "The coroner has asked for it.");
     v.press("Place a legal hold");

@@ -44,7 +44,7 @@ class ScrutinyIT extends BrowserTest {
     checkPage(page, "compare", narrow);
     v.open("/scrutiny");
     checkPage(page, "reviews", narrow);
-    page.locator("nav a:has-text('Time limits met late')").click();
+    page.locator("nav a:has-text('Deadlines missed')").click();
     checkPage(page, "reviews-late", narrow);
     v.open("/scrutiny");
     String aCase = page.locator(CASES).first().getAttribute("href");
@@ -97,7 +97,7 @@ class ScrutinyIT extends BrowserTest {
     v.press("Choose the sample");
     v.assertShows("The sample has been chosen and recorded.");
     v.assertShows("Sample of 2 cases");
-    v.assertShows("it is the same 2 of");
+    v.assertShows("gives the same 2 of");
     page.locator("summary:has-text('How to verify this sample')").click();
     checkPage(page, "sample", narrow);
     String sample = page.url().replaceAll("\\?.*", "");
