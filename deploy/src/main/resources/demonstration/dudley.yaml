@@ -1,4 +1,4 @@
-# Invented cases. No case here happened. T-3 is three working days before the first start.
+# Fictional cases. T-3 is three working days before the first start; P2Y4M is that long before it.
 
 - what: a referral of yesterday
   lines:
@@ -8,16 +8,21 @@
       basis: report
       happened: T-1 11:30
       facts:
-        child-name: Child Damson
-        born: "2019-11-20"
+        child-name: Zain Mahmood
+        born: P7Y1M6D
         incident-on: T-3
         council-aware: T-2 17:10
         abuse: suspected
         died: false
         seriously-harmed: true
         looked-after: false
+      subject: { sex: male, ethnicity: pakistani }
+      relatives:
+        - details: { name: Samina Mahmood, relationship: mother, born: P32Y5M9D, household: true }
+        - details: { name: Adil Mahmood, relationship: father, born: P36Y2M21D, household: true }
+        - details: { name: Hira Mahmood, relationship: sister, born: P10Y8M2D, household: true }
       answers:
-        why-refer: A child was seriously burned at home, and the accounts given do not agree.
+        why-refer: Zain was seriously scalded at home, and was not taken to hospital until the next day. His parents' accounts differ.
         safeguarding-lead: Designated safeguarding lead of the school
         lead-agrees: true
 
@@ -29,16 +34,21 @@
       basis: report
       happened: T-6 09:00
       facts:
-        child-name: Child Elder
-        born: "2025-01-08"
+        child-name: Ruby Cartwright
+        born: P11M18D
         incident-on: T-8
         council-aware: T-7 12:00
         abuse: known
         died: true
         seriously-harmed: { notKnown: true }
         looked-after: false
+      subject: { sex: female, ethnicity: white-british }
+      relatives:
+        - details: { name: Jade Cartwright, relationship: mother, born: P24Y10M, household: true }
+        - details: { name: Lewis Garner, relationship: father, born: P28Y3M14D, household: true, do-not-contact: true }
+        - details: { name: Harvey Cartwright, relationship: brother, born: P4Y2M7D, household: false, note: In foster care }
       answers:
-        why-refer: A baby died. Domestic abuse in the household was known to three agencies.
+        why-refer: Ruby died of a head injury. Three agencies knew of domestic abuse in the household.
         safeguarding-lead: Safeguarding lead, public protection unit
         lead-agrees: true
     - { by: angela-dunn, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-6 14:00 }
@@ -47,7 +57,7 @@
     - { by: angela-dunn, do: take-part, agency: icb, person: farah-aziz, contact: true }
     - { by: angela-dunn, do: take-part, agency: west-midlands-police, person: jo-stanton, contact: true }
     - { by: angela-dunn, do: do-step, review: review-1, step: scoping-sent, basis: report, happened: T-5 10:00, answers: { records-clause: true, letter-outline: true } }
-    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: west-midlands-police, answer: return, basis: report, happened: T-2 13:00, answers: { basic-facts: "Two calls to the home in the last year, both for shouting.", involvement: We never spoke with the child alone., records-secured: true, records-keeper: Records manager } }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: west-midlands-police, answer: return, basis: report, happened: T-2 13:00, answers: { basic-facts: "Two calls to the home in the last year, both for shouting.", involvement: Officers did not record seeing Ruby or her brother on either visit., records-secured: true, records-keeper: Records manager } }
     - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: dudley-council, answer: return, basis: report, happened: T-1 10:00, answers: { basic-facts: A child in need plan had ended three months before., involvement: A social worker called every fortnight until then., records-secured: true, records-keeper: "Head of service, quality assurance" } }
     - { by: angela-dunn, call: rapid-review-meeting, as: meeting, startsAt: T+4 09:30, mode: remote }
     - { by: angela-dunn, at: meeting, do: list-item, reference: $case, review: review-1, step: rapid-review }
@@ -61,16 +71,19 @@
       basis: report
       happened: T-17 10:00
       facts:
-        child-name: Child Fern
-        born: "2010-06-14"
+        child-name: Tyler Okoro
+        born: P16Y6M12D
         incident-on: T-19
         council-aware: T-18 09:00
         abuse: known
         died: false
         seriously-harmed: true
         looked-after: true
+      subject: { sex: male, ethnicity: african }
+      relatives:
+        - details: { name: Blessing Okoro, relationship: mother, born: P42Y6M, household: false }
       answers:
-        why-refer: A child in care was exploited over many months, and went missing forty times.
+        why-refer: Tyler, who is in care, was criminally exploited over ten months and went missing forty times.
         safeguarding-lead: Named nurse for safeguarding
         lead-agrees: true
     - { by: angela-dunn, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-16 12:00 }
@@ -79,9 +92,9 @@
     - { by: angela-dunn, do: take-part, agency: icb, person: farah-aziz, contact: true }
     - { by: angela-dunn, do: take-part, agency: west-midlands-police, person: jo-stanton, contact: true }
     - { by: angela-dunn, do: do-step, review: review-1, step: scoping-sent, basis: report, happened: T-16 15:00, answers: { records-clause: true, letter-outline: true } }
-    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: icb, answer: return, basis: report, happened: T-13 10:00, answers: { basic-facts: "The child had missed two health checks.", involvement: A nurse for children in care saw the child twice a year., records-secured: true, records-keeper: Records lead } }
-    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: dudley-council, answer: return, basis: report, happened: T-12 10:00, answers: { basic-facts: "The child went missing forty times in ten months.", involvement: A social worker saw the child every month., records-secured: true, records-keeper: Children's records } }
-    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: west-midlands-police, answer: return, basis: report, happened: T-10 16:00, answers: { basic-facts: "Thirty-one missing reports, and two return-home interviews.", involvement: A different officer each time., records-secured: true, records-keeper: Records manager } }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: icb, answer: return, basis: report, happened: T-13 10:00, answers: { basic-facts: "Tyler had missed two health assessments.", involvement: A nurse for children in care saw him twice a year., records-secured: true, records-keeper: Records lead } }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: dudley-council, answer: return, basis: report, happened: T-12 10:00, answers: { basic-facts: "Tyler went missing forty times in ten months.", involvement: A social worker saw him every month., records-secured: true, records-keeper: Children's records } }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: west-midlands-police, answer: return, basis: report, happened: T-10 16:00, answers: { basic-facts: "Thirty-one missing reports, and two return-home interviews.", involvement: A different officer dealt with each report., records-secured: true, records-keeper: Records manager } }
     - { by: angela-dunn, call: rapid-review-meeting, as: meeting, startsAt: T-8 13:00, mode: remote, basis: report, happened: T-15 09:00 }
     - { by: angela-dunn, at: meeting, do: list-item, reference: $case, review: review-1, step: rapid-review, basis: report, happened: T-15 09:05 }
     - { by: angela-dunn, at: meeting, do: arrive, person: marie-lennox, as: member, mode: remote, seat: local-authority, basis: report, happened: T-8 13:00 }
@@ -104,3 +117,61 @@
     - { by: angela-dunn, do: do-step, review: review-1, step: template-to-panel, basis: report, happened: T-7 10:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: others-informed, basis: report, happened: T-7 11:00 }
     - { by: robert-okafor, do: endorse, review: review-1, step: independent-chair, outcome: endorses, answers: { comment: The reasons are clear and the scope is right. } }
+
+- what: a rapid review whose report is waiting for sign-off
+  lines:
+    - by: angela-dunn
+      refer: child-rapid-review
+      agency: icb
+      basis: report
+      happened: T-13 09:30
+      facts:
+        child-name: Maisie Dunmore
+        born: P3Y4M11D
+        incident-on: T-15
+        council-aware: T-14 10:00
+        abuse: known
+        died: false
+        seriously-harmed: true
+        looked-after: false
+      subject: { sex: female, ethnicity: white-british, disability: Speech and language delay }
+      relatives:
+        - details: { name: Kirsty Dunmore, relationship: mother, born: P27Y1M4D, household: true }
+        - details: { name: Shane Pollard, relationship: father, born: P30Y9M, household: false }
+        - details: { name: Logan Dunmore, relationship: brother, born: P8Y7M22D, household: true }
+      answers:
+        why-refer: Maisie was admitted to hospital severely underweight and with untreated tooth decay. She had not been brought to five health appointments in a year.
+        safeguarding-lead: Named nurse for safeguarding
+        lead-agrees: true
+    - { by: angela-dunn, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-13 12:00 }
+    - { by: angela-dunn, do: name-agencies, review: review-1, agencies: [dudley-council, icb, west-midlands-police] }
+    - { by: angela-dunn, do: take-part, agency: dudley-council, person: marie-lennox, contact: true }
+    - { by: angela-dunn, do: take-part, agency: icb, person: farah-aziz, contact: true }
+    - { by: angela-dunn, do: take-part, agency: west-midlands-police, person: jo-stanton, contact: true }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-sent, basis: report, happened: T-12 10:00, answers: { records-clause: true, letter-outline: true } }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: icb, answer: return, basis: report, happened: T-9 10:00, answers: { basic-facts: Maisie was not brought to five appointments., involvement: Three services each discharged her without telling the health visitor., records-secured: true, records-keeper: Records lead } }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: dudley-council, answer: return, basis: report, happened: T-8 10:00, answers: { basic-facts: An early help plan closed eight months ago., involvement: The plan closed because Kirsty withdrew her consent. Health services were not consulted., records-secured: true, records-keeper: Children's records } }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: west-midlands-police, answer: not-involved, basis: report, happened: T-8 15:00 }
+    - { by: angela-dunn, call: rapid-review-meeting, as: meeting, startsAt: T-2 10:00, mode: remote, basis: report, happened: T-12 11:00 }
+    - { by: angela-dunn, at: meeting, do: list-item, reference: $case, review: review-1, step: rapid-review, basis: report, happened: T-12 11:05 }
+    - { by: angela-dunn, at: meeting, do: arrive, person: marie-lennox, as: member, mode: remote, seat: local-authority, basis: report, happened: T-2 10:00 }
+    - { by: angela-dunn, at: meeting, do: arrive, person: farah-aziz, as: member, mode: remote, seat: health, basis: report, happened: T-2 10:00 }
+    - { by: angela-dunn, at: meeting, do: arrive, person: jo-stanton, as: member, mode: remote, seat: police, basis: report, happened: T-2 10:00 }
+    - { by: angela-dunn, at: meeting, do: take-chair, person: marie-lennox, basis: report, happened: T-2 10:00 }
+    - by: angela-dunn
+      at: meeting
+      do: decide-item
+      item: $item
+      option: cspr
+      basis: report
+      happened: T-2 11:30
+      answers:
+        facts-reviewed: Maisie weighed 10 kg on admission. No professional had seen her for eight months, although three services had recorded missed appointments.
+        immediate-danger: false
+        immediate-action: Maisie and Logan are living with their aunt under interim care orders. Logan has had a medical examination.
+        improvement-potential: The criteria are met. A review could show how missed appointments are shared between services, and what happens when a parent withdraws from early help.
+        template-agreed: true
+    - { by: angela-dunn, report section: daily-life, review: review-1, text: "Maisie has few words, and spent most days at home. Logan told his teacher that he gave her his packed lunch. Her speech delay made it harder for her to be heard." }
+    - { by: angela-dunn, report section: learning, review: review-1, text: "A child who is not brought to an appointment should not be discharged until the health visitor has been told. We will send a briefing to all clinics this month." }
+    - { by: angela-dunn, report section: national-review, review: review-1, text: "We do not recommend a national review. The themes are well covered by earlier national reviews of neglect." }
+    - { by: angela-dunn, report to: marie-lennox, review: review-1 }

@@ -1,4 +1,4 @@
-# Invented cases. No case here happened. T-3 is three working days before the first start.
+# Fictional cases. T-3 is three working days before the first start; P2Y4M is that long before it.
 
 - what: a notification of this week
   lines:
@@ -8,8 +8,8 @@
       basis: report
       happened: T-2 09:45
       facts:
-        child-name: Child Larch
-        born: "2022-04-17"
+        child-name: Alfie Penhallow
+        born: P7M9D
         incident-on: T-5
         council-aware: T-4 11:00
         panel-notified: true
@@ -19,12 +19,24 @@
         place: our-area
         normally-resident: true
         looked-after: false
+      subject: { sex: male, ethnicity: white-british, address: "31 Hopfield Road, Maidstone" }
+      relatives:
+        - details: { name: Chelsea Penhallow, relationship: mother, born: P28Y5M13D, household: true }
+        - details: { name: Poppy Penhallow, relationship: sister, born: P6Y8M2D, household: true }
+        - details: { name: Ross Tiller, relationship: mothers-partner, born: P31Y2M9D, household: true }
       answers:
         national-reference: NP-0533
-        initial-assessment: Injuries that suggest shaking. Police and social work see the family together.
+        initial-assessment: Alfie was admitted to hospital with a head injury that suggests shaking. He is stable, and a joint investigation has begun. The review should consider what was known about his mother's new partner.
     - { by: diane-whitlock, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-2 09:45 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: summaries-requested, basis: report, happened: T-2 16:00 }
     - { by: diane-whitlock, do: name-agencies, review: review-1, agencies: [county-council, kent-police, icb] }
+    - by: diane-whitlock
+      do: ask-agencies
+      review: review-1
+      step: agency-summaries
+      agencies: [org-1]
+      contacts: [{ agency: org-1, person: joanna-reeve }]
+      words: Alfie's sister Poppy is a pupil at your school. Please tell us what you know about the family, including any recent changes in Poppy.
 
 - what: summaries are late and the group meets in three days
   lines:
@@ -34,8 +46,8 @@
       basis: report
       happened: T-10 10:30
       facts:
-        child-name: Child Maple
-        born: "2016-10-03"
+        child-name: Sophie Lindqvist
+        born: P10Y2M23D
         incident-on: T-14
         council-aware: T-13 09:00
         panel-notified: true
@@ -45,13 +57,17 @@
         place: our-area
         normally-resident: true
         looked-after: false
+      subject: { sex: female, ethnicity: other-white }
+      relatives:
+        - details: { name: Annika Lindqvist, relationship: mother, born: P37Y3M, household: true }
+        - details: { name: Erik Lindqvist, relationship: brother, born: P13Y6M18D, household: true }
       answers:
         national-reference: NP-0498
-        initial-assessment: A child died in a house fire. Neglect was known.
+        initial-assessment: Sophie died in a house fire while she was at home alone. Neglect had been a concern for three years.
     - { by: diane-whitlock, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-10 10:30 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: summaries-requested, basis: report, happened: T-10 15:00 }
     - { by: diane-whitlock, do: name-agencies, review: review-1, agencies: [county-council, kent-police, icb] }
-    - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: county-council, answer: summary, basis: report, happened: T-3 14:00, answers: { basic-facts: "Neglect was known for three years.", involvement: "A family support worker called every week.", summary-learning: "Repeated: homes without a working smoke alarm.", summary-action: "Alarms are now checked on each first visit.", summary-recommendations: "Ask the fire service to call on such homes." } }
+    - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: county-council, answer: summary, basis: report, happened: T-3 14:00, answers: { basic-facts: "Neglect was known for three years.", involvement: "A family support worker visited weekly.", summary-learning: "Repeated: homes without a working smoke alarm.", summary-action: "Alarms are now checked on each first visit.", summary-recommendations: "Ask the fire service to visit families on neglect plans." } }
     - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: kent-police, answer: summary, basis: report, happened: T-2 10:00, answers: { basic-facts: "One call, about noise, in the year before.", involvement: "No contact with the children.", summary-learning: "New: a call about noise can be about a child.", summary-action: "Call handlers now ask whether there are children.", summary-recommendations: "None." } }
     - { by: diane-whitlock, call: rapid-review-group, as: group, startsAt: T+3 09:30, mode: remote }
     - { by: diane-whitlock, at: group, do: list-item, reference: $case, review: review-1, step: decision }
@@ -64,8 +80,8 @@
       basis: report
       happened: T-20 10:00
       facts:
-        child-name: Child Oak
-        born: "2011-01-23"
+        child-name: Marcus Adair
+        born: P15Y11M3D
         incident-on: T-24
         council-aware: T-23 10:00
         panel-notified: true
@@ -75,14 +91,17 @@
         place: our-area
         normally-resident: true
         looked-after: true
+      subject: { sex: male, ethnicity: white-and-black-african }
+      relatives:
+        - details: { name: Tanya Adair, relationship: mother, born: P40Y7M, household: false }
       answers:
         national-reference: NP-0461
-        initial-assessment: A young person in care was stabbed. Exploitation is suspected.
+        initial-assessment: Marcus, who is in care, was stabbed near his placement. He is recovering. Criminal exploitation is suspected.
     - { by: diane-whitlock, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-20 10:00 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: summaries-requested, basis: report, happened: T-20 14:00 }
     - { by: diane-whitlock, do: name-agencies, review: review-1, agencies: [county-council, kent-police, icb] }
-    - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: county-council, answer: summary, basis: report, happened: T-13 14:00, answers: { basic-facts: "Three placements in a year.", involvement: "A social worker and a personal adviser.", summary-learning: "New: nobody told the last placement of the first.", summary-action: "A summary now goes with each move.", summary-recommendations: "Look at who decides on a move." } }
-    - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: kent-police, answer: summary, basis: report, happened: T-12 10:00, answers: { basic-facts: "Two reports of carrying a knife.", involvement: "A neighbourhood officer knew the young person.", summary-learning: "Repeated: what officers know of an area is not asked for.", summary-action: "A contact for placements was named.", summary-recommendations: "Ask us before a placement is agreed." } }
+    - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: county-council, answer: summary, basis: report, happened: T-13 14:00, answers: { basic-facts: "Three placements in a year.", involvement: "A social worker and a personal adviser.", summary-learning: "New: his last placement was not told about risks in earlier ones.", summary-action: "A summary now goes with each move.", summary-recommendations: "Look at who decides on a move." } }
+    - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: kent-police, answer: summary, basis: report, happened: T-12 10:00, answers: { basic-facts: "Two reports of carrying a knife.", involvement: "A neighbourhood officer knew Marcus.", summary-learning: "Repeated: local police knowledge is not sought before a placement.", summary-action: "A contact for placements was named.", summary-recommendations: "Ask us before a placement is agreed." } }
     - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: icb, answer: nothing-held, basis: report, happened: T-12 11:00 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: collated, basis: report, happened: T-10 15:00 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: papers-sent, basis: report, happened: T-9 15:00 }
@@ -110,18 +129,18 @@
         several-areas: false
         institutional-setting: false
         other-reviews: none
-        reasons: The themes were reviewed last year. A focused review of one question reaches what is new.
+        reasons: The themes were reviewed last year. A focused review of placement moves is proportionate.
         national-review: false
         national-review-reasons: Nothing here is of national significance.
         why-no-more-learning: The earlier review covers exploitation in care. Placement moves are the new question.
         considered-against: true
-        children-safe: The young person and two others were moved and are safe.
+        children-safe: Marcus and two other young people were moved and are safe.
         case-facts: A stabbing near the placement, after three moves in a year.
         agencies-involved: Children's services, police, health.
         agencies-missing: None.
         who-decided: The four members present.
         learning: Moves were decided without the police's knowledge of the area.
-        learning-spread: Team meetings of all three partners hear of it this month.
+        learning-spread: All three partners will brief their teams this month.
         more-learning: How much each placement was told of the last one.
         action-taken: The police are now asked before a placement is agreed.
         recommendations: One, on placement moves.

@@ -1,4 +1,4 @@
-# Invented cases. No case here happened. T-3 is three working days before the first start.
+# Fictional cases. T-3 is three working days before the first start; P2Y4M is that long before it.
 
 - what: a child's rapid review that has just begun
   lines:
@@ -9,8 +9,8 @@
       happened: T-2 10:15
       facts:
         subject: child
-        subject-name: Child Aspen
-        born: "2024-03-11"
+        subject-name: Theo Ashworth
+        born: P1Y9M15D
         incident-on: T-3
         professional-aware: T-3 16:40
         council-aware: T-3 18:05
@@ -21,8 +21,13 @@
         normally-resident: true
         looked-after: false
         care-leaver: false
+      subject: { sex: male, ethnicity: white-british, address: "14 Fennel Walk, Milton Keynes" }
+      relatives:
+        - details: { name: Bethany Ashworth, relationship: mother, born: P23Y2M3D, household: true }
+        - details: { name: Callum Drury, relationship: mothers-partner, born: P26Y7M, household: true }
+        - details: { name: Linda Ashworth, relationship: maternal-grandmother, born: P51Y1M12D, household: false, note: Caring for Theo }
       answers:
-        reason: An infant was taken to hospital with injuries that the family could not explain.
+        reason: Theo was admitted to hospital with a fractured arm and bruising to his ear. The paediatrician does not accept the explanation given. He is recovering and is staying with his grandmother.
         identified-through: strategy-meeting
     - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-form, basis: report, happened: T-2 10:15 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: threshold-agreement, answer: strategy-meeting, basis: report, happened: T-1 09:30 }
@@ -40,8 +45,8 @@
       happened: T-10 09:20
       facts:
         subject: child
-        subject-name: Child Birch
-        born: "2012-09-02"
+        subject-name: Kayla Brennan
+        born: P14Y3M24D
         incident-on: T-12
         professional-aware: T-11 14:00
         council-aware: T-11 15:30
@@ -53,8 +58,16 @@
         normally-resident: true
         looked-after: true
         care-leaver: false
+      subject: { sex: female, ethnicity: white-and-black-caribbean, address: "7 Tansy Close, Milton Keynes" }
+      relatives:
+        - details: { name: Stacey Brennan, relationship: mother, born: P35Y4M2D, household: false, address: "22 Sorrel Court, Milton Keynes" }
+        - details: { name: Andre Lyle, relationship: father, born: P38Y9M17D, household: false, note: No contact for six years }
+        - details: { name: Mason Brennan, relationship: maternal-half-sibling, sex: male, born: P6Y11M5D, household: false, note: Lives with his grandmother }
+        - details: { name: Dean Foulkes, relationship: mothers-partner, born: P41Y2M, household: false, do-not-contact: true }
+        - details: { name: Maureen Brennan, relationship: maternal-grandmother, born: P61Y5M20D, household: false }
+        - details: { name: Gillian Hurst, relationship: carer, sex: female, household: true, note: Foster carer }
       answers:
-        reason: A looked-after child died. Neglect before the child came into care is known.
+        reason: Kayla was found dead at her foster home. She came into care seven months ago after long-term neglect, had gone missing once and was waiting for a mental health assessment. The coroner and the police are investigating.
         identified-through: internal-review
     - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-form, basis: report, happened: T-10 09:20 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: threshold-agreement, answer: strategy-meeting, basis: report, happened: T-10 15:00 }
@@ -63,13 +76,15 @@
       do: ask-agencies
       review: review-1
       step: agency-information
-      agencies: [mkcc, icb, tvp, cnwl]
+      agencies: [mkcc, icb, tvp, cnwl, org-1, org-2]
       contacts:
         - { agency: mkcc, person: ruth-kessler }
         - { agency: icb, person: owen-pritchard }
         - { agency: tvp, person: tom-ferris }
         - { agency: cnwl, person: colin-west }
-      words: Please look at the last two years. Say where somebody was worried and nothing came of it.
+        - { agency: org-1, person: nina-calloway }
+        - { agency: org-2, person: sunil-mehra }
+      words: Please cover the last two years, and include any concerns that were raised but not acted on.
       basis: report
       happened: T-9 11:30
     - { by: grace-adeyemi, do: do-step, step: serious-incident-notification, basis: report, happened: T-8 12:00 }
@@ -79,21 +94,21 @@
       review: review-1
       step: strategy-minutes
       says:
-        - These minutes are invented. No such meeting was held.
+        - These minutes are fictional.
         - "Present: children's social care, the police, the hospital and the school."
-        - The police and social care look into what happened together. The police lead.
-        - The other children of the placement are seen alone, and somebody is there for them to talk to.
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: strategy-minutes, basis: report, happened: T-6 10:00, answers: { decided: "A joint investigation was agreed, and the other children of the placement are seen." } }
+        - A joint investigation was agreed, led by the police.
+        - The other children in the placement will be seen alone and offered bereavement support.
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: strategy-minutes, basis: report, happened: T-6 10:00, answers: { decided: "A joint investigation was agreed, and the other children in the placement will be seen alone." } }
     - by: ruth-kessler
       attach: Social care summary.docx
       review: review-1
       step: agency-information
       agency: mkcc
       says:
-        - This summary is invented. No child like this exists.
-        - The child was known to us for two years. Neglect at home was the worry from the first day.
-        - In foster care the child did well at school and slept badly. Help was asked for, and the first appointment was eight weeks away.
-        - Nobody told the school that the child was waiting for help.
+        - This summary is fictional.
+        - Kayla was known to us for two years. Neglect was the main concern throughout.
+        - In foster care she made progress at school but slept badly. We referred her for mental health support, and the first appointment was eight weeks away.
+        - The school was not told about the referral.
     - by: grace-adeyemi
       do: do-step
       review: review-1
@@ -103,22 +118,23 @@
       basis: report
       happened: T-4 16:00
       answers:
-        what-is-known: We worked with the child for two years, first at home and then in foster care. The child asked for help to sleep, and was still waiting for it.
+        what-is-known: We worked with Kayla for two years, first at home and then in foster care. She told her social worker that she could not sleep and missed her brother. She was still waiting for support when she died.
         chronology:
-          - { day: T-400, event: A neighbour said that the child was often alone. A social worker called and found nobody in., source: Case file }
-          - { day: T-310, event: A child protection plan began because of neglect., source: Case conference }
-          - { day: T-150, event: The child came into foster care., source: Case file }
-          - { day: T-40, event: The foster carer said that the child slept badly. We asked the mental health service for help., source: Review of the care plan }
+          - { day: T-400, event: A neighbour reported that Kayla and Mason were often left alone., meaning: An unannounced visit got no reply., subject-seen: false, source: Case file }
+          - { day: T-310, event: Kayla and Mason became subject to child protection plans for neglect., subject-seen: false, key-event: true, source: Case conference }
+          - { day: T-240, event: "Statutory visit. Stacey was unwell, and Kayla had cooked for Mason.", subject-seen: true, source: Case file }
+          - { day: T-150, event: Kayla moved to foster care. Mason went to live with his grandmother., subject-seen: true, key-event: true, source: Case file }
+          - { day: T-40, event: The foster carer reported that Kayla was sleeping badly., meaning: We referred her to the mental health service., subject-seen: true, key-event: true, source: Review of the care plan }
     - by: tom-ferris
       attach: Calls to the address.xlsx
       review: review-1
       step: agency-information
       agency: tvp
       says:
-        - [Day, What was said, What we did]
-        - [T-402, A child is out alone at night., An officer took the child home.]
-        - [T-330, Shouting next door., Nobody opened. No further action.]
-        - [T-60, A child is missing from a placement., Found after four hours.]
+        - [Date, Report, Response]
+        - [T-402, Child out alone at night., An officer took her home.]
+        - [T-330, Shouting next door., No answer at the door. No further action.]
+        - [T-60, Child missing from placement., Found after four hours.]
     - by: grace-adeyemi
       do: do-step
       review: review-1
@@ -128,43 +144,72 @@
       basis: report
       happened: T-3 12:30
       answers:
-        what-is-known: Three calls in two years. The calls to the home were not joined up with the one to the placement.
+        what-is-known: Three calls in two years. The calls to the family home were not linked to the missing report from the placement.
         chronology:
-          - { day: T-402, event: An officer found the child out alone at night and took them home. Social care was told by e-mail., source: Incident log }
-          - { day: T-330, event: A neighbour reported shouting. Nobody opened the door., source: Incident log }
-          - { day: T-60, event: The child was missing from the placement for four hours., source: Missing person report }
-          - { day: T-12, event: The child died. An investigation began., source: Incident log }
+          - { day: T-402, event: An officer found Kayla out alone at night and took her home., meaning: Children's social care was notified by email., subject-seen: true, source: Incident log }
+          - { day: T-330, event: A neighbour reported Stacey and Dean shouting., meaning: There was no answer at the door. No further action., subject-seen: false, source: Incident log }
+          - { day: T-60, event: Kayla was missing from her placement for four hours., meaning: No return home interview is recorded., subject-seen: true, key-event: true, source: Missing person report }
+          - { day: T-12, event: Kayla died. An investigation began., key-event: true, source: Incident log }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: icb, answer: nothing-held, basis: report, happened: T-2 09:10 }
+    - by: grace-adeyemi
+      do: do-step
+      review: review-1
+      step: agency-information
+      agency: org-1
+      answer: return
+      basis: report
+      happened: T-2 11:00
+      answers:
+        what-is-known: Kayla's attendance rose from 61% to 94% after she moved to foster care. She was quieter last term. We did not know that she had been referred for mental health support.
+        chronology:
+          - { day: T-350, event: Kayla was late for the tenth time that term. She said that she had taken Mason to school., meaning: We referred her as a young carer., subject-seen: true, source: Safeguarding log }
+          - { day: T-275, event: Attendance fell to 61%., meaning: Stacey did not come to the attendance meeting., subject-seen: false, source: Register }
+          - { day: T-110, event: Personal education plan meeting. Kayla said that she liked art and wanted to see Mason more often., subject-seen: true, source: Education plan }
+          - { day: T-35, event: Kayla fell asleep in a lesson and was tearful afterwards., meaning: Her tutor rang the foster carer., subject-seen: true, key-event: true, source: Safeguarding log }
+    - by: grace-adeyemi
+      do: do-step
+      review: review-1
+      step: agency-information
+      agency: org-2
+      answer: return
+      basis: report
+      happened: T-2 14:30
+      answers:
+        what-is-known: Kayla registered with us when she moved to foster care. We saw her twice. Her previous records took eleven weeks to arrive.
+        chronology:
+          - { day: T-138, event: New patient check with the foster carer., subject-seen: true, source: Patient record }
+          - { day: T-48, event: Kayla was seen with headaches and poor sleep., meaning: She was given advice on sleep. Her mood was not recorded., subject-seen: true, source: Patient record }
+    - { by: grace-adeyemi, shared note: "The mental health trust expects to send its return tomorrow. The panel will want to know why the appointment letter went to the wrong address." }
     - by: colin-west
       save: agency-information
       review: review-1
       agency: cnwl
       answers:
-        what-is-known: We had a request for help with sleep. I am still asking the team why the first letter went to the old address.
+        what-is-known: Kayla was referred to us with sleep problems and low mood. I am checking why the first letter went to her previous address.
         chronology:
-          - { day: T-39, event: A request for help with sleep came from social care., source: Referral log }
-          - { day: T-30, event: A letter with a first appointment was sent to the child's old address., source: Letters }
+          - { day: T-39, event: Referral received from children's social care., source: Referral log }
+          - { day: T-30, event: The appointment letter was sent to Kayla's previous address., source: Letters }
     - by: grace-adeyemi
       do: agree-actions
       review: review-1
       step: strategy-minutes
-      recommends: Make sure that the other children of the placement are safe and have somebody to talk to.
+      recommends: Ensure that the other children in the placement are safe and supported.
       basis: report
       happened: T-6 11:00
       actions:
         - { what: See each of the other children alone., agency: mkcc, person: ruth-kessler, by: T-4 }
-        - { what: Send the list of calls to everybody who was at the strategy meeting., agency: tvp, person: tom-ferris, by: T-2 }
+        - { what: Send the call log to everyone who attended the strategy meeting., agency: tvp, person: tom-ferris, by: T-2 }
         - { what: Offer each of the other children an appointment., agency: cnwl, person: colin-west, by: T+5 }
     - by: ruth-kessler
       attach: Visits.docx
       review: review-1
       step: action-1
       says:
-        - These notes are invented.
-        - Both of the other children were seen alone, at school. Both know whom to ring.
-    - { by: ruth-kessler, report: action-1, progress: done, text: "Both were seen alone at school, and know whom to ring. My notes are attached." }
+        - These notes are fictional.
+        - Both of the other children were seen alone, at school. Both know who to ring.
+    - { by: ruth-kessler, report: action-1, progress: done, text: "Both were seen alone at school, and know who to ring. My notes are attached." }
     - { by: grace-adeyemi, do: answer-action, action: action-1, accepts: true }
-    - { by: grace-adeyemi, note: ring-the-foster-carer, text: Ring the foster carer before the panel meets. They want to know what happens next., on: T+1 }
+    - { by: grace-adeyemi, note: ring-the-foster-carer, text: Ring the foster carer before the panel meets, on: T+1 }
     - { by: grace-adeyemi, note: coroners-office, text: The coroner's officer is away until next week. Write to the office instead. }
     - { by: grace-adeyemi, call: lcrp, as: panel, startsAt: T+2 10:00, mode: remote }
     - { by: grace-adeyemi, at: panel, do: list-item, reference: $case, review: review-1, step: recommendation }
@@ -180,8 +225,8 @@
       happened: T-24 13:45
       facts:
         subject: adult
-        subject-name: Adult Cedar
-        born: "1961-05-30"
+        subject-name: Raymond Tolley
+        born: P65Y6M26D
         incident-on: T-27
         professional-aware: T-25 10:00
         died: true
@@ -194,8 +239,10 @@
         rough-sleeping: false
         adult-in-area: true
         adult-abuse-serious: { notKnown: true }
+      relatives:
+        - details: { name: Sandra Wickes, relationship: sister, born: P62Y3M, household: false }
       answers:
-        reason: A man with care needs died at home. Four agencies knew of his self-neglect and each thought another was leading.
+        reason: Raymond, who had care and support needs, died at home. Four agencies knew of his self-neglect and each thought another was leading.
         line-manager: Team manager, community mental health
         line-manager-agrees: true
     - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-form, basis: report, happened: T-24 13:45 }
@@ -223,8 +270,8 @@
       basis: report
       happened: T-13 15:10
       answers:
-        reasons: The criteria are met. Agencies did not share what they knew, and nobody held the whole picture.
-        immediate-learning: Say in every multi-agency meeting who leads.
+        reasons: The criteria are met. Agencies did not share what they knew, and no agency had the whole picture.
+        immediate-learning: Name the lead professional at every multi-agency meeting.
         good-practice: The fire service raised the alarm and kept raising it.
       votes:
         - { person: david-oyelaran, seat: council-adults, ballot: aye }
@@ -238,13 +285,13 @@
       do: agree-actions
       review: review-1
       step: recommendation
-      recommends: Say in every multi-agency meeting who leads.
+      recommends: Name the lead professional at every multi-agency meeting.
       basis: report
       happened: T-8 11:30
       actions:
-        - { what: Put the name of the lead at the top of the minutes of every multi-agency meeting., agency: mkcc, by: T+15 }
-        - { what: "Tell all care co-ordinators when they lead, and whom they tell when they no longer do.", agency: cnwl, by: T-2 }
-    - { by: grace-adeyemi, minutes: panel, part: other-business, text: The fire service is thanked for ringing three times. }
+        - { what: Add the lead professional's name to the template for multi-agency minutes., agency: mkcc, by: T+15 }
+        - { what: "Brief care co-ordinators on the lead role, and on how to hand it over.", agency: cnwl, by: T-2 }
+    - { by: grace-adeyemi, minutes: panel, part: other-business, text: The panel thanked the fire service for raising its concerns three times. }
     - { by: grace-adeyemi, minutes: panel }
 
 - what: a child's rapid review whose recommendation is with the scrutineer
@@ -256,8 +303,8 @@
       happened: T-12 11:00
       facts:
         subject: child
-        subject-name: Child Dogwood
-        born: "2021-06-18"
+        subject-name: Isla Marchetti
+        born: P5Y6M8D
         incident-on: T-13
         professional-aware: T-13 15:20
         council-aware: T-13 17:00
@@ -268,15 +315,19 @@
         normally-resident: true
         looked-after: false
         care-leaver: false
+      subject: { sex: female, ethnicity: other-white }
+      relatives:
+        - details: { name: Elena Marchetti, relationship: mother, born: P31Y8M6D, household: true }
+        - details: { name: Luca Marchetti, relationship: father, born: P33Y1M19D, household: true }
       answers:
-        reason: A small child drank medicine that had been left within reach. Three services had warned the family.
+        reason: Isla swallowed methadone that had been left within reach, and spent two nights in hospital. Three services had advised the family on safe storage.
         identified-through: patient-safety
     - { by: grace-adeyemi, do: do-step, review: review-1, step: threshold-agreement, answer: strategy-meeting, basis: report, happened: T-11 10:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, basis: report, happened: T-11 11:00 }
     - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkuh] }
     - { by: grace-adeyemi, do: do-step, step: serious-incident-notification, basis: report, happened: T-9 12:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: strategy-minutes, basis: report, happened: T-8 10:00, answers: { decided: Social care looks into it alone. } }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, basis: report, happened: T-5 15:00, answers: { what-is-known: The child was in hospital for two nights. The ward sister showed the family how to lock medicine away. } }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: strategy-minutes, basis: report, happened: T-8 10:00, answers: { decided: A single-agency enquiry by children's social care. } }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, basis: report, happened: T-5 15:00, answers: { what-is-known: Isla was in hospital for two nights. The ward sister gave the family a lockable box and showed them how to use it. } }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: facilitate, basis: report, happened: T-2 16:00 }
     - { by: grace-adeyemi, call: lcrp, as: panel, startsAt: T-1 10:00, mode: in-room, basis: report, happened: T-8 09:00 }
     - { by: grace-adeyemi, at: panel, do: list-item, reference: $case, review: review-1, step: recommendation, basis: report, happened: T-8 09:05 }
@@ -292,16 +343,16 @@
       basis: report
       happened: T-1 11:10
       answers:
-        reasons: The child recovered. What three services could learn together is how a warning about medicine is given and checked.
+        reasons: Isla has recovered. The three services can learn together how safe storage advice is given and checked.
         immediate-learning: Ask to see where medicine is kept.
         good-practice: The pharmacist rang the health visitor on the same day.
-        children-safe: The child is at home. Medicine is locked away, and a health visitor calls every week.
-        national-review: No. Nothing here is new for the country.
-        more-learning: What each service wrote down of its warning. Nobody was missing.
+        children-safe: Isla is at home. Medicine is locked away, and a health visitor visits weekly.
+        national-review: No. The case raises no issues of national importance.
+        more-learning: How each service recorded its advice. All relevant agencies contributed.
       votes:
         - { person: helen-marsh, seat: council-children, ballot: aye }
         - { person: owen-pritchard, seat: health, ballot: aye }
         - { person: tom-ferris, seat: police, ballot: aye }
     - { by: grace-adeyemi, minutes: panel, part: other-business, text: The next meeting is online. }
     - { by: grace-adeyemi, minutes: panel }
-    - { by: helen-marsh, minutes: panel, back: Say that the hospital sent its apologies. }
+    - { by: helen-marsh, minutes: panel, back: Please record the hospital's apologies. }

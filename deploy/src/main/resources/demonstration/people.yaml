@@ -1,8 +1,12 @@
-# Invented people. Nobody here exists, and no one of these names is meant.
-# Each holds posts and seats of the partnership's framework, by their ids there. What an appointment asks
-# is answered by "declares". Whoever runs a partnership's business is named by the service; they appoint the others.
+# Fictional people and organisations. Posts and seats are ids from the partnership's framework; "declares" answers the
+# questions that an appointment asks. Organisations get the ids org-1, org-2 and so on, in this order. A person with
+# no post or seat is a contact for their agency or organisation.
 
 - partnership: mk-together
+  address: "Business Unit\n1 Example Boulevard\nMilton Keynes"
+  organisations:
+    - { agency: education, name: Tansy Park Academy }
+    - { agency: general-practice, name: Willow Bridge Surgery }
   people:
     - { id: grace-adeyemi, name: Grace Adeyemi, agency: mkcc, posts: [mk-together-team] }
     - { id: imran-qureshi, name: Imran Qureshi, agency: mkcc, posts: [safeguarding-scrutineer] }
@@ -19,8 +23,13 @@
     - { id: james-mbeki, name: James Mbeki, agency: tvp, posts: [chief-constable] }
     - { id: priya-nair, name: Priya Nair, agency: mkuh, posts: [mkuh-head-of-safeguarding], seats: [review-group/hospital, mktsp/hospital] }
     - { id: colin-west, name: Colin West, agency: cnwl, seats: [review-group/mental-health, mktsp/mental-health] }
+    - { id: nina-calloway, name: Nina Calloway, agency: org-1 }
+    - { id: sunil-mehra, name: Sunil Mehra, agency: org-2 }
 
 - partnership: dudley
+  address: "Business Unit\n2 Example Street\nDudley"
+  organisations:
+    - { agency: education, name: Furnace Hill Primary School }
   people:
     - { id: angela-dunn, name: Angela Dunn, agency: dudley-council, posts: [business-manager] }
     - { id: robert-okafor, name: Robert Okafor, agency: dudley-council, posts: [partnership-chair] }
@@ -37,6 +46,7 @@
     - { id: edwin-marsh, name: Edwin Marsh, agency: voluntary-sector, posts: [sar-reviewer] }
 
 - partnership: stockport
+  address: "Safeguarding Children Unit\n3 Example Square\nStockport"
   people:
     - { id: fiona-grant, name: Fiona Grant, agency: safeguarding-children-unit, posts: [head-of-safeguarding], seats: [learning-and-improvement-panel/safeguarding-unit] }
     - { id: ben-yardley, name: Ben Yardley, agency: safeguarding-children-unit, posts: [board-administrator] }
@@ -48,6 +58,10 @@
     - { id: lucy-hartley, name: Lucy Hartley, agency: health-services, seats: [learning-and-improvement-panel/health] }
 
 - partnership: kent
+  address: "Partnership Team\n4 Example Road\nMaidstone"
+  organisations:
+    - { agency: education, name: Hopfield Primary School }
+    - { agency: general-practice, name: Oast Lane Surgery }
   people:
     - { id: diane-whitlock, name: Diane Whitlock, agency: county-council, posts: [partnership-manager] }
     - { id: imran-qureshi, name: Imran Qureshi, agency: county-council, posts: [partnership-scrutineer] }
@@ -57,3 +71,4 @@
     - { id: hannah-frost, name: Hannah Frost, agency: kent-police, posts: [detective-chief-inspector, practice-review-contact] }
     - { id: samuel-osei, name: Samuel Osei, agency: icb, posts: [designated-doctor] }
     - { id: rachel-tan, name: Rachel Tan, agency: icb, posts: [designated-nurse, practice-review-contact] }
+    - { id: joanna-reeve, name: Joanna Reeve, agency: org-1 }

@@ -1,4 +1,4 @@
-# Invented cases. No case here happened. T-3 is three working days before the first start.
+# Fictional cases. T-3 is three working days before the first start; P2Y4M is that long before it.
 
 - what: a referral that waits for the next panel
   lines:
@@ -8,23 +8,23 @@
       basis: report
       happened: T-14 10:00
       facts:
-        born: "2015-02-27"
+        born: P11Y9M29D
         incident-at: T-18 15:30
         scr-likely: false
         case-kind: good-practice
       answers:
-        reason: A school noticed small changes and brought four agencies together in a week.
+        reason: Oliver's school noticed changes in his behaviour and brought four agencies together within a week.
         safeguarding-lead: Deputy head
-        lead-view: There is something here that other schools can use.
-        significant-learning: How early and light a first meeting can be.
+        lead-view: Other schools could learn from this.
+        significant-learning: The value of an early, informal multi-agency meeting.
         ofsted-told: false
         ethnic-group: { notKnown: true }
         immigration-status: { notKnown: true }
-        child-name: Child Gorse
+        child-name: Oliver Tranter
         family:
-          - { name: Gorse mother, born: { notKnown: true }, relationship: Mother, address: { notKnown: true } }
-          - { name: First Gorse brother, born: { notKnown: true }, relationship: Brother, address: { notKnown: true } }
-          - { name: Second Gorse brother, born: { notKnown: true }, relationship: Brother, address: { notKnown: true } }
+          - { name: Joanne Tranter, born: P39Y2M8D, relationship: Mother, address: { notKnown: true } }
+          - { name: Ethan Tranter, born: P14Y5M1D, relationship: Brother, address: { notKnown: true } }
+          - { name: Finn Tranter, born: P7Y10M16D, relationship: Brother, address: { notKnown: true } }
         incident-kind: critical-incident
         summary: Help reached the family before harm was done.
     - { by: fiona-grant, do: do-step, review: review-1, step: circulated, basis: report, happened: T-9 12:00 }
@@ -39,25 +39,25 @@
       basis: report
       happened: T-38 09:30
       facts:
-        born: "2023-08-19"
+        born: P1Y4M7D
         incident-at: T-41 22:10
         scr-likely: true
         case-kind: other
       answers:
-        reason: A toddler died of injuries. Concerns had been raised by two agencies.
+        reason: Amelia died of her injuries. Two agencies had raised concerns about bruising.
         safeguarding-lead: Named doctor
         lead-view: The criteria are likely to be met.
         significant-learning: How bruising in a child who cannot walk is followed up.
         ofsted-told: true
         ethnic-group: { notKnown: true }
         immigration-status: { notKnown: true }
-        child-name: Child Hazel
+        child-name: Amelia Kowal
         family:
-          - { name: { notKnown: true }, born: { notKnown: true }, relationship: Mother, address: { notKnown: true } }
-          - { name: { notKnown: true }, born: { notKnown: true }, relationship: Father, address: { notKnown: true } }
-          - { name: { notKnown: true }, born: { notKnown: true }, relationship: Sister, address: { notKnown: true } }
+          - { name: Marta Kowal, born: P29Y3M5D, relationship: Mother, address: { notKnown: true } }
+          - { name: Piotr Kowal, born: P31Y11M, relationship: Father, address: { notKnown: true } }
+          - { name: Zofia Kowal, born: P5Y1M23D, relationship: Sister, address: { notKnown: true } }
         incident-kind: death
-        summary: A toddler died in hospital two days after admission.
+        summary: Amelia died in hospital two days after admission.
     - { by: fiona-grant, do: do-step, review: review-1, step: circulated, basis: report, happened: T-36 12:00 }
     - { by: fiona-grant, do: do-step, review: review-1, step: agency-reports-asked, basis: report, happened: T-36 12:30 }
     - { by: fiona-grant, do: name-agencies, review: review-1, agencies: [childrens-social-care, police-service, health-services] }
@@ -81,7 +81,7 @@
       basis: report
       happened: T-18 11:45
       answers:
-        reasons: The child died, abuse is suspected, and there is concern about how agencies worked together.
+        reasons: Amelia died, abuse is suspected, and there is concern about how agencies worked together.
         new-learning: What happens between a first and a second hospital visit.
         proportionate-response: Consideration of a Serious Case Review.
         good-practice: The health visitor's notes were exact and prompt.
@@ -95,24 +95,24 @@
       basis: report
       happened: T-60 14:00
       facts:
-        born: "2009-12-05"
+        born: P16Y21D
         incident-at: T-64 20:00
         scr-likely: false
         case-kind: near-miss
       answers:
-        reason: A young person was found in time, by chance.
+        reason: Jordan went to meet an adult he had been talking to online, and was found by chance.
         safeguarding-lead: Detective inspector, public protection
-        lead-view: Several agencies held a part of the picture.
+        lead-view: Several agencies each had part of the picture.
         significant-learning: How information about online harm is passed on at weekends.
         ofsted-told: false
         ethnic-group: { notKnown: true }
         immigration-status: { notKnown: true }
-        child-name: Child Juniper
+        child-name: Jordan Fairley
         family:
-          - { name: { notKnown: true }, born: { notKnown: true }, relationship: Grandmother, address: { notKnown: true } }
-          - { name: { notKnown: true }, born: { notKnown: true }, relationship: Grandfather, address: { notKnown: true } }
+          - { name: Brenda Fairley, born: P68Y4M, relationship: Grandmother, address: { notKnown: true } }
+          - { name: Keith Fairley, born: P71Y8M, relationship: Grandfather, address: { notKnown: true } }
         incident-kind: critical-incident
-        summary: A young person was found unharmed after being missing for two days.
+        summary: Jordan was found unharmed after being missing for two days.
     - { by: fiona-grant, do: do-step, review: review-1, step: circulated, basis: report, happened: T-55 12:00 }
     - { by: ben-yardley, call: learning-and-improvement-panel, as: panel, startsAt: T-46 14:00, mode: in-room, basis: report, happened: T-56 09:00 }
     - { by: ben-yardley, at: panel, do: list-item, reference: $case, review: review-1, step: panel-decision, basis: report, happened: T-56 09:10 }
@@ -128,10 +128,10 @@
       basis: report
       happened: T-46 15:20
       answers:
-        reasons: Three agencies could have joined what they knew.
+        reasons: Three agencies could have shared what they knew.
         new-learning: Weekend handover.
         proportionate-response: A Multi-Agency Learning Review of two meetings.
-        good-practice: The call handler kept the young person talking.
+        good-practice: The call handler kept Jordan talking.
         review-chair: Head of youth offending service
         issues: Handover, online harm, and what families are told.
         terms-of-reference: The six months before the incident.
@@ -162,9 +162,9 @@
       happened: T-20 09:00
       answers:
         chronology:
-          - { day: T-181, event: A neighbour reported shouting. An officer called and found nobody hurt., source: Incident log }
-          - { day: T-97, event: A school liaison officer gave a talk on online safety. The young person stayed behind to ask about an account., source: Officer's notebook }
-          - { day: T-66, event: Reported missing by the grandmother on a Friday evening., source: Missing person report }
+          - { day: T-181, event: A neighbour reported shouting. An officer attended and found no injuries., subject-seen: false, source: Incident log }
+          - { day: T-97, event: A school liaison officer gave a talk on online safety. Jordan stayed behind to ask about an account., subject-seen: true, source: Officer's notebook }
+          - { day: T-66, event: Brenda reported Jordan missing in the evening., key-event: true, source: Missing person report }
           - { day: T-64, event: Found unharmed at a railway station., source: Missing person report }
     - by: fiona-grant
       do: do-step
@@ -176,6 +176,6 @@
       happened: T-16 15:00
       answers:
         chronology:
-          - { day: T-140, event: First meeting of a six-week course on life online., source: Case file }
-          - { day: T-101, event: The course ended. A worker noted a new friend whom nobody had met., source: Case file }
-          - { day: { notKnown: true }, event: A worker spoke with the grandfather on the telephone. }
+          - { day: T-140, event: First session of a six-week online safety course., subject-seen: true, source: Case file }
+          - { day: T-101, event: The course ended. His worker noted a new online friend whom the family had not met., subject-seen: true, key-event: true, source: Case file }
+          - { day: { notKnown: true }, event: A worker spoke to his grandfather by telephone. }

@@ -11,6 +11,18 @@ public interface DemoSignIns {
   /** Lists the demo users by partnership; empty outside a demo. */
   List<Person> people();
 
+  /** Lists the roles that a visitor is invited to try first; empty outside a demo. */
+  List<Role> roles();
+
+  /**
+   * A role to try.
+   *
+   * @param waiting the work that is waiting, as the rest of a sentence that starts with the name
+   * @param picture the name of the illustration on its card
+   */
+  record Role(
+      String title, String personId, String partnershipId, String waiting, String picture) {}
+
   /** Returns whether a visitor may sign in as this person. Always false outside a demo. */
   boolean isDemoUser(String personId);
 

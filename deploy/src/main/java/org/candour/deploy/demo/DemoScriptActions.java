@@ -14,6 +14,8 @@ import org.candour.application.Casework;
 import org.candour.application.command.ActionReportCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.MinutesCommand;
+import org.candour.application.command.NoteCommand;
+import org.candour.application.command.ReportCommand;
 import org.candour.application.command.ReturnCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.files.AttachmentTarget;
@@ -22,15 +24,26 @@ import org.candour.application.packs.PackTarget;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.tenancy.PersonId;
 
 /**
  * Runs the demo script lines for day-to-day work on an existing case: {@code save} a draft return,
  * {@code attach} a file, write a private {@code note}, {@code report} on an action, write, send or
- * return a meeting's {@code minutes}, and build a meeting {@code pack}.
+ * return a meeting's {@code minutes}, build a meeting {@code pack}, add a {@code shared note},
+ * write a {@code report section} and send the {@code report to} its chair.
  */
 record DemoScriptActions(Casework casework, DemoDocuments files, Framework framework) {
   private static final List<String> KINDS =
-      List.of("save", "attach", "note", "report", "minutes", "pack");
+      List.of(
+          "save",
+          "attach",
+          "note",
+          "report",
+          "minutes",
+          "pack",
+          "shared note",
+          "report section",
+          "report to");
   private static final Map<String, Progress> PROGRESS = WireCodes.all(Progress.class);
 
   /** The context in which a line runs. */
@@ -57,9 +70,30 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
       report(who, JsonRequest.of(line), in.reference());
     } else if (line.has("minutes")) {
       minutes(who, JsonRequest.of(line), in.meeting(line.path("minutes").asText()));
+    } else if (line.has("shared note")) {
+      NoteCommand.AddCaseNote note = new NoteCommand.AddCaseNote(line.path("shared note").asText());
+      DemoScriptRunner.requireSuccess(
+          casework.sharedNotes().add(who, in.reference(), note, CommandOptions.now()));
+    } else if (line.has("report section") || line.has("report to")) {
+      DemoScriptRunner.requireSuccess(
+          casework
+              .reports()
+              .execute(who, in.reference(), reportCommand(line), CommandOptions.now()));
     } else {
       files.pack(who, in.meeting(line.path("pack").asText()));
     }
+  }
+
+  private static ReportCommand reportCommand(ObjectNode line) {
+    String review = line.path("review").asText();
+    return line.has("report to")
+        ? new ReportCommand.SubmitReport(
+            review, Optional.of(new PersonId(line.path("report to").asText())))
+        : new ReportCommand.SaveReportSection(
+            review,
+            line.path("report section").asText(),
+            Optional.of(line.path("text").asText()),
+            0);
   }
 
   private void save(TenantUser who, JsonRequest form, String reference) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.Period;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,10 +15,12 @@ import org.candour.domain.time.WorkingCalendar;
 
 /**
  * Resolves relative dates in a demo script: {@code T-3} is three working days before the first
- * start, and {@code T+2 10:00} is 10:00 London time two working days after it.
+ * start, and {@code T+2 10:00} is 10:00 London time two working days after it. {@code P2Y4M} is two
+ * years and four months before it, so that ages stay the same.
  */
 record DemoScriptDates(LocalDate today, WorkingCalendar calendar) {
   private static final Pattern RELATIVE = Pattern.compile("T([+-]\\d{1,3})(?: (\\d\\d:\\d\\d))?");
+  private static final Pattern PERIOD = Pattern.compile("P(\\d+[YMD])+");
 
   /** Returns the line with all relative dates and variables substituted. */
   JsonNode resolve(JsonNode line, Map<String, String> named) {
@@ -44,6 +47,9 @@ record DemoScriptDates(LocalDate today, WorkingCalendar calendar) {
               .atZone(LondonTime.LONDON)
               .toInstant()
               .toString();
+    }
+    if (PERIOD.matcher(text).matches()) {
+      return today.minus(Period.parse(text)).toString();
     }
     return text.startsWith("$") ? named.getOrDefault(text, text) : text;
   }

@@ -36,6 +36,9 @@ import org.eclipse.microprofile.config.Config;
 public class DemoSeeder {
   private static final Logger LOG = Logger.getLogger(DemoSeeder.class.getName());
 
+  /** Ofcom reserves numbers that start with 01632 960 for fiction. */
+  private static final int FIRST_TELEPHONE_LINE = 101;
+
   private final Config config;
   private final PartnershipProvisioner opening;
   private final Casework casework;
@@ -69,19 +72,31 @@ public class DemoSeeder {
     return on;
   }
 
-  /** Opens and seeds the bundled partnerships that do not exist yet. */
-  public void open() {
-    opening.bundled().stream().filter(opening::open).forEach(this::seed);
+  /**
+   * Opens and seeds the bundled partnerships that do not exist yet. Logs and returns a reason for
+   * each case script that stopped early.
+   */
+  public List<String> open() {
+    List<String> stoppedEarly = new ArrayList<>();
+    for (PartnershipId partnership : opening.bundled()) {
+      if (opening.open(partnership)) {
+        stoppedEarly.addAll(seed(partnership));
+      }
+    }
+    stoppedEarly.forEach(why -> LOG.warning(() -> "A demo case script stopped early: " + why));
+    return stoppedEarly;
   }
 
-  private void seed(PartnershipId partnership) {
+  private List<String> seed(PartnershipId partnership) {
     appoint(partnership, holders(partnership));
-    runScripts(partnership)
-        .forEach(why -> LOG.warning(() -> "A demo case script stopped early: " + why));
+    List<String> stoppedEarly = runScripts(partnership);
     addContactDetails(partnership, holders(partnership));
+    return stoppedEarly;
   }
 
-  /** Gives each user an example email address and adds one pending invitation. */
+  /**
+   * Gives each user an example email address and telephone number, and adds one pending invitation.
+   */
   private void addContactDetails(PartnershipId partnership, List<InitialAppointment> holders) {
     Set<String> running = opening.framework(partnership).running();
     InitialAppointment manager =
@@ -98,6 +113,13 @@ public class DemoSeeder {
                 by,
                 new PersonCommand.NamePerson(
                     person, name, Optional.of(person.value() + "@example.org"))));
+    int line = FIRST_TELEPHONE_LINE;
+    for (PersonId person : names.keySet()) {
+      execute(
+          by,
+          new PersonCommand.SayHowToReach(
+              person, Optional.of("01632 960 " + line++), Optional.empty()));
+    }
     String agency = manager.agency();
     execute(
         by,
@@ -120,6 +142,7 @@ public class DemoSeeder {
     List<InitialAppointment> first =
         holders.stream().filter(h -> h.holding().filter(running::contains).isPresent()).toList();
     opening.appoint(partnership, first, framework.inForceFrom());
+    new DemoDirectory(casework).seed(new TenantUser(partnership, first.get(0).person()));
     Set<PersonId> known =
         first.stream().map(InitialAppointment::person).collect(Collectors.toSet());
     for (InitialAppointment holder : holders) {

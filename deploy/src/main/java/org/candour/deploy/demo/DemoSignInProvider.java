@@ -48,6 +48,25 @@ public class DemoSignInProvider implements DemoSignIns {
         : List.of();
   }
 
+  @Override
+  public List<Role> roles() {
+    return demonstration() ? bundledRoles() : List.of();
+  }
+
+  static List<Role> bundledRoles() {
+    return DemoDataFiles.read("roles")
+        .valueStream()
+        .map(
+            role ->
+                new Role(
+                    role.path("role").asText(),
+                    role.path("person").asText(),
+                    role.path("partnership").asText(),
+                    role.path("waiting").asText(),
+                    role.path("picture").asText()))
+        .toList();
+  }
+
   private Optional<Person> toPerson(DemoUser invented) {
     return casework
         .partnerships()

@@ -43,7 +43,11 @@ record DemoUser(
                     .map(s -> seat(person, name, agency, "deputy", s)))
             .flatMap(s -> s)
             .map(h -> withDeclarations(h, personNode.path("declares")));
-    return new DemoUser(partnership, person, name, held.toList());
+    List<InitialAppointment> roles = held.toList();
+    InitialAppointment contact =
+        new InitialAppointment(
+            person, name, agency, "agency", Optional.empty(), Optional.empty(), Map.of());
+    return new DemoUser(partnership, person, name, roles.isEmpty() ? List.of(contact) : roles);
   }
 
   private static InitialAppointment seat(

@@ -20,7 +20,7 @@ public record InitialAdministrator(PartnershipId partnership, PersonId person, S
   private static final Pattern ENTRY_PATTERN =
       Pattern.compile("([a-z][a-z0-9-]{1,39})=(\\S{1,80})(?: (.+))?");
 
-  /** Parses one entry of the setting: {@code partnership=person SymbolKind of the person}. */
+  /** Parses one entry of the setting: {@code partnership=person Name of the person}. */
   public static InitialAdministrator of(String setting) {
     Matcher matcher = ENTRY_PATTERN.matcher(setting.strip());
     if (!matcher.matches()) {

@@ -50,6 +50,7 @@ public abstract class BrowserTest {
   /** Signs in through the sign-in page as the demo user with this name. */
   protected void signIn(Page page, String name) {
     page.navigate("/sign-in");
+    page.locator("#all-users summary").click();
     page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name)).first().click();
   }
 

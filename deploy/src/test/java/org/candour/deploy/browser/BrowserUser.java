@@ -32,6 +32,7 @@ public record BrowserUser(Page page, String partnership) {
   /** Signs in as another person, who sees only what their own posts and seats allow. */
   public void signInAs(String name) {
     page.navigate("/sign-in");
+    page.locator("#all-users summary").click();
     page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name)).first().click();
     page.waitForURL(url -> !url.contains("/sign-in"));
   }

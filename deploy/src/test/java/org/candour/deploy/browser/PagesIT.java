@@ -28,6 +28,7 @@ class PagesIT extends BrowserTest {
   /** Signs in as the first person listed for the partnership at this index. */
   private static void enter(Page page, int partnership) {
     page.navigate("/sign-in");
+    page.locator("#all-users summary").click();
     page.locator(DOORS).nth(partnership).locator("button").first().click();
     page.waitForURL("**/work");
   }
@@ -112,6 +113,7 @@ class PagesIT extends BrowserTest {
   /** Signs in as a user whom no other test keeps signed in. */
   private static void signInAsLastUser(Page page) {
     page.navigate("/sign-in");
+    page.locator("#all-users summary").click();
     page.locator(DOORS).nth(2).locator("button").last().click();
     page.waitForURL("**/work");
   }
@@ -186,7 +188,7 @@ class PagesIT extends BrowserTest {
   void of_another_partnership_are_not_found() {
     Page page = page();
     page.navigate("/sign-in");
-    String other = page.locator(DOORS + " h2").last().getAttribute("id").substring("p-".length());
+    String other = page.locator(DOORS + " h3").last().getAttribute("id").substring("p-".length());
     enter(page, 0);
     assertEquals(404, page.navigate("/p/" + other + "/cases").status());
     assertEquals(404, page.navigate("/p/no-such-place/cases").status());

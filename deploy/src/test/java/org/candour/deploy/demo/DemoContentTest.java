@@ -73,10 +73,13 @@ class DemoContentTest {
     packs = new PackService(own.store(), policies, CLOCK, vault, errands);
     PartnershipProvisioner opening =
         new PartnershipProvisioner(own.store(), InstallationFixture.TEXTS, CLOCK);
-    new DemoSeeder(null, opening, casework, new DemoDocumentGenerator(attachments, packs), CLOCK)
-        .open();
+    List<String> stoppedEarly =
+        new DemoSeeder(
+                null, opening, casework, new DemoDocumentGenerator(attachments, packs), CLOCK)
+            .open();
+    assertEquals(List.of(), stoppedEarly);
     new PackPdfGenerator(own.store(), policies, CLOCK, vault, errands).run("node", true);
-    theCase = reference("Child Birch");
+    theCase = reference("Kayla Brennan");
   }
 
   @AfterAll
@@ -93,6 +96,11 @@ class DemoContentTest {
   }
 
   @Test
+  void finds_the_work_that_each_card_describes() {
+    DemoRolesTest.assertWorkIsWaiting(casework);
+  }
+
+  @Test
   void finds_submitted_returns_and_one_draft_return() {
     var sent =
         casework
@@ -102,7 +110,7 @@ class DemoContentTest {
             .flatMap(review -> review.step(ASKED))
             .orElseThrow()
             .byAgency();
-    assertEquals(Set.of("mkcc", "tvp", "icb"), sent.keySet());
+    assertEquals(Set.of("mkcc", "tvp", "icb", "org-1", "org-2"), sent.keySet());
     var half =
         casework
             .returns()
@@ -132,7 +140,7 @@ class DemoContentTest {
   void reads_one_chronology_of_several_agencies() {
     var paper = casework.cases().paper(MANAGER, theCase, REVIEW, "child-chronology").orElseThrow();
     assertTrue(paper.merged().orElseThrow().lines().size() >= 8);
-    assertEquals(3, paper.drawn().size());
+    assertEquals(5, paper.drawn().size());
   }
 
   @Test

@@ -34,6 +34,9 @@ class PeopleTest {
   }
 
   private static boolean fits(InitialAppointment holder, Framework framework) {
+    if (holder.kind().equals("agency")) {
+      return holder.agency().startsWith("org-"); // seeding fails if there is no such organisation
+    }
     String held = holder.holding().orElse("");
     boolean known =
         holder.kind().equals("post")

@@ -42,9 +42,13 @@ public class SignInController {
   public Response form(@QueryParam("to") @Nullable String to) {
     List<DemoSignIns.Person> people = demonstration().map(DemoSignIns::people).orElse(List.of());
     return pages.show(
-        "auth/sign-in.vm",
+        people.isEmpty() || broker.isConfigured() ? "auth/sign-in.vm" : "auth/demo.vm",
         Page.plain("Sign in"),
-        SignInPage.of(people, safeRedirectTarget(to), broker.isConfigured()));
+        SignInPage.of(
+            people,
+            demonstration().map(DemoSignIns::roles).orElse(List.of()),
+            safeRedirectTarget(to),
+            broker.isConfigured()));
   }
 
   @POST

@@ -1,10 +1,12 @@
 package org.candour.web.auth;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.candour.http.DemoSignIns.Person;
+import org.candour.http.DemoSignIns.Role;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
@@ -21,9 +23,20 @@ class SignInPageTest {
 
   @Test
   void lists_the_demo_users_by_partnership() {
-    SignInPage page = SignInPage.of(PEOPLE, "/", false);
+    SignInPage page =
+        SignInPage.of(
+            PEOPLE,
+            List.of(new Role("Police lead", "b", "south", "has a return to send.", "request")),
+            "/",
+            false);
     assertEquals(2, page.groups().size());
-    String html = TestPageRenderer.page("auth/sign-in.vm", Page.plain("Sign in"), page);
+    String html = TestPageRenderer.page("auth/demo.vm", Page.plain("Sign in"), page);
+    assertThat(html)
+        .contains(
+            "<b>Bob</b> has a return to send.",
+            "Try it as Bob",
+            "Information request",
+            "Show all 3 demo users");
     assertTrue(html.contains("Ann O&#39;Neill"), html);
   }
 
@@ -33,7 +46,7 @@ class SignInPageTest {
         TestPageRenderer.page(
             "auth/sign-in.vm",
             Page.plain("Sign in"),
-            SignInPage.of(List.of(), "/p/north/cases", true));
+            SignInPage.of(List.of(), List.of(), "/p/north/cases", true));
     assertTrue(html.contains("Sign in with your organisation’s account"), html);
     assertTrue(html.contains("href=\"/sign-in/go?to=/p/north/cases\""), html);
   }
@@ -42,7 +55,9 @@ class SignInPageTest {
   void says_so_when_browser_sign_in_is_unavailable() {
     String html =
         TestPageRenderer.page(
-            "auth/sign-in.vm", Page.plain("Sign in"), SignInPage.of(List.of(), "/", false));
+            "auth/sign-in.vm",
+            Page.plain("Sign in"),
+            SignInPage.of(List.of(), List.of(), "/", false));
     assertTrue(html.contains("has not been set up"), html);
   }
 

@@ -1,0 +1,43 @@
+package org.candour.deploy.demo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.OrganisationCommand;
+import org.candour.application.command.OrganisationDetails;
+import org.candour.application.command.TenantUser;
+import org.candour.application.reports.LetterheadService;
+
+/** Adds a demo partnership's letterhead and named organisations. */
+record DemoDirectory(Casework casework) {
+  void seed(TenantUser manager) {
+    for (JsonNode partnership : DemoDataFiles.read("people")) {
+      if (partnership.path("partnership").asText().equals(manager.partnership().value())) {
+        addLetterhead(manager, partnership.path("address").asText());
+        partnership.path("organisations").forEach(each -> addOrganisation(manager, each));
+      }
+    }
+  }
+
+  private void addLetterhead(TenantUser manager, String address) {
+    LetterheadService.Update letterhead =
+        new LetterheadService.Update(
+            address, "01632 960 100", "business.unit@example.org", Optional.empty(), false);
+    DemoScriptRunner.requireSuccess(casework.letterhead().save(manager, letterhead));
+  }
+
+  private void addOrganisation(TenantUser manager, JsonNode organisation) {
+    OrganisationDetails details =
+        new OrganisationDetails(
+            organisation.path("agency").asText(),
+            organisation.path("name").asText(),
+            "",
+            Optional.empty(),
+            Optional.empty());
+    OrganisationCommand add =
+        new OrganisationCommand.AddOrganisation(details, Optional.empty(), false);
+    DemoScriptRunner.requireSuccess(
+        casework.organisations().execute(manager, add, CommandOptions.now()));
+  }
+}
