@@ -40,6 +40,9 @@ class PagesIT extends BrowserTest {
         new ArrayList<>(
             List.of(
                 "/work",
+                "/work?whose=all",
+                "/account",
+                "/approvals",
                 "/cases",
                 "/meetings",
                 "/meetings/call",
@@ -96,7 +99,8 @@ class PagesIT extends BrowserTest {
     signInAsLastUser(left);
     Page here = pageWithoutJavaScript();
     signInAsLastUser(here);
-    here.locator("footer a:has-text('Where you are signed in')").click();
+    here.locator("footer a:has-text('Your account')").click();
+    here.locator("main a:has-text('Where you are signed in')").click();
     assertTrue(here.locator("tbody tr").count() >= 2, here.url());
     screenshot(here, "sessions");
     here.locator("button:has-text('Sign out everywhere else')").click();
