@@ -1,5 +1,6 @@
 package org.candour.deploy.browser;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.microsoft.playwright.Page;
@@ -88,6 +89,32 @@ class MeetingChangesIT extends BrowserTest {
     screenshot(page, "meeting-called-off");
     v.open("/meetings");
     assertFalse(page.content().contains(meeting.replaceAll(".*/", "")));
+  }
+
+  @Test
+  void booking_it_and_sending_its_pack_complete_their_tasks() {
+    Page page = pageWithoutJavaScript();
+    BrowserUser v = new BrowserUser(page, "dudley");
+    v.signInAs("Angela Dunn");
+    String aCase = referred(v);
+    String steps = aCase + "/reviews/review-1/steps/";
+    page.navigate(steps + "meeting-date-set/do");
+    assertThat(page.url()).endsWith("/rapid-review/plan-meeting");
+    String meeting = v.schedulesMeeting(aCase, "rapid-review");
+    assertThat(page.navigate(steps + "meeting-date-set/do").status()).isEqualTo(404);
+
+    page.navigate(steps + "pack-shared/do");
+    v.press("Create the pack");
+    long end = System.currentTimeMillis() + 60_000;
+    while (!page.navigate(meeting + "/packs/send").text().contains("Mark the pack as sent")) {
+      assertThat(System.currentTimeMillis()).as("the pack is built in time").isLessThan(end);
+      page.waitForTimeout(500);
+    }
+    v.assertShows("members will not be emailed");
+    v.answersTheRest();
+    v.press("Mark the pack as sent");
+    v.assertShows("no emails went out");
+    assertThat(page.navigate(steps + "pack-shared/do").status()).isEqualTo(404);
   }
 
   @Test

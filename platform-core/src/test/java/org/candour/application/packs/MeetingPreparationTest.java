@@ -80,7 +80,9 @@ class MeetingPreparationTest {
               "police",
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
               Map.of("summary", new Value.Text("Alex fell.")));
-      reference = done(casework.cases().refer(manager, referral, CommandOptions.now())).reference();
+      reference =
+          done(casework.cases().refer(panel.who("officer"), referral, CommandOptions.now()))
+              .reference();
       MeetingView booked =
           done(
               casework
