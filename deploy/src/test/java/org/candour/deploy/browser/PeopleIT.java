@@ -208,7 +208,7 @@ class PeopleIT extends BrowserTest {
     v.assertShows("No role matches “zebra”");
     v.answer("what", "in");
     v.press("Find role");
-    v.assertShows("Which of these");
+    v.assertShows("Select a role");
     v.press("Continue");
     v.assertShows("Select one of the");
     v.answer("which", "post:detective-inspector");
