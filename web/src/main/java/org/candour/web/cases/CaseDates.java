@@ -37,7 +37,7 @@ public final class CaseDates {
   }
 
   /** Formats as "Due today", "Due tomorrow" or "Due 28 Jan". */
-  static String due(LocalDate day, LocalDate today) {
+  public static String due(LocalDate day, LocalDate today) {
     if (day.equals(today)) {
       return "Due today";
     }

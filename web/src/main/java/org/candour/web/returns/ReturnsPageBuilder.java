@@ -1,6 +1,7 @@
 package org.candour.web.returns;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.text.NameComparator;
+import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.CaseHeader;
 
 /**
@@ -65,6 +67,10 @@ public record ReturnsPageBuilder(
 
   private boolean manages() {
     return view.caller().runs() && !view.caller().closed();
+  }
+
+  private LocalDate today() {
+    return LondonTime.dayOf(view.assessment().about());
   }
 
   private String caseUrl() {
@@ -127,7 +133,7 @@ public record ReturnsPageBuilder(
         contacts(people),
         status,
         due.flatMap(StepDeadline::day)
-            .map(day -> "Due " + LondonTime.format(day))
+            .map(day -> CaseDates.due(day, today()))
             .orElse(status == ReturnRow.Status.NOT_NEEDED ? "" : "No due date"),
         lastContact(review, step, agency),
         "",
@@ -186,7 +192,7 @@ public record ReturnsPageBuilder(
         name,
         contacts,
         nil ? ReturnRow.Status.NIL : ReturnRow.Status.RECEIVED,
-        entry.map(found -> LondonTime.format(found.stamp().happened().day())).orElse(""),
+        entry.map(found -> CaseDates.brief(found.stamp().happened().day(), today())).orElse(""),
         step.byAgency().getOrDefault(agency, ""),
         entry
             .filter(found -> !nil)
@@ -208,11 +214,11 @@ public record ReturnsPageBuilder(
                         && asked.agencies().contains(agency))
             .map(entry -> entry.stamp().recorded())
             .max(Comparator.naturalOrder())
-            .map(at -> "Chased " + LondonTime.format(LondonTime.dayOf(at)));
+            .map(at -> "Chased " + CaseDates.brief(LondonTime.dayOf(at), today()));
     Optional<String> emailed =
         Optional.ofNullable(
                 lastEmailed.get(review.review() + "/" + step.step().id() + "/agency:" + agency))
-            .map(at -> "Last emailed " + LondonTime.format(LondonTime.dayOf(at)));
+            .map(at -> "Last emailed " + CaseDates.brief(LondonTime.dayOf(at), today()));
     return Stream.concat(chased.stream(), emailed.stream()).collect(Collectors.joining(". "));
   }
 }
