@@ -22,7 +22,7 @@ class GoingBackIT extends BrowserTest {
     v.signInAs("Fiona Grant");
     v.open("/cases");
     page.locator("#text").fill("Nobody of that name");
-    page.locator("main button:has-text('Find')").click();
+    page.locator("main button:has-text('Search')").click();
     v.assertShows("No cases that you can see match");
     assertFalse(page.url().contains("Nobody"), page.url());
     page.locator("main a:has-text('Show all cases')").click();
@@ -58,7 +58,7 @@ class GoingBackIT extends BrowserTest {
     v.assertShows("There is a problem");
     page.locator("nav[aria-label='Breadcrumb'] a:has-text('Meetings')").click();
     page.goBack();
-    v.assertShows("This is what you had written.");
+    v.assertShows("We saved your answers.");
     assertEquals("14", page.locator("[name='starts-day']").inputValue());
   }
 

@@ -216,7 +216,7 @@ class PagesIT extends BrowserTest {
     assertTrue(v.page().url().contains("/bodies/mktsp"), v.page().url());
     v.assertShows("Neglect was the theme.");
     v.page().locator("a[href$='/back']").first().click();
-    v.press("Take it back");
+    v.press("Withdraw");
     v.assertShows("The entry has been withdrawn.");
     assertFalse(v.page().content().contains("Neglect was the theme."));
   }
@@ -314,7 +314,7 @@ class PagesIT extends BrowserTest {
                 "died", "no",
                 "seriously-harmed", "yes",
                 "looked-after", "no"));
-    v.does(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
+    v.doesManually(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
     page.navigate(v.schedulesMeeting(aCase, "rapid-review"));
     screenshot(page, "meeting-before");
     page.locator("input[name^=where-][value=room]")
