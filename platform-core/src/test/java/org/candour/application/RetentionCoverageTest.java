@@ -43,17 +43,18 @@ class RetentionCoverageTest {
 
   /** The policy sets no retention period for these. They are erased from the partnership's list. */
   private static final String WITHOUT_A_PERIOD =
-      "DaysAnswered DaysOpened DutyDone PolicyReturned PolicyWithdrawn";
+      "DaysAnswered DaysOpened DutyDone OrganisationRecorded PolicyReturned PolicyWithdrawn";
 
   /** Components that hold an id, a code, a hash or text from the framework. */
   private static final String IDS =
       """
       action actions agencies agency answer appointment body callback caseId concept declarations
-      drawn duty field hash instead item kinds meeting member option outcome populationHash reading
-      recommendation reference restore review reviews rule seat section server step text to type""";
+      drawn duty field hash instead item kinds meeting member option organisation outcome
+      populationHash reading recommendation reference restore review reviews rule seat section server step
+      text to type""";
 
   /** Typed text that is hashed into the journal. Each form tells the user to name no one. */
-  private static final String PERMANENT_TEXT = "DaysClosed.name SampleDrawn.seed";
+  private static final String PERMANENT_TEXT = "DaysClosed.name OrganisationRecorded.location OrganisationRecorded.name SampleDrawn.seed";
 
   private static List<JournalEvent> examples() {
     return StoredEntriesTest.entries()
