@@ -54,7 +54,8 @@ class RetentionCoverageTest {
       text to type""";
 
   /** Typed text that is hashed into the journal. Each form tells the user to name no one. */
-  private static final String PERMANENT_TEXT = "DaysClosed.name OrganisationRecorded.location OrganisationRecorded.name SampleDrawn.seed";
+  private static final String PERMANENT_TEXT =
+      "DaysClosed.name OrganisationRecorded.location OrganisationRecorded.name SampleDrawn.seed";
 
   private static List<JournalEvent> examples() {
     return StoredEntriesTest.entries()

@@ -1,5 +1,6 @@
 package org.candour.application.reports;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -10,6 +11,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.family.Genogram;
+import org.candour.document.drawing.Drawing;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
@@ -88,6 +91,14 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
     answers.forEach(answer -> details.add(List.of(label(answer, answers), answer.text())));
     tables.add(0, new Passage.Table(section.name(), ReportSection.DETAIL_COLUMNS, details));
     return tables.stream().filter(table -> !table.rows().isEmpty()).toList();
+  }
+
+  /** Returns the genogram with ages on a day, if the section lists a family with relatives. */
+  Optional<Drawing> genogram(ReportTemplate.Section section, LocalDate day) {
+    return section.shows().contains(ReportTemplate.Listing.FAMILY)
+            && !record.family().relatives().isEmpty()
+        ? Optional.of(Genogram.of(record.family(), day).drawing())
+        : Optional.empty();
   }
 
   /** Returns the tables that come after the section's text. */

@@ -22,6 +22,7 @@ final class ReportPaper {
     for (ReportSection section : report.sections()) {
       passages.add(new Passage.Heading(section.heading()));
       passages.addAll(section.leadingTables());
+      section.genogram().map(Passage.Picture::new).ifPresent(passages::add);
       for (ReportText.Paragraph paragraph : ReportText.paragraphs(section.text())) {
         passages.add(
             paragraph.subheading().isEmpty()

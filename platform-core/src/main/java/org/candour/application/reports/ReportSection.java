@@ -2,12 +2,14 @@ package org.candour.application.reports;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.document.drawing.Drawing;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.pathway.ReportTemplate;
 
 /**
  * One section of a report.
  *
+ * @param genogram follows the leading tables, if the section lists a family with relatives
  * @param text the saved text, or else the draft
  * @param draft the text that the record gives
  * @param revision the sequence number of the entry that last saved it; 0 if there is none
@@ -17,6 +19,7 @@ public record ReportSection(
     ReportTemplate.Section template,
     int number,
     List<Passage.Table> leadingTables,
+    Optional<Drawing> genogram,
     String text,
     List<Passage.Table> trailingTables,
     String draft,

@@ -1,6 +1,7 @@
 package org.candour.application.reports;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
@@ -82,13 +84,21 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
     return sections.stream()
         .map(
             section ->
-                List.<Object>of(section.leadingTables(), section.text(), section.trailingTables()))
+                List.<Object>of(
+                    section.leadingTables(),
+                    section.genogram(),
+                    section.text(),
+                    section.trailingTables()))
         .toList();
   }
 
   private List<ReportSection> sections(
       ReviewRecord record, ReportTemplate template, ReportStatus status) {
     ReportDrafter drafter = new ReportDrafter(record, template, record.view().framework().name());
+    // ages are fixed at submission, so that a birthday does not outdate the report
+    LocalDate agesOn =
+        LondonTime.dayOf(
+            status.fixedVersion().map(entry -> entry.stamp().recorded()).orElse(request.now()));
     List<ReportSection> sections = new ArrayList<>();
     for (ReportTemplate.Section section : template.sections()) {
       Optional<JournalEntry> edit =
@@ -101,6 +111,7 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
               section,
               sections.size() + 1,
               drafter.leadingTables(section),
+              drafter.genogram(section, agesOn),
               edit.map(ReportViewBuilder::savedText).orElse(draft),
               drafter.trailingTables(section),
               draft,

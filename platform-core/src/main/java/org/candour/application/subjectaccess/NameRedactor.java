@@ -75,6 +75,10 @@ public final class NameRedactor {
     if (passage instanceof Passage.Answer answer) {
       return new Passage.Answer(redact(answer.question()), redact(answer.text()));
     }
+    if (passage instanceof Passage.Picture picture) {
+      // names cannot be removed from a picture, so its description takes its place
+      return new Passage.Words(redact(picture.drawing().description()));
+    }
     Passage.Table table = (Passage.Table) passage;
     return new Passage.Table(
         redact(table.name()),

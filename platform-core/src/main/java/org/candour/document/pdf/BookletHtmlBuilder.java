@@ -55,6 +55,7 @@ record BookletHtmlBuilder(String title, String marking, Typeface face) {
       .lying { page: lying }
       .sheet p { font-size: 9pt; margin: 0 }
       .sheet h2 { font-size: 11pt; margin: 0 }
+      .picture { margin-bottom: 4mm; page-break-inside: avoid }
       .from { color: #444 }
       table { width: 100%; border-collapse: collapse; -fs-table-paginate: paginate }
       th, td { text-align: left; vertical-align: top; padding: 1.2mm 2mm 1.2mm 0;
@@ -95,14 +96,14 @@ record BookletHtmlBuilder(String title, String marking, Typeface face) {
         .logo()
         .ifPresent(
             logo ->
-                out.append(
-                    String.format(
-                        Locale.ROOT,
-                        "<div><img alt=\"Logo\" style=\"width: %.1fmm; height: %.1fmm\" src=\"%s%s\"/></div>",
-                        logo.widthInMillimetres(),
-                        logo.heightInMillimetres(),
-                        EMBEDDED_PNG,
-                        Base64.getEncoder().encodeToString(logo.png()))));
+                out.append("<div>")
+                    .append(
+                        image(
+                            "Logo",
+                            logo.widthInMillimetres(),
+                            logo.heightInMillimetres(),
+                            logo.png()))
+                    .append("</div>"));
     out.append("<p class=\"sender\">").append(escape(letterhead.organisation())).append("</p>");
     if (!letterhead.contact().isEmpty()) {
       out.append("<p class=\"from\">")
@@ -110,6 +111,18 @@ record BookletHtmlBuilder(String title, String marking, Typeface face) {
           .append("</p>");
     }
     out.append("</div>");
+  }
+
+  /** An embedded image with its size in millimetres. */
+  static String image(String description, double width, double height, byte[] png) {
+    return String.format(
+        Locale.ROOT,
+        "<img alt=\"%s\" style=\"width: %.1fmm; height: %.1fmm\" src=\"%s%s\"/>",
+        escape(description),
+        width,
+        height,
+        EMBEDDED_PNG,
+        Base64.getEncoder().encodeToString(png));
   }
 
   /** The heading of a part. */
@@ -206,6 +219,9 @@ record BookletHtmlBuilder(String title, String marking, Typeface face) {
     }
     if (passage instanceof Passage.Points points) {
       return points.texts().stream();
+    }
+    if (passage instanceof Passage.Picture picture) {
+      return Stream.of(picture.drawing().description());
     }
     return passage instanceof Passage.Heading heading
         ? Stream.of(heading.text())

@@ -7,9 +7,12 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -64,28 +67,42 @@ public final class DocxWriter {
   }
 
   /**
-   * A paragraph or table in the template model.
+   * A paragraph, table or image in the template model.
    *
    * @param style the style id, or the name of a table
    * @param lines the lines of a paragraph
    * @param rows the cells of a table, header row first; empty for a paragraph
+   * @param image the image, if the piece is one
    */
-  public record Piece(String style, List<String> lines, List<List<List<String>>> rows) {
+  public record Piece(
+      String style, List<String> lines, List<List<List<String>>> rows, Optional<Image> image) {
     /** Returns the width of each column. */
     public int width() {
       return TEXT_WIDTH / rows.get(0).size();
     }
   }
 
-  /** The printed size of the logo in the template model, in English Metric Units. */
-  public record LogoSize(long width, long height) {
+  /** An image in the template model, with its printed size in English Metric Units. */
+  public record Image(int id, String name, String description, long width, long height) {
 
     private static final int UNITS_PER_MILLIMETRE = 36_000;
 
-    static LogoSize of(Logo logo) {
-      return new LogoSize(
-          Math.round(logo.widthInMillimetres() * UNITS_PER_MILLIMETRE),
-          Math.round(logo.heightInMillimetres() * UNITS_PER_MILLIMETRE));
+    static Image of(Logo logo) {
+      return new Image(
+          1, "logo", "Logo", units(logo.widthInMillimetres()), units(logo.heightInMillimetres()));
+    }
+
+    static Image of(int id, Passage.Picture picture) {
+      return new Image(
+          id,
+          "picture" + id,
+          picture.drawing().description(),
+          units(picture.widthInMillimetres()),
+          units(picture.heightInMillimetres()));
+    }
+
+    private static long units(double millimetres) {
+      return Math.round(millimetres * UNITS_PER_MILLIMETRE);
     }
   }
 
@@ -93,9 +110,9 @@ public final class DocxWriter {
   public void write(GeneratedPaper paper, OutputStream out) throws IOException {
     VelocityContext context = new VelocityContext();
     context.put("paper", paper);
-    context.put("pieces", pieces(paper));
-    Optional<Logo> logo = paper.letterhead().flatMap(Letterhead::logo);
-    context.put("logos", logo.map(LogoSize::of).stream().toList());
+    Map<Image, byte[]> images = new LinkedHashMap<>();
+    context.put("pieces", pieces(paper, images));
+    context.put("images", List.copyOf(images.keySet()));
     ReferenceInsertionEventHandler plain =
         (templateContext, reference, value) ->
             value instanceof String text ? BookletHtmlBuilder.escape(text) : value;
@@ -112,18 +129,28 @@ public final class DocxWriter {
       text.flush();
       zip.closeEntry();
     }
-    if (logo.isPresent()) {
-      ZipEntry entry = new ZipEntry("word/media/logo.png");
+    for (Map.Entry<Image, byte[]> image : images.entrySet()) {
+      ZipEntry entry = new ZipEntry("word/media/" + image.getKey().name() + ".png");
       entry.setTimeLocal(ENTRY_TIME);
       zip.putNextEntry(entry);
-      zip.write(logo.get().png());
+      zip.write(image.getValue());
       zip.closeEntry();
     }
     zip.finish();
   }
 
-  private static List<Piece> pieces(GeneratedPaper paper) {
+  /** Returns the body of the document, and adds the PNG of each image in it to {@code images}. */
+  private static List<Piece> pieces(GeneratedPaper paper, Map<Image, byte[]> images) {
     List<Piece> pieces = new ArrayList<>();
+    BiConsumer<Image, byte[]> addImage =
+        (image, png) -> {
+          images.put(image, png);
+          pieces.add(new Piece("", List.of(), List.of(), Optional.of(image)));
+        };
+    paper
+        .letterhead()
+        .flatMap(Letterhead::logo)
+        .ifPresent(logo -> addImage.accept(Image.of(logo), logo.png()));
     paper
         .letterhead()
         .ifPresent(
@@ -145,13 +172,15 @@ public final class DocxWriter {
         points.texts().forEach(point -> pieces.add(paragraph("ListBullet", point)));
       } else if (passage instanceof Passage.Table table) {
         pieces.add(table(table));
+      } else if (passage instanceof Passage.Picture picture) {
+        addImage.accept(Image.of(images.size() + 1, picture), picture.drawing().toPng());
       }
     }
     return pieces;
   }
 
   private static Piece paragraph(String style, String text) {
-    return new Piece(style, lines(text), List.of());
+    return new Piece(style, lines(text), List.of(), Optional.empty());
   }
 
   private static Piece table(Passage.Table table) {
@@ -160,7 +189,8 @@ public final class DocxWriter {
         List.of(),
         Stream.concat(Stream.of(table.heads()), table.rows().stream())
             .map(row -> row.stream().map(DocxWriter::lines).toList())
-            .toList());
+            .toList(),
+        Optional.empty());
   }
 
   private static List<String> lines(String text) {

@@ -1,6 +1,7 @@
 package org.candour.application.reports;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
@@ -11,11 +12,15 @@ import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.ReportCommand;
 import org.candour.application.command.TenantUser;
+import org.candour.application.mail.MailOutbox;
+import org.candour.application.mail.RenderedMail;
 import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.PersonRow;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
 import org.candour.persistence.TestStore;
@@ -98,6 +103,31 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
   Outcome<ReportView> save(String person, String section, String text, long revision) {
     return execute(
         person, new ReportCommand.SaveReportSection(REVIEW, section, Optional.of(text), revision));
+  }
+
+  void setEmailAddress(String person) {
+    TestStore db = decided.at().db();
+    PersonRow row =
+        new PersonRow(new PersonId(person), person, Optional.of(person + "@example.org"));
+    db.run(tx -> tx.appointments().upsertPerson(db.here(), row));
+  }
+
+  /** Returns the emails that are sent in the next ten minutes. */
+  List<RenderedMail> sendEmails() {
+    TestStore db = decided.at().db();
+    MailOutbox outbox =
+        new MailOutbox(
+            db.store(),
+            new ReferenceDataCache(new StubPolicyTextService(framework)),
+            () -> decided.at().now().plusSeconds(600));
+    List<RenderedMail> sent = new ArrayList<>();
+    for (Optional<RenderedMail> next = outbox.next(db.here());
+        next.isPresent();
+        next = outbox.next(db.here())) {
+      sent.add(next.get());
+      outbox.markSent(next.get());
+    }
+    return sent;
   }
 
   /** Completes the report and sends it to the chair. Returns the submission. */

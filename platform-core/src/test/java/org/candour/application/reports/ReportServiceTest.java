@@ -14,6 +14,7 @@ import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.FamilyCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.ReportCommand;
+import org.candour.application.mail.RenderedMail;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.criteria.Value;
@@ -87,6 +88,65 @@ class ReportServiceTest {
         .extracting(row -> row.get(0))
         .containsExactly("director (chair)", "inspector", "nurse");
     assertThat(report.missingSections()).extracting(ReportSection::id).containsExactly("analysis");
+  }
+
+  private static void addRelative(ReportFixture at, String name, String relationship) {
+    at.decided()
+        .at()
+        .onCase(
+            "manager",
+            at.decided().reference(),
+            new FamilyCommand.AddRelative(
+                Map.of(
+                    "name", new Value.Text(name), "relationship", new Value.Choice(relationship))));
+  }
+
+  @Test
+  void has_a_genogram_of_the_family_as_signed_off_once_there_are_relatives(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    assertThat(section(at.view("manager"), "family").genogram()).isEmpty();
+    addRelative(at, "Sam Reed", "father");
+    assertThat(at.signOff().outdated()).isFalse();
+
+    addRelative(at, "Jo Reed", "mother");
+
+    assertThat(
+            at.casework()
+                .reports()
+                .paper(at.who("manager"), at.decided().reference(), REVIEW)
+                .orElseThrow()
+                .says())
+        .filteredOn(Passage.Picture.class::isInstance)
+        .singleElement()
+        .asString()
+        .contains("Sam Reed")
+        .doesNotContain("Jo Reed");
+  }
+
+  @Test
+  void emails_the_chair_a_link_to_sign_it_off_without_its_content(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.setEmailAddress("director");
+    at.submit();
+
+    List<RenderedMail> mails = at.sendEmails();
+
+    assertThat(mails).extracting(RenderedMail::person).containsOnly(new PersonId("director"));
+    assertThat(mails.stream().flatMap(mail -> mail.items().stream()).map(Object::toString))
+        .filteredOn(item -> item.contains("ready for you to sign off"))
+        .singleElement()
+        .asString()
+        .contains(at.decided().reference(), REVIEW);
+    assertThat(mails.toString()).doesNotContain("A fall.", "Nothing was shared.");
+  }
+
+  @Test
+  void does_not_email_a_chair_who_has_already_signed_it_off(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.setEmailAddress("director");
+    at.signOff();
+
+    assertThat(at.sendEmails().toString()).doesNotContain("sign off");
   }
 
   @Test

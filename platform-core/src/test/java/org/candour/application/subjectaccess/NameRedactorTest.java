@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.document.drawing.Drawing;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Passage;
 import org.junit.jupiter.api.DisplayName;
@@ -51,6 +52,7 @@ class NameRedactorTest {
         List.of(
             new Passage.Words("Reed"),
             new Passage.Heading("Reed"),
+            new Passage.Picture(new Drawing(10, 10, "Reed", List.of())),
             new Passage.Points(List.of("Reed")),
             new Passage.Answer("Reed", "Reed"),
             new Passage.Table("Reed", List.of("Reed"), List.of(List.of("Reed"))));

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
+import org.candour.document.drawing.Drawing;
 import org.candour.document.pdf.Booklet.Body;
 import org.candour.document.pdf.Booklet.Part;
 import org.junit.jupiter.api.DisplayName;
@@ -57,6 +58,18 @@ class AccessiblePdfTest {
             ANSWER,
             TABLE);
     assertEquals(List.of(), PdfChecker.findings(minutes));
+  }
+
+  @Test
+  void a_paper_with_a_picture_larger_than_the_page() throws IOException {
+    Drawing drawing =
+        new Drawing(
+            1200,
+            1500,
+            "A \"circle\"",
+            List.of(new Drawing.Circle(600, 750, 590, "#ffffff", "#000000")));
+    byte[] paper = paper("picture", POINTS, new Passage.Picture(drawing), ANSWER);
+    assertEquals(List.of(), PdfChecker.findings(paper));
   }
 
   @Test

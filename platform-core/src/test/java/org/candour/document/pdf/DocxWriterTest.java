@@ -11,8 +11,10 @@ import java.io.IOException;
 import java.util.List;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.apache.poi.xwpf.usermodel.XWPFParagraph;
+import org.apache.poi.xwpf.usermodel.XWPFRun;
 import org.apache.poi.xwpf.usermodel.XWPFTable;
 import org.apache.xmlbeans.XmlException;
+import org.candour.document.drawing.Drawing;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +64,19 @@ class DocxWriterTest {
               .filter(paragraph -> paragraph.getStyle() != null)
               .map(paragraph -> styled(document, paragraph))
               .toList());
+    }
+  }
+
+  @Test
+  void has_pictures_with_alternative_text() throws IOException {
+    Drawing drawing = new Drawing(40, 20, "Ann & \"Bob\"", List.of());
+    try (XWPFDocument document =
+        read(new GeneratedPaper("Report", "", List.of(new Passage.Picture(drawing))))) {
+      XWPFRun run = document.getParagraphs().get(1).getRuns().get(0);
+      assertThat(run.getEmbeddedPictures().get(0).getPictureData().getData())
+          .isEqualTo(drawing.toPng());
+      assertThat(run.getCTR().getDrawingArray(0).getInlineArray(0).getDocPr().getDescr())
+          .isEqualTo(drawing.description());
     }
   }
 

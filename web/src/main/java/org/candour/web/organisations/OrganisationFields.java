@@ -70,7 +70,9 @@ public record OrganisationFields(String prefix, FormData form) {
     return new Inputs(
         subject,
         isUsed(),
-        TextField.of(prefix + "name", "Organisation name", form, errors).withHint("Do not enter a person’s name or home address.").about(subject),
+        TextField.of(prefix + "name", "Organisation name", form, errors)
+            .withHint("Do not enter a person’s name or home address.")
+            .about(subject),
         prefix + "agency",
         framework.policyAgencies().stream()
             .map(

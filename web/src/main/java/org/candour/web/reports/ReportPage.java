@@ -13,6 +13,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
+import org.candour.web.common.SafeHtml;
 import org.candour.web.common.Urls;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
@@ -82,6 +83,7 @@ public record ReportPage(
       boolean missing,
       boolean empty,
       List<Passage.Table> leadingTables,
+      List<SafeHtml> genogram,
       List<ReportText.Paragraph> paragraphs,
       List<Passage.Table> trailingTables,
       String editLabel) {}
@@ -196,6 +198,7 @@ public record ReportPage(
         section.isMissing(),
         section.isEmpty(),
         section.leadingTables(),
+        section.genogram().map(drawing -> new SafeHtml(drawing.toSvg())).stream().toList(),
         ReportText.paragraphs(section.text()),
         section.trailingTables(),
         section.text().isEmpty() ? add : "Edit");
