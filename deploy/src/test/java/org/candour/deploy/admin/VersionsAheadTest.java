@@ -184,7 +184,8 @@ class VersionsAheadTest {
 
     DraftView draft = office.changed(ANN, office.begun(first), FIRST_NAME, "$1New $2");
     String lacks = refused(office.sent(draft, between));
-    assertTrue(lacks.contains("version " + february.version() + " holds"), lacks);
+    assertTrue(
+        lacks.contains("does not include the changes in version " + february.version()), lacks);
     PolicyDraftCommand.UpdateDraftTo update =
         new PolicyDraftCommand.UpdateDraftTo(
             draft.draft().id(), Optional.empty(), february.version());
