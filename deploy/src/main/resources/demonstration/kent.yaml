@@ -23,7 +23,7 @@
       relatives:
         - details: { name: Chelsea Penhallow, relationship: mother, born: P28Y5M13D, household: true }
         - details: { name: Poppy Penhallow, relationship: sister, born: P6Y8M2D, household: true }
-        - details: { name: Ross Tiller, relationship: mothers-partner, born: P31Y2M9D, household: true }
+        - details: { name: Ross Tiller, relationship: mothers-partner, sex: male, born: P31Y2M9D, household: true }
       answers:
         national-reference: NP-0533
         initial-assessment: Alfie was admitted to hospital with a head injury that suggests shaking. He is stable, and a joint investigation has begun. The review should consider what was known about his mother's new partner.

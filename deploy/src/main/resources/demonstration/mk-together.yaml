@@ -24,7 +24,7 @@
       subject: { sex: male, ethnicity: white-british, address: "14 Fennel Walk, Milton Keynes" }
       relatives:
         - details: { name: Bethany Ashworth, relationship: mother, born: P23Y2M3D, household: true }
-        - details: { name: Callum Drury, relationship: mothers-partner, born: P26Y7M, household: true }
+        - details: { name: Callum Drury, relationship: mothers-partner, sex: male, born: P26Y7M, household: true }
         - details: { name: Linda Ashworth, relationship: maternal-grandmother, born: P51Y1M12D, household: false, note: Caring for Theo }
       answers:
         reason: Theo was admitted to hospital with a fractured arm and bruising to his ear. The paediatrician does not accept the explanation given. He is recovering and is staying with his grandmother.
@@ -63,7 +63,7 @@
         - details: { name: Stacey Brennan, relationship: mother, born: P35Y4M2D, household: false, address: "22 Sorrel Court, Milton Keynes" }
         - details: { name: Andre Lyle, relationship: father, born: P38Y9M17D, household: false, note: No contact for six years }
         - details: { name: Mason Brennan, relationship: maternal-half-sibling, sex: male, born: P6Y11M5D, household: false, note: Lives with his grandmother }
-        - details: { name: Dean Foulkes, relationship: mothers-partner, born: P41Y2M, household: false, do-not-contact: true }
+        - details: { name: Dean Foulkes, relationship: mothers-partner, sex: male, born: P41Y2M, household: false, do-not-contact: true }
         - details: { name: Maureen Brennan, relationship: maternal-grandmother, born: P61Y5M20D, household: false }
         - details: { name: Gillian Hurst, relationship: carer, sex: female, household: true, note: Foster carer }
       answers:
