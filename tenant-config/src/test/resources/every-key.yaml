@@ -196,7 +196,7 @@ reviews:
       decided at: meet
       sent at: [notify]
       signed off by: manager
-      sections: { facts: { name: Facts, hint: Be brief., shows: [family], drafted from: [harmed], optional: yes } }
+      sections: { facts: { name: Facts, hint: Be brief., shows: [family], drafted from: [harmed], covers: [form], optional: yes } }
     steps:
       notify:
         duty: Ministry told

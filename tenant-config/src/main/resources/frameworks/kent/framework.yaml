@@ -871,6 +871,7 @@ reviews:
           name: What happened
           hint: Give the facts and their context in brief. Do not include a long chronology.
           drafted from: [died, seriously-harmed, abuse, case-facts]
+          covers: [what-happened]
         immediate-safety:
           name: Immediate safety
           hint: Say how this child and any other children are being kept safe now.
@@ -881,14 +882,16 @@ reviews:
           optional: yes
         analysis:
           name: Analysis
-          hint: Explain why things happened as they did. Include good practice and any themes from earlier reviews.
+          hint: Explain why professionals made the decisions they did, how agencies worked together and whether any shortcomings are common. Include good practice and any themes from earlier reviews.
           drafted from: [initial-assessment, summary-learning]
+          covers: [why-decided, how-together, common-practice]
           optional: yes
         learning:
           name: Learning so far
-          hint: Say what has been learnt and how it will be shared. Agreed actions are listed automatically.
+          hint: Say what has been learnt, what needs to be done differently and how agencies will learn from it. Agreed actions are listed automatically.
           shows: actions
           drafted from: [learning, action-taken, recommendations, learning-spread]
+          covers: [done-differently, how-learned]
         local-review:
           name: Decision on a local review
           hint: Say whether the criteria are met and why, and what more could be learnt or why nothing more can be.

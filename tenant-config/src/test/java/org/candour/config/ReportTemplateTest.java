@@ -37,6 +37,9 @@ class ReportTemplateTest {
     assertThat(errorsAfter("drafted from: [children-safe]", "drafted from: [knows-research]"))
         .extracting(FrameworkError::kind)
         .containsExactly(FrameworkError.Kind.DANGLING);
+    assertThat(errorsAfter("covers: [what-happened]", "covers: [case-facts]"))
+        .extracting(FrameworkError::kind)
+        .containsExactly(FrameworkError.Kind.DANGLING);
     assertThat(errorsAfter("decided at: decision", "decided at: collated"))
         .extracting(FrameworkError::kind)
         .containsOnly(FrameworkError.Kind.DANGLING);

@@ -37,6 +37,22 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
         (request, report) -> ReportPaper.of(report, LetterheadService.printed(request)));
   }
 
+  /**
+   * Returns {@link ReportView#coveredQuestions()}. It shows none of the report's content, so it is
+   * not logged as reading the report.
+   */
+  public List<String> coveredQuestions(TenantUser who, String reference, String review) {
+    return queries
+        .<List<String>>ofCase(
+            who,
+            ReadKind.PAPER,
+            reference,
+            (request, opened) ->
+                new ReportViewBuilder(request, opened).of(review).map(ReportView::coveredQuestions),
+            (request, row, shown) -> {})
+        .orElse(List.of());
+  }
+
   private <T> Optional<T> read(
       TenantUser who,
       String reference,

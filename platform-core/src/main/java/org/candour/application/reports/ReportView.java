@@ -68,6 +68,16 @@ public record ReportView(
     return sections.stream().filter(ReportSection::isMissing).toList();
   }
 
+  /** Returns the sending steps' questions that the written sections answer, once signed off. */
+  public List<String> coveredQuestions() {
+    return state() != ReportStatus.State.SIGNED_OFF
+        ? List.of()
+        : sections.stream()
+            .filter(section -> !section.isEmpty())
+            .flatMap(section -> section.template().covers().stream())
+            .toList();
+  }
+
   public boolean canEdit() {
     return isWritable() && (caseView.caller().runs() || signers.contains(reader()));
   }

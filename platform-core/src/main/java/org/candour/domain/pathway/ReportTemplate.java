@@ -35,6 +35,7 @@ public record ReportTemplate(
    *
    * @param shows the parts of the case record that are listed under it
    * @param answers the ids of the facts and questions that it is drafted from
+   * @param covers the yes or no questions of the sending steps that it answers once signed off
    * @param optional whether the report can be signed off while this section is empty
    */
   public record Section(
@@ -43,11 +44,13 @@ public record ReportTemplate(
       Optional<String> hint,
       List<Listing> shows,
       List<String> answers,
+      List<String> covers,
       boolean optional) {
 
     public Section {
       shows = List.copyOf(shows);
       answers = List.copyOf(answers);
+      covers = List.copyOf(covers);
     }
   }
 

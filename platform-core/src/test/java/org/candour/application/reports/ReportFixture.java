@@ -76,7 +76,7 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
   private static ReportTemplate.Section section(
       String id, List<ReportTemplate.Listing> shows, List<String> answers) {
     return new ReportTemplate.Section(
-        id, Sentence.capitalise(id), Optional.empty(), shows, answers, false);
+        id, Sentence.capitalise(id), Optional.empty(), shows, answers, List.of("has-" + id), false);
   }
 
   public Casework casework() {

@@ -150,6 +150,26 @@ class ReportServiceTest {
   }
 
   @Test
+  void answers_the_questions_that_it_covers_only_while_it_is_signed_off(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.submit();
+    assertThat(covered(at, "manager")).isEmpty();
+
+    at.signOff();
+    assertThat(covered(at, "manager")).contains("has-facts", "has-analysis");
+    assertThat(covered(at, "officer")).isEmpty();
+
+    done(at.save("manager", "facts", "A push.", 0));
+    assertThat(covered(at, "manager")).isEmpty();
+  }
+
+  private static List<String> covered(ReportFixture at, String person) {
+    return at.casework()
+        .reports()
+        .coveredQuestions(at.who(person), at.decided().reference(), REVIEW);
+  }
+
+  @Test
   void lists_the_agency_that_chaired_and_sets_apart_one_that_did_not_contribute(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
     at.decided()

@@ -5,9 +5,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.lint.SemanticChecks.Violation;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.ReportTemplate;
@@ -38,6 +42,14 @@ final class ReportCheck implements SemanticChecks.Check {
         id -> type.step(id).filter(step -> !(step instanceof Step.Obligation)).isPresent();
     String question = "fact, or question up to the decision" + ofReview + ", called";
 
+    Set<String> confirmations =
+        report.sentAt().stream()
+            .flatMap(step -> Paper.asks(step, type).stream())
+            .map(PathwayQuestion::field)
+            .filter(field -> field.kind() == FieldKind.YES_NO)
+            .map(Field::id)
+            .collect(Collectors.toSet());
+
     List<Violation> found = new ArrayList<>();
     found.addAll(
         unknown(report.decisions(), isDecision, path + "decided at", "decision" + ofReview));
@@ -57,6 +69,12 @@ final class ReportCheck implements SemanticChecks.Check {
               answers::contains,
               path + "sections." + section.id() + ".drafted from",
               question));
+      found.addAll(
+          unknown(
+              section.covers(),
+              confirmations::contains,
+              path + "sections." + section.id() + ".covers",
+              "yes or no question in a step that sends the report, called"));
     }
     return found;
   }

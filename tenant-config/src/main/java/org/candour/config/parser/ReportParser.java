@@ -39,6 +39,7 @@ record ReportParser(FrameworkParseContext context) {
             .map(text -> KeywordSet.REPORT_LISTINGS.of(Optional.of(text), context.defects()))
             .toList(),
         ids(section, "drafted from"),
+        ids(section, "covers"),
         section.flag("optional", false));
   }
 

@@ -92,6 +92,10 @@ record ReportChapterBuilder(FrameworkDisplayNames naming, ReviewType type, Repor
       List<String> questions = section.answers().stream().map(this::question).toList();
       text.append(" It is drafted from ").append(Sentence.and(questions)).append('.');
     }
+    if (!section.covers().isEmpty()) {
+      List<String> questions = section.covers().stream().map(this::question).toList();
+      text.append(" Once signed off, it answers ").append(Sentence.and(questions)).append('.');
+    }
     section.hint().ifPresent(hint -> text.append(" Guidance: ").append(hint));
     return RuleDescription.of(text.toString());
   }

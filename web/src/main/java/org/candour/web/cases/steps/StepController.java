@@ -33,9 +33,11 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ConcurrentEditNotice;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormAnswers;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
 import org.candour.web.meetings.MeetingTaskLinks;
+import org.candour.web.reports.ReportSummary;
 import org.eclipse.microprofile.config.Config;
 
 /** Serves the form for each action on a step of a review. */
@@ -87,6 +89,7 @@ public class StepController {
     }
     MultivaluedMap<String, String> chosen = new MultivaluedHashMap<>();
     chosen.putSingle("option", option);
+    answeredByReport(view).forEach(id -> chosen.putSingle(FormAnswers.ANSWER + id, "yes"));
     return option.isEmpty() && !asked.isEmpty()
         ? show(
             422,
@@ -94,6 +97,13 @@ public class StepController {
             new FormData(chosen),
             List.of(FieldError.input("option", "Choose one of the answers")))
         : show(200, view, new FormData(chosen), List.of());
+  }
+
+  /** Returns the questions that the signed-off report answers, if this step sends one. */
+  private List<String> answeredByReport(CaseView view) {
+    return ReportSummary.sentAt(view, review, step).filter(ReportSummary::signedOff).isPresent()
+        ? casework.reports().coveredQuestions(view.caller().who(), reference, review)
+        : List.of();
   }
 
   @POST

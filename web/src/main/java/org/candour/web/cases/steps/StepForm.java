@@ -120,7 +120,19 @@ final class StepForm {
         CommandOptionFields.of(formData, needsOverrideReason(wrong), view.tag(), wrong),
         ErrorSummary.of(wrong),
         notice,
-        ReportSummary.sentAt(view, place.review(), place.step()).stream().toList());
+        ReportSummary.sentAt(view, place.review(), place.step()).stream().toList(),
+        answeredByReport());
+  }
+
+  private boolean answeredByReport() {
+    return view
+        .assessment()
+        .review(place.review())
+        .flatMap(review -> review.type().report())
+        .stream()
+        .flatMap(report -> report.sections().stream())
+        .flatMap(section -> section.covers().stream())
+        .anyMatch(id -> formData.is(FormAnswers.ANSWER + id, "yes"));
   }
 
   private StepDateField day() {

@@ -19,6 +19,7 @@ import org.candour.web.reports.ReportSummary;
  * @param day the date field, if there is one
  * @param notice the email panel, if the step is a notice
  * @param reports the report that this step sends, if any
+ * @param answeredByReport whether any question that the report covers has Yes selected
  * @param chosen the label of the option chosen on the previous page; empty if it is chosen here
  */
 public record StepPage(
@@ -46,7 +47,8 @@ public record StepPage(
     CommandOptionFields manner,
     ErrorSummary wrong,
     NoticePanel notice,
-    List<ReportSummary> reports) {
+    List<ReportSummary> reports,
+    boolean answeredByReport) {
   private static final Pattern STEP = Pattern.compile("(.*)/reviews/([^/]+)/steps/([^/]+).*");
 
   /** Returns the URL for attaching files to this step, or empty for a duty of the case itself. */
