@@ -40,7 +40,7 @@ class GoingBackIT extends BrowserTest {
     v.press("Change the details");
     assertEquals("Staff training", page.locator("#name").inputValue());
     v.press("Check the effect on deadlines");
-    v.press("Close ");
+    v.press("Confirm non-working days");
     v.assertShows("Upcoming non-working days");
     page.goBack();
     v.assertShows("You can check the effect on deadlines before you confirm.");
