@@ -86,6 +86,7 @@ final class StoryUser {
 
   void signsIn(String name) {
     opens("/sign-in");
+    page.locator("#all-users summary").click();
     presses(name);
   }
 
