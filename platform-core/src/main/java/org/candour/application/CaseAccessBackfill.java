@@ -3,7 +3,7 @@ package org.candour.application;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import org.candour.application.journal.JournalWriter;
+import org.candour.application.journal.ProgressProjector;
 import org.candour.application.request.Clocks;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.ReferenceDataCache;
@@ -93,8 +93,8 @@ record CaseAccessBackfill(Store store, ReferenceDataCache policies, InstantSourc
     List<StoredCase> cases = data.storedCases(rows);
     for (int i = 0; i < rows.size(); i++) {
       if (tx.cases().lock(partnership, rows.get(i))) { // otherwise a command has just changed it
-        new JournalWriter(partnership, tx, now)
-            .updateProgress(rows.get(i), Engine.assess(cases.get(i).caseFile(), now, now));
+        new ProgressProjector(Engine.assess(cases.get(i).caseFile(), now, now))
+            .write(tx, partnership, rows.get(i));
       }
     }
     return rows;

@@ -22,8 +22,8 @@ import org.candour.application.meetings.DutyService;
 import org.candour.application.meetings.MeetingService;
 import org.candour.application.minutes.MinutesService;
 import org.candour.application.notes.NoteService;
-import org.candour.application.notes.SharedNoteService;
 import org.candour.application.organisations.OrganisationService;
+import org.candour.application.overview.CaseOverviewService;
 import org.candour.application.people.InvitationAcceptance;
 import org.candour.application.people.PeopleService;
 import org.candour.application.policy.DraftService;
@@ -42,6 +42,7 @@ import org.candour.application.retention.RetentionService;
 import org.candour.application.returns.ReturnRequestService;
 import org.candour.application.returns.ReturnService;
 import org.candour.application.scrutiny.ScrutinyService;
+import org.candour.application.sharednotes.SharedNoteService;
 import org.candour.application.store.Store;
 import org.candour.application.subjectaccess.SubjectAccessService;
 import org.candour.application.worklist.ListService;
@@ -83,6 +84,10 @@ public class Casework {
 
   public CaseService cases() {
     return new CaseService(runner, queries);
+  }
+
+  public CaseOverviewService overview() {
+    return new CaseOverviewService(queries);
   }
 
   public AccessService access() {

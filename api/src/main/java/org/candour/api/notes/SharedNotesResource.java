@@ -21,7 +21,7 @@ import org.candour.application.Casework;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.NoteCommand;
 import org.candour.application.command.TenantUser;
-import org.candour.application.notes.SharedNote;
+import org.candour.application.sharednotes.SharedNote;
 import org.candour.http.MaxBodySize;
 
 /** REST endpoint for the notes that the full readers of a case share. */

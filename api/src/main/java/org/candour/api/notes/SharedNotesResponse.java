@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import org.candour.api.json.JsonResponse;
 import org.candour.application.cases.CaseView;
-import org.candour.application.notes.SharedNote;
+import org.candour.application.sharednotes.SharedNote;
 
 /** The shared notes of a case, newest first. */
 public record SharedNotesResponse(List<NoteResponse> notes) implements JsonResponse {

@@ -16,7 +16,8 @@ final class CaseListeners {
           new ActionProjector(),
           new ReportTaskProjector(),
           CaseListeners::enqueueMail,
-          ReportNotifier::enqueue,
+          (change, update) ->
+              ReportNotifier.enqueue(change, update.caseId(), update.appended(), update.journal()),
           CaseListeners::enqueueWebhooks);
 
   private CaseListeners() {}

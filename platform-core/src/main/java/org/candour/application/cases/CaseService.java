@@ -1,21 +1,17 @@
 package org.candour.application.cases;
 
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
-import org.candour.application.journal.JournalReader;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
-import org.candour.application.returns.Respondents;
-import org.candour.application.returns.ReturnRequestService;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.ReadKind;
 
@@ -82,34 +78,6 @@ public record CaseService(CommandRunner runner, QueryRunner queries) {
         who, what, reference, (request, opened) -> Optional.of(currentView(request, opened)));
   }
 
-  /**
-   * A case with what its overview page needs besides.
-   *
-   * @param holds whether the hash chain of its journal verifies
-   * @param respondents who can respond for each agency whose return is outstanding; empty outside
-   *     the business unit
-   */
-  public record Verified(CaseView view, boolean holds, Map<String, Respondents> respondents) {}
-
-  /** Returns the current view of a case with its journal verified, and logs the access. */
-  public Optional<Verified> verified(TenantUser who, String reference) {
-    return queries.ofCase(
-        who,
-        ReadKind.CASE,
-        reference,
-        (request, opened) ->
-            Optional.of(
-                new Verified(
-                    currentView(request, opened),
-                    isIntact(request, opened.row().id()),
-                    ReturnRequestService.outstandingRespondents(request, opened))));
-  }
-
-  private static boolean isIntact(RequestContext request, String id) {
-    return JournalReader.isIntact(
-        request.partnership(), request.tx().journals().of(request.partnership(), id));
-  }
-
   /** Returns a case as it was known at an instant, and logs the access. */
   public Optional<CaseView> view(TenantUser who, String reference, Instant asKnownAt) {
     return queries.ofCase(
@@ -120,7 +88,8 @@ public record CaseService(CommandRunner runner, QueryRunner queries) {
             Optional.of(new CaseViewBuilder(request).ofCase(opened, Optional.of(asKnownAt))));
   }
 
-  private static CaseView currentView(RequestContext request, RequestContext.OpenedCase opened) {
+  /** Returns the caller's current view of a case that they have opened. */
+  public static CaseView currentView(RequestContext request, RequestContext.OpenedCase opened) {
     return new CaseViewBuilder(request).ofCase(opened, Optional.empty());
   }
 

@@ -3,9 +3,9 @@ package org.candour.application.home;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.reports.ReportTask;
 import org.candour.application.request.Caller;
 import org.candour.application.request.ListRows;
+import org.candour.engine.reports.ReportTask;
 
 /**
  * Everything on a user's home page. Parts that do not apply to their role are empty.

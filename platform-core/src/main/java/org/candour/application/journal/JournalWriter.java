@@ -14,8 +14,6 @@ import org.candour.application.store.CaseRow;
 import org.candour.application.store.DueRow;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredEntry;
-import org.candour.application.store.progress.CaseProgress;
-import org.candour.application.store.progress.ProgressRepository;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.EntryContent;
@@ -111,7 +109,7 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
     CaseRow row = row(id, assessment, due(assessment), head, calendar);
     tx.cases().open(p, row);
     tx.parties().add(p, id, openings);
-    updateProgress(row, assessment);
+    new ProgressProjector(assessment).write(tx, p, row);
     return row;
   }
 
@@ -124,15 +122,7 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
     List<DueRow> due = due(assessment);
     CaseRow row = row(id, assessment, due, head, calendar);
     tx.cases().update(p, row, openings, due);
-    updateProgress(row, assessment);
-  }
-
-  /** Writes the progress of a case's reviews and its open tasks. */
-  public void updateProgress(CaseRow row, Assessment assessment) {
-    CaseProgress progress = new ProgressProjector(assessment).project();
-    ProgressRepository repository = tx.repository(ProgressRepository.class);
-    repository.replaceReviews(p, row, progress.reviews());
-    repository.replaceTasks(p, row.id(), progress.tasks());
+    new ProgressProjector(assessment).write(tx, p, row);
   }
 
   private CaseRow row(

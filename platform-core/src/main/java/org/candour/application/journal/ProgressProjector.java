@@ -8,13 +8,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.Store;
 import org.candour.application.store.progress.CaseProgress;
 import org.candour.application.store.progress.OpenTaskRow;
 import org.candour.application.store.progress.OpenTaskRow.Kind;
+import org.candour.application.store.progress.ProgressRepository;
 import org.candour.application.store.progress.ReviewProgressRow;
 import org.candour.application.store.progress.ReviewProgressRow.Phase;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
@@ -33,6 +37,14 @@ public record ProgressProjector(Assessment assessment) {
   private static final int MAX_TEXT = 200;
 
   private static final Instant NO_DUE_DATE = Instant.parse("2999-01-01T00:00:00Z");
+
+  /** Replaces the stored progress of a case's reviews and its open tasks. */
+  public void write(Store.Tx tx, PartnershipId partnership, CaseRow row) {
+    CaseProgress progress = project();
+    ProgressRepository repository = tx.repository(ProgressRepository.class);
+    repository.replaceReviews(partnership, row, progress.reviews());
+    repository.replaceTasks(partnership, row.id(), progress.tasks());
+  }
 
   /** Projects every review and open task. */
   public CaseProgress project() {

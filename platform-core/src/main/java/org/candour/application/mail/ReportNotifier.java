@@ -1,13 +1,13 @@
 package org.candour.application.mail;
 
+import java.util.List;
 import java.util.Optional;
-import org.candour.application.cases.CaseUpdate;
-import org.candour.application.reports.ReportTask;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.engine.reports.ReportStatus;
+import org.candour.engine.reports.ReportTask;
 
 /** Emails the person who has to sign off a review's report, or make the chair's changes to it. */
 public final class ReportNotifier {
@@ -17,19 +17,23 @@ public final class ReportNotifier {
   private ReportNotifier() {}
 
   /** Queues an email for each submission or request for changes that assigns another person. */
-  public static void enqueue(CommandContext change, CaseUpdate update) {
-    for (JournalEntry entry : update.appended()) {
+  public static void enqueue(
+      CommandContext change,
+      String caseId,
+      List<JournalEntry> appended,
+      List<JournalEntry> journal) {
+    for (JournalEntry entry : appended) {
       if (entry.what() instanceof ReportEvent event
           && !(event instanceof ReportEvent.ReportSectionSaved)) {
         MailEnqueuer.of(change.request())
             .enqueue(
-                ReportStatus.of(event.review(), update.journal())
+                ReportStatus.of(event.review(), journal)
                     .assignee()
                     .filter(person -> !person.equals(change.person()))
                     .stream()
                     .toList(),
                 MailKind.YOURS,
-                update.caseId(),
+                caseId,
                 KEY_PREFIX + event.review(),
                 Long.toString(entry.place()));
       }

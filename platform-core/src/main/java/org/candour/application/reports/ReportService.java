@@ -19,6 +19,7 @@ import org.candour.application.store.ReadKind;
 import org.candour.application.store.reports.ReportTaskRepository;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.engine.reports.ReportTask;
 
 /** Commands and queries on the report that a review sends to an outside body. */
 public record ReportService(CommandRunner runner, QueryRunner queries) {

@@ -15,9 +15,9 @@ import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
+import org.candour.engine.access.ReportSigners;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.reports.ReportSigners;
 import org.candour.engine.reports.ReportStatus;
 
 /**

@@ -50,7 +50,11 @@ public final class CaseEventValidator {
   private CaseEventValidator() {}
 
   static void validate(
-      JournalEvent event, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+      JournalEvent event,
+      CaseContext context,
+      CaseFile caseFile,
+      Readership readership,
+      ValidationResult judgement) {
     if (MistakenCaseValidator.validateIfHandled(event, context, judgement)) {
       return;
     }
@@ -71,11 +75,15 @@ public final class CaseEventValidator {
       ReviewStepKey.from(event)
           .ifPresent(of -> checkSeparationOfDuties(of, context, caseFile, judgement));
     }
-    dispatch(event, context, caseFile, judgement);
+    dispatch(event, context, caseFile, readership, judgement);
   }
 
   private static void dispatch(
-      JournalEvent event, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+      JournalEvent event,
+      CaseContext context,
+      CaseFile caseFile,
+      Readership readership,
+      ValidationResult judgement) {
     if (event instanceof ReviewEvent reviewEvent) {
       ReviewEventValidator.validate(reviewEvent, context, judgement);
     } else if (event instanceof AgencyEvent agencyEvent) {
@@ -91,9 +99,9 @@ public final class CaseEventValidator {
     } else if (event instanceof FamilyEvent familyEvent) {
       FamilyValidator.validate(familyEvent, context, caseFile, judgement);
     } else if (event instanceof ReportEvent reportEvent) {
-      new ReportValidator(context, caseFile, judgement).validate(reportEvent);
+      new ReportValidator(context, caseFile, readership, judgement).validate(reportEvent);
     } else if (event instanceof NoteEvent noteEvent) {
-      NoteValidator.validate(noteEvent, context, caseFile, judgement);
+      NoteValidator.validate(noteEvent, context, caseFile, readership, judgement);
     } else if (event instanceof AccessEvent accessEvent) {
       new CaseAccessValidator(context, caseFile, judgement).validate(accessEvent);
     } else if (event instanceof ActionPlanEvent actionPlanEvent) {

@@ -33,7 +33,7 @@ import org.candour.engine.validation.ValidationResult;
  * @param assessed the assessment before the first event, if already available
  */
 public record CaseProposalValidator(
-    CaseFile caseFile, Proposal proposal, Optional<Assessment> assessed) {
+    CaseFile caseFile, Proposal proposal, Optional<Assessment> assessed, Readership readership) {
 
   public Ruling validate() {
     List<Reason> refused = new ArrayList<>(EventTimeRule.check(proposal));
@@ -55,7 +55,7 @@ public record CaseProposalValidator(
       Map<String, Value> answered = FactsAnswered.in(event, framework.get());
       Assessment knowing = now.withFacts(answered);
       CaseContext context = new CaseContext(knowing, framework.get(), authority, proposal);
-      CaseEventValidator.validate(event, context, then, judgement);
+      CaseEventValidator.validate(event, context, then, readership, judgement);
       CaseEventValidator.checkNotInFuture(answered, context, judgement);
       EventOrderValidator.validate(event, context, then, judgement);
       refused.addAll(judgement.refusals(asking));

@@ -1,10 +1,8 @@
 package org.candour.engine.cases;
 
 import org.candour.domain.journal.NoteEvent;
-import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.access.CaseVisibilityFilter;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.validation.ValidationResult;
 
@@ -14,11 +12,14 @@ final class NoteValidator {
   private NoteValidator() {}
 
   static void validate(
-      NoteEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
+      NoteEvent event,
+      CaseContext context,
+      CaseFile caseFile,
+      Readership readership,
+      ValidationResult result) {
     result.addViolation(context.outsiderRefusal());
     PersonId author = context.proposal().by().person();
-    if (!new CaseVisibilityFilter(caseFile, context.assessment(), author)
-        .reads(ReviewType.OF_CASE)) {
+    if (!readership.readsCase(caseFile, context.assessment(), author)) {
       result.addViolation(
           Reason.authority("Only people who can read the whole review can add a shared note.")
               .withRemedy("Add a private note, or contact the business unit."));

@@ -8,12 +8,12 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.reports.ReportSigners;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates editing a review's report, sending it to the chair and the chair's response. */
-record ReportValidator(CaseContext context, CaseFile caseFile, ValidationResult result) {
+record ReportValidator(
+    CaseContext context, CaseFile caseFile, Readership readership, ValidationResult result) {
 
   void validate(ReportEvent event) {
     Optional<ReviewStatus> review = context.review(event.review(), result);
@@ -27,7 +27,7 @@ record ReportValidator(CaseContext context, CaseFile caseFile, ValidationResult 
           Reason.integrity("basis", "Work on a report cannot be recorded for an earlier date."));
     }
     List<PersonId> signers =
-        new ReportSigners(caseFile, context.assessment(), review.get(), template.get()).all();
+        readership.reportSigners(caseFile, context.assessment(), review.get(), template.get());
     if (event instanceof ReportEvent.ReportSectionSaved saved) {
       requireEditor(signers);
       validateSection(saved, template.get());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.candour.application.AssessmentCounter;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.overview.CaseOverviewService;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -18,17 +19,16 @@ class AssessmentCountTest {
   @Test
   void it_is_assessed_four_times(TestStore db) {
     RequestedReturnsFixture asked = RequestedReturnsFixture.referred(db);
-    CaseService cases = asked.casework().cases();
+    CaseOverviewService overview = asked.casework().overview();
     int made =
         AssessmentCounter.during(
             () -> {
               CommandOptions seen = CommandOptions.now().withVersionTag(asked.seen().tag());
               RequestedReturnsFixture.done(asked.does("ann", RequestedReturnsFixture.ASK, seen));
               assertTrue(
-                  cases
-                      .verified(RequestedReturnsFixture.who(db, "ann"), asked.reference())
+                  overview.view(RequestedReturnsFixture.who(db, "ann"), asked.reference())
                       .orElseThrow()
-                      .holds());
+                      .intact());
             });
     assertEquals(4, made);
   }

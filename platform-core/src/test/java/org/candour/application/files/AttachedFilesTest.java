@@ -250,10 +250,10 @@ class AttachedFilesTest {
         ground
             .panel()
             .casework()
-            .cases()
-            .verified(ground.panel().who("manager"), ground.reference())
+            .overview()
+            .view(ground.panel().who("manager"), ground.reference())
             .orElseThrow()
-            .holds());
+            .intact());
   }
 
   @Test

@@ -10,6 +10,7 @@ import org.candour.application.command.CommandOptions;
 import org.candour.application.command.CorrectionCommand;
 import org.candour.application.command.NoteCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.sharednotes.SharedNote;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.NoteEvent;

@@ -23,6 +23,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.reports.ReportStatus.State;
+import org.candour.engine.reports.ReportTask;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;

@@ -43,7 +43,7 @@ public record AgencyRequestCard(
     String nilReturn) {
 
   /** Returns the returns that the caller's agencies owe now. */
-  static List<ReturnLocator> outstanding(CaseView view) {
+  public static List<ReturnLocator> outstanding(CaseView view) {
     List<ReturnLocator> owed = new ArrayList<>();
     for (ReviewStatus review : view.assessment().reviews()) {
       for (StepStatus step : review.steps()) {
@@ -65,7 +65,7 @@ public record AgencyRequestCard(
     return owed;
   }
 
-  static AgencyRequestCard of(ReturnView request) {
+  public static AgencyRequestCard of(ReturnView request) {
     CaseView view = request.inCase();
     ReturnLocator at = request.at();
     Instant now = view.assessment().about();

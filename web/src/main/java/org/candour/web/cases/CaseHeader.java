@@ -106,7 +106,7 @@ public record CaseHeader(
   }
 
   /** Returns a copy that links to the duplicated case, if the user has access to it. */
-  CaseHeader withDuplicateLink(Predicate<String> opens) {
+  public CaseHeader withDuplicateLink(Predicate<String> opens) {
     boolean leads = !mistake.instead().isEmpty() && opens.test(mistake.instead());
     String cases = base.substring(0, base.lastIndexOf('/'));
     return leads
@@ -137,7 +137,8 @@ public record CaseHeader(
   }
 
   /** Redirects a user who must make declarations before seeing the case. */
-  static Response redirectToDeclarations(Caller caller, CaseView view, @Nullable String done) {
+  public static Response redirectToDeclarations(
+      Caller caller, CaseView view, @Nullable String done) {
     String before = done == null ? "" : "?done=" + Urls.encode(done);
     return PageResponses.redirectTo(url(caller, view.reference()) + "/declare" + before);
   }

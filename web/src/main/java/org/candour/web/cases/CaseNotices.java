@@ -7,9 +7,9 @@ import org.candour.domain.rule.Sentence;
 import org.candour.web.common.Link;
 
 /** Finds the matters other than tasks that need attention in a case. */
-record CaseNotices(CaseView view, String base) {
+public record CaseNotices(CaseView view, String base) {
 
-  List<Link> links() {
+  public List<Link> links() {
     CasePageFactory pages = new CasePageFactory(view);
     List<Link> notices = new ArrayList<>();
     for (StepsPage.Recorded recorded : pages.recordsToConfirm()) {

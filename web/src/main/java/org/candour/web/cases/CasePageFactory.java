@@ -18,14 +18,14 @@ import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
 
 /** Builds the view models of a case's steps and history. */
-record CasePageFactory(CaseView view) {
+public record CasePageFactory(CaseView view) {
   /** Builds the page of all steps. */
-  StepsPage steps() {
+  public StepsPage steps() {
     return steps("/steps");
   }
 
   /** Builds the page of all steps with the given tab active. */
-  StepsPage steps(String activeTab) {
+  public StepsPage steps(String activeTab) {
     CaseHeader head = CaseHeader.of(view, activeTab);
     return new StepsPage(
         head,
@@ -74,7 +74,7 @@ record CasePageFactory(CaseView view) {
   }
 
   /** Returns at most this many entries, newest first. */
-  List<HistoryItem> latestEvents(int count) {
+  public List<HistoryItem> latestEvents(int count) {
     CaseEntryFormatter words = view.words();
     return view.history().stream()
         .sorted(Comparator.comparing(JournalEntry::place).reversed())

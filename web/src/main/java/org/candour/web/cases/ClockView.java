@@ -48,7 +48,7 @@ public record ClockView(
    */
   public record Marker(String label, String day, String x, String tickEnd, String labelX) {}
 
-  static ClockView of(StatutoryClock clock, Instant now) {
+  public static ClockView of(StatutoryClock clock, Instant now) {
     boolean overdue = clock.passed() && !clock.deadline().target();
     return new ClockView(
         clock.headline(),

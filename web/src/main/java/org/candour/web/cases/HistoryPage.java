@@ -14,7 +14,7 @@ import org.candour.web.common.ReasonView;
 public record HistoryPage(
     CaseHeader head, List<Link> sections, List<HistoryItem> events, List<ReasonView> unseen) {
 
-  static HistoryPage of(CaseView view) {
+  public static HistoryPage of(CaseView view) {
     CaseHeader head = CaseHeader.of(view, "/history");
     CasePageFactory pages = new CasePageFactory(view);
     return new HistoryPage(

@@ -15,7 +15,7 @@ public record KnownFactsPage(
   /** The test results of one review. */
   public record Tested(String type, List<TestView> tests) {}
 
-  static KnownFactsPage of(CaseView view) {
+  public static KnownFactsPage of(CaseView view) {
     CaseHeader head = CaseHeader.of(view, "/known");
     // The recorded facts, in the framework's order.
     List<Field> fields =

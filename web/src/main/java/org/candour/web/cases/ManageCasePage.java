@@ -10,7 +10,7 @@ public record ManageCasePage(CaseHeader head, List<Option> options) {
   /** A link to one task, with a sentence that explains it. */
   public record Option(String title, String description, String href) {}
 
-  static ManageCasePage of(CaseView view) {
+  public static ManageCasePage of(CaseView view) {
     CaseHeader head = CaseHeader.of(view, "/manage");
     String base = head.base();
     boolean live = view.assessment().mistake().isEmpty() && !view.isLimited();

@@ -15,7 +15,7 @@ import org.candour.web.common.Urls;
 public record MeetingLine(String body, String when, String href, Instant starts, Instant over) {
 
   /** Returns the case's next meeting, if any. */
-  static List<MeetingLine> next(CaseView view, Instant now) {
+  public static List<MeetingLine> next(CaseView view, Instant now) {
     return all(view).stream()
         .filter(row -> !LondonTime.dayOf(row.over()).isBefore(LondonTime.dayOf(now)))
         .min(Comparator.comparing(MeetingLine::starts))

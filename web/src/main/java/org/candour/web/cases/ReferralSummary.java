@@ -27,7 +27,7 @@ public record ReferralSummary(String question, String text, String href) {
   private static final Pattern ACCOUNT = Pattern.compile("what-happened|summary|circumstances");
   private static final int LONGEST = 600;
 
-  static Optional<ReferralSummary> of(ReviewStatus review, CaseView view, String base) {
+  public static Optional<ReferralSummary> of(ReviewStatus review, CaseView view, String base) {
     return KnownEntry.upTo(Instant.MAX, view.history()).stream()
         .filter(
             entry ->

@@ -22,7 +22,7 @@ import org.candour.engine.progress.ReviewStage;
  */
 public record StageView(String name, String state, String note) {
 
-  static List<StageView> of(ReviewStatus review, ReviewProgress progress, CaseView view) {
+  public static List<StageView> of(ReviewStatus review, ReviewProgress progress, CaseView view) {
     return progress.stages().stream()
         .map(
             stage ->

@@ -24,7 +24,7 @@ import org.candour.web.common.Urls;
  *
  * @param here the base URL of the review's steps
  */
-record ToDoListBuilder(ReviewStatus review, CaseView view, String here, Instant now) {
+public record ToDoListBuilder(ReviewStatus review, CaseView view, String here, Instant now) {
 
   List<ToDo> list() {
     return Stream.concat(
@@ -38,7 +38,7 @@ record ToDoListBuilder(ReviewStatus review, CaseView view, String here, Instant 
   }
 
   /** Returns the URL at which the user does a step, or empty if they cannot. */
-  Optional<String> at(String step) {
+  public Optional<String> at(String step) {
     return offersForUser()
         .filter(offer -> offer.step().equals(step))
         .min(priorityOrder())
@@ -50,10 +50,10 @@ record ToDoListBuilder(ReviewStatus review, CaseView view, String here, Instant 
    *
    * @param booking whether it is to book a meeting that has no date yet
    */
-  record RequiredTask(Instant dueBefore, ToDo todo, String step, boolean booking) {}
+  public record RequiredTask(Instant dueBefore, ToDo todo, String step, boolean booking) {}
 
   /** Returns the required tasks, omitting those done only if needed. */
-  Stream<RequiredTask> required() {
+  public Stream<RequiredTask> required() {
     return offersForUser()
         .filter(o -> !isOptional(o))
         .map(

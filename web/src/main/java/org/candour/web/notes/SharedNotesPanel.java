@@ -3,7 +3,7 @@ package org.candour.web.notes;
 import java.util.List;
 import java.util.UUID;
 import org.candour.application.cases.CaseView;
-import org.candour.application.notes.SharedNote;
+import org.candour.application.sharednotes.SharedNote;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CorrectableEntry;

@@ -17,6 +17,8 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.overview.CaseOverviewBuilder;
+import org.candour.web.cases.overview.CasePage;
 import org.candour.web.returns.ReturnsPageBuilder;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

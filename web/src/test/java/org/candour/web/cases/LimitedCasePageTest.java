@@ -12,6 +12,7 @@ import org.candour.application.returns.ReturnView;
 import org.candour.domain.pathway.Owner;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.overview.LimitedCasePage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.junit.jupiter.api.DisplayName;

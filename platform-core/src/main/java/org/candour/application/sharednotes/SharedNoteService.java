@@ -1,4 +1,4 @@
-package org.candour.application.notes;
+package org.candour.application.sharednotes;
 
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package org.candour.web.cases;
+package org.candour.web.cases.overview;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.reports.ReportTask;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.rule.Sentence;
@@ -17,7 +16,13 @@ import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.reports.ReportStatus;
+import org.candour.engine.reports.ReportTask;
 import org.candour.engine.text.FrameworkNames;
+import org.candour.web.cases.CaseDates;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.OverviewTask;
+import org.candour.web.cases.ToDo;
+import org.candour.web.cases.ToDoListBuilder;
 import org.candour.web.reports.ReportSummary;
 import org.candour.web.returns.ReturnUrls;
 

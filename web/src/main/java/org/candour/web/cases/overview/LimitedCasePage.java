@@ -1,4 +1,4 @@
-package org.candour.web.cases;
+package org.candour.web.cases.overview;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -25,6 +25,10 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.validation.KnownEntry;
+import org.candour.web.cases.AgencyRequestCard;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.KnownFactsPage;
+import org.candour.web.cases.ToDo;
 import org.candour.web.common.ContactCard;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;

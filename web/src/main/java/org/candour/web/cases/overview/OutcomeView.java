@@ -1,4 +1,4 @@
-package org.candour.web.cases;
+package org.candour.web.cases.overview;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package org.candour.web.cases;
+package org.candour.web.cases.overview;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,6 +17,17 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.StatutoryClock;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.CaseNotices;
+import org.candour.web.cases.CasePageFactory;
+import org.candour.web.cases.ClockView;
+import org.candour.web.cases.MeetingBooking;
+import org.candour.web.cases.MeetingLine;
+import org.candour.web.cases.OverviewTask;
+import org.candour.web.cases.ReferralSummary;
+import org.candour.web.cases.StageView;
+import org.candour.web.cases.ToDo;
+import org.candour.web.cases.ToDoListBuilder;
 import org.candour.web.common.Urls;
 import org.candour.web.family.FamilyCard;
 import org.candour.web.returns.ReturnsPage;

@@ -1,4 +1,4 @@
-package org.candour.application.reports;
+package org.candour.engine.reports;
 
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -11,7 +11,6 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
-import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.retention.RetentionStatus;
 
 /**

@@ -1,4 +1,4 @@
-package org.candour.application.notes;
+package org.candour.application.sharednotes;
 
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package org.candour.web.cases;
+package org.candour.web.cases.overview;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -16,11 +16,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.candour.application.Casework;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
+import org.candour.application.overview.CaseOverviewService;
 import org.candour.application.request.Caller;
 import org.candour.application.returns.ReturnView;
 import org.candour.application.store.ReadKind;
+import org.candour.web.cases.AgencyRequestCard;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.CasePageFactory;
+import org.candour.web.cases.HistoryPage;
+import org.candour.web.cases.KnownFactsPage;
+import org.candour.web.cases.ManageCasePage;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -47,12 +53,12 @@ public class CaseController {
       @QueryParam("done") @Nullable String done,
       @QueryParam("review") @Nullable String review,
       @Context SecurityContext security) {
-    CaseService.Verified verified =
+    CaseOverviewService.CaseOverview overview =
         casework
-            .cases()
-            .verified(PageCallerResolver.tenantUser(partnership, security), reference)
+            .overview()
+            .view(PageCallerResolver.tenantUser(partnership, security), reference)
             .orElseThrow(NotFoundException::new);
-    CaseView view = verified.view();
+    CaseView view = overview.view();
     Caller caller = view.caller();
     if (!view.toDeclare().isEmpty()) {
       return CaseHeader.redirectToDeclarations(caller, view, done);
@@ -72,10 +78,10 @@ public class CaseController {
         frame,
         new CaseOverviewBuilder(view, head)
             .page(
-                verified.holds(),
+                overview.intact(),
                 review,
                 new ReturnsPageBuilder(
-                    view, verified.respondents(), Map.of(), returnsTab.sendsEmail(caller))));
+                    view, overview.respondents(), Map.of(), returnsTab.sendsEmail(caller))));
   }
 
   /** An agency contact whose only request this is gets no menu. */

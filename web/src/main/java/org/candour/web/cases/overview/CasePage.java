@@ -1,6 +1,14 @@
-package org.candour.web.cases;
+package org.candour.web.cases.overview;
 
 import java.util.List;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ClockView;
+import org.candour.web.cases.HistoryItem;
+import org.candour.web.cases.MeetingBooking;
+import org.candour.web.cases.MeetingLine;
+import org.candour.web.cases.OverviewTask;
+import org.candour.web.cases.ReferralSummary;
+import org.candour.web.cases.StageView;
 import org.candour.web.common.Link;
 import org.candour.web.family.FamilyCard;
 import org.candour.web.returns.ReturnsPage;

@@ -1,4 +1,4 @@
-package org.candour.engine.reports;
+package org.candour.engine.access;
 
 import java.util.List;
 import java.util.Optional;
@@ -10,10 +10,6 @@ import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.access.AccessRules;
-import org.candour.engine.access.CaseVisibilityFilter;
-import org.candour.engine.access.ReportAccess;
-import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;

@@ -1,0 +1,21 @@
+package org.candour.engine.cases;
+
+import java.util.List;
+import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewStatus;
+
+/**
+ * The visibility rules that validation needs. They are passed in, because they depend on this
+ * package to assess a case.
+ */
+public interface Readership {
+  /** Returns whether a person is a full reader of the case. */
+  boolean readsCase(CaseFile caseFile, Assessment assessment, PersonId person);
+
+  /** Returns who may sign off a review's report. */
+  List<PersonId> reportSigners(
+      CaseFile caseFile, Assessment assessment, ReviewStatus review, ReportTemplate template);
+}
