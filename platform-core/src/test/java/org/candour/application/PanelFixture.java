@@ -1,5 +1,6 @@
 package org.candour.application;
 
+import org.candour.application.store.AppointmentRowFixture;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
@@ -45,7 +46,7 @@ public record PanelFixture(TestStore db, Instant now) {
 
   public void appoint(String person, String agency, String kind, Optional<String> holding) {
     AppointmentRow row =
-        new AppointmentRow(
+        AppointmentRowFixture.of(
             TestStore.id(),
             new PersonId(person),
             agency,

@@ -1,5 +1,6 @@
 package org.candour.application;
 
+import org.candour.application.store.AppointmentRowFixture;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,7 @@ public record RequestedReturnsFixture(TestStore db, Casework casework, String re
     tx.appointments()
         .appoint(
             db.here(),
-            new AppointmentRow(
+            AppointmentRowFixture.of(
                 TestStore.id(),
                 person,
                 "council",

@@ -6,6 +6,7 @@ import static org.candour.engine.TestDates.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.domain.pathway.NextMeetingFixture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -199,7 +200,7 @@ class BeforeAnotherEventTest {
   @Nested
   class The_next_meeting {
     private final DeadlineAnchor next =
-        new DeadlineAnchor.NextMeeting(
+        NextMeetingFixture.of(
             "panel", PathwayFixtures.REFERRAL, "the next meeting of the panel");
     private final CaseScenario story =
         CaseScenario.referred(

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.domain.pathway.PaperFixture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -106,7 +107,7 @@ class BeforePapersAreShownTest {
   @Nested
   class Where_the_framework_says_who_sees_a_paper {
     private static final Paper FORM =
-        new Paper(
+        PaperFixture.of(
             "form",
             "Referral form",
             rule("NS-M-01", "The form is for the panel only."),
@@ -191,7 +192,7 @@ class BeforePapersAreShownTest {
     @Test
     void others_see_that_each_agency_answered_and_only_their_own_answer() {
       Paper pack =
-          new Paper("pack", "Pack", FORM.rule(), "rapid", List.of("returns"), FORM.seenBy());
+          PaperFixture.of("pack", "Pack", FORM.rule(), "rapid", List.of("returns"), FORM.seenBy());
       CaseScenario story =
           granted(
               CaseScenario.referred(
@@ -304,7 +305,7 @@ class BeforePapersAreShownTest {
     @Test
     void an_unrestricted_paper_is_visible_to_all_and_grants_access_to_no_other() {
       Paper open =
-          new Paper("list", "List", FORM.rule(), "rapid", List.of(Paper.REFERRAL), List.of());
+          PaperFixture.of("list", "List", FORM.rule(), "rapid", List.of(Paper.REFERRAL), List.of());
       CaseScenario both =
           referred(Northshire.having(CaseAccessRules.notSet(), Map.of("form", FORM, "list", open)));
       VisibleCase clerk = seen(both, PeopleFixtures.CLERK);

@@ -6,6 +6,7 @@ import static org.candour.engine.TestDates.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.domain.pathway.NotNearFixture;
 import java.time.MonthDay;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,7 @@ class BlackoutDayRulesTest {
                       .by(
                           TimeLimitFixtures.limit(
                               "NS-D-02",
-                              new TimeLimitShape.NotNear(
+                              NotNearFixture.of(
                                   PathwayFixtures.elapsed(2),
                                   new DeadlineAnchor.FactDate("aware", "awareness"))),
                           TimeLimitFixtures.limit(

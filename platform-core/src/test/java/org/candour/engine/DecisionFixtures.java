@@ -4,6 +4,8 @@ import static org.candour.engine.RuleFixtures.must;
 import static org.candour.engine.RuleFixtures.no;
 import static org.candour.engine.RuleFixtures.rule;
 
+import org.candour.domain.pathway.EndorsementFixture;
+import org.candour.domain.pathway.EndorsementOutcomeFixture;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -75,7 +77,7 @@ public final class DecisionFixtures {
   }
 
   static Step scrutiny() {
-    return new Step.Endorsement(
+    return EndorsementFixture.of(
         "scrutiny",
         "Scrutineer's answer",
         rule("NS-I-04", "The scrutineer agrees or challenges."),
@@ -89,13 +91,13 @@ public final class DecisionFixtures {
         List.of(),
         "what-next",
         List.of(
-            new EndorsementOutcome(
+            EndorsementOutcomeFixture.of(
                 "agree",
                 "Agrees",
                 EndorsementOutcome.Effect.PASSES,
                 OutcomeEffect.none(),
                 Set.of()),
-            new EndorsementOutcome(
+            EndorsementOutcomeFixture.of(
                 "challenge",
                 "Challenges",
                 EndorsementOutcome.Effect.RETURNS,
@@ -105,7 +107,7 @@ public final class DecisionFixtures {
   }
 
   static Step national() {
-    return new Step.Endorsement(
+    return EndorsementFixture.of(
         "national",
         "National panel's reply",
         rule("NS-I-05", "The national panel replies."),
@@ -115,7 +117,7 @@ public final class DecisionFixtures {
         List.of(),
         "what-next",
         List.of(
-            new EndorsementOutcome(
+            EndorsementOutcomeFixture.of(
                 "accepted",
                 "Accepted",
                 EndorsementOutcome.Effect.PASSES,

@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import org.candour.domain.pathway.ObligationFixture;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.form.Option;
@@ -13,7 +14,7 @@ import org.candour.domain.pathway.TimeLimit;
 public record DutyBuilder(Step.Obligation step) {
   public DutyBuilder by(TimeLimit... limits) {
     return new DutyBuilder(
-        new Step.Obligation(
+        ObligationFixture.of(
             step.id(),
             step.name(),
             step.rule(),
@@ -27,7 +28,7 @@ public record DutyBuilder(Step.Obligation step) {
 
   DutyBuilder asking(PathwayQuestion... asks) {
     return new DutyBuilder(
-        new Step.Obligation(
+        ObligationFixture.of(
             step.id(),
             step.name(),
             step.rule(),
@@ -42,7 +43,7 @@ public record DutyBuilder(Step.Obligation step) {
   /** Copies the step so that it notifies these recipients. */
   static Step notifying(Step plain, Owner... whom) {
     Step.Obligation step = (Step.Obligation) plain;
-    return new Step.Obligation(
+    return ObligationFixture.of(
         step.id(),
         step.name(),
         step.rule(),
@@ -80,7 +81,7 @@ public record DutyBuilder(Step.Obligation step) {
     List<Option> options =
         List.of(answers).stream().map(a -> new Option(a, a.replace('-', ' '))).toList();
     return new DutyBuilder(
-        new Step.Obligation(
+        ObligationFixture.of(
             step.id(),
             step.name(),
             step.rule(),

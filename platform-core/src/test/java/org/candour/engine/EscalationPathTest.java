@@ -12,6 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.domain.pathway.EscalationLevelFixture;
+import org.candour.domain.pathway.EscalationPathFixture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +48,7 @@ class EscalationPathTest {
 
   private static final Framework IN_TURN =
       Northshire.withEscalationPath(
-          new EscalationPath(
+          EscalationPathFixture.of(
               "up",
               "Where a disagreement goes",
               Northshire.DISPUTE,
@@ -61,7 +63,7 @@ class EscalationPathTest {
                           new EscalationPath.Route(Optional.empty(), CHIEF)),
                       Optional.empty(),
                       Optional.empty()),
-                  new EscalationPath.EscalationLevel(Optional.empty(), SCRUTINEER))));
+                  EscalationLevelFixture.of(Optional.empty(), SCRUTINEER))));
 
   private static CaseScenario disagreed(boolean died) {
     return CaseScenario.referred(CaseScenario.blank(IN_TURN, "Mon 2 Mar 2026 9:00"), died)

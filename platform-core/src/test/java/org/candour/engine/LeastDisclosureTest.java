@@ -9,6 +9,7 @@ import static org.candour.engine.PeopleFixtures.OFFICER;
 import static org.candour.engine.PeopleFixtures.SCRUTINEER;
 import static org.candour.engine.TestDates.day;
 
+import org.candour.domain.pathway.PaperFixture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -195,7 +196,7 @@ class LeastDisclosureTest {
     @Test
     void reads_what_the_framework_explicitly_shares_and_no_more() {
       Paper paper =
-          new Paper(
+          PaperFixture.of(
               "returns",
               "All returns",
               RuleFixtures.rule("NS-M-09", "The agencies see all returns."),

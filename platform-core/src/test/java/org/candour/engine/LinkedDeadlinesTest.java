@@ -6,6 +6,8 @@ import static org.candour.engine.TestDates.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.domain.pathway.EndorsementFixture;
+import org.candour.domain.pathway.EndorsementOutcomeFixture;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -75,7 +77,7 @@ class LinkedDeadlinesTest {
     }
 
     private static Step answer() {
-      return new Step.Endorsement(
+      return EndorsementFixture.of(
           "answer",
           "Scrutineer's answer",
           RuleFixtures.rule("NS-I-51", "The scrutineer answers."),
@@ -85,7 +87,7 @@ class LinkedDeadlinesTest {
           List.of(),
           "decide",
           List.of(
-              new EndorsementOutcome(
+              EndorsementOutcomeFixture.of(
                   "agree",
                   "Agrees",
                   EndorsementOutcome.Effect.PASSES,

@@ -4,6 +4,8 @@ import static org.candour.engine.RuleFixtures.field;
 import static org.candour.engine.RuleFixtures.rule;
 import static org.candour.engine.RuleFixtures.yes;
 
+import org.candour.domain.framework.ConstitutionFixture;
+import org.candour.domain.body.BodyFixture;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,8 +95,8 @@ public final class NominatedGroupFixture {
                     false)),
             List.of());
     Eligibility clinician = new Eligibility(List.of(), List.of(), List.of("director"));
-    return new Constitution(
-        new Body(
+    return ConstitutionFixture.of(
+        BodyFixture.of(
             "group",
             "Members' Group",
             List.of(),

@@ -6,6 +6,13 @@ import static org.candour.engine.RuleFixtures.rule;
 import static org.candour.engine.RuleFixtures.yes;
 import static org.candour.engine.TestDates.day;
 
+import org.candour.domain.pathway.ReviewTypeFixture;
+import org.candour.domain.pathway.EscalationLevelFixture;
+import org.candour.domain.pathway.EscalationPathFixture;
+import org.candour.domain.framework.FrameworkFixture;
+import org.candour.domain.framework.ConstitutionFixture;
+import org.candour.domain.body.SeatFixture;
+import org.candour.domain.body.BodyFixture;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -162,7 +169,7 @@ public final class Northshire {
 
   private static Framework version(
       int number, LocalDate from, ReviewType rapidReview, Rule chair, EscalationPath ladder) {
-    return new Framework(
+    return FrameworkFixture.of(
         new PartnershipId("northshire"),
         "Northshire",
         number,
@@ -184,7 +191,7 @@ public final class Northshire {
   /** A version with the bank holidays of another region. */
   public static Framework inRegion(String region, int version, LocalDate from) {
     Framework plain = version(version, from, PathwayFixtures.rapidReview(10));
-    return new Framework(
+    return FrameworkFixture.of(
         plain.partnership(),
         plain.name(),
         plain.version(),
@@ -226,7 +233,7 @@ public final class Northshire {
     Map<String, ReviewType> reviews = new LinkedHashMap<>(framework.reviews());
     reviews.put(
         "brief",
-        new ReviewType(
+        ReviewTypeFixture.of(
             "brief",
             "Brief review",
             rapid.concept(),
@@ -342,7 +349,7 @@ public final class Northshire {
         body.seats().stream().filter(s -> s.agency().equals(Optional.of(agency))).toList();
     bodies.put(
         body.id(),
-        new Constitution(
+        ConstitutionFixture.of(
             body(body.id(), body.name(), left, body.chair()),
             constitution.chairRule(),
             constitution.quorum(),
@@ -430,7 +437,7 @@ public final class Northshire {
                 QuorumParty.agency("police", "the police"),
                 QuorumParty.tagged("health", "health")),
             RemoteAttendanceRule.COUNTS);
-    return new Constitution(
+    return ConstitutionFixture.of(
         body("panel", "Review Panel", seats, chair),
         Optional.of(chairRule),
         quorum,
@@ -441,7 +448,7 @@ public final class Northshire {
 
   private static Constitution forum() {
     List<Seat> seats = List.of(seat("council", "director", Optional.empty(), false));
-    return new Constitution(
+    return ConstitutionFixture.of(
         body("forum", "Learning Forum", seats, new ChairNotSet()),
         Optional.empty(),
         QuorumNotSet.silent(),
@@ -456,7 +463,7 @@ public final class Northshire {
             seat("council", "chief", Optional.empty(), false),
             seat("police", "commissioner", Optional.empty(), false),
             seat("icb", "nurse", Optional.empty(), false));
-    return new Constitution(
+    return ConstitutionFixture.of(
         body("executive", "Executive", seats, new ChairNotSet()),
         Optional.empty(),
         QuorumNotSet.silent(),
@@ -478,7 +485,7 @@ public final class Northshire {
                 QuorumParty.agency("council", "the council"),
                 QuorumParty.agency("police", "the police")),
             RemoteAttendanceRule.COUNTS);
-    return new Constitution(
+    return ConstitutionFixture.of(
         body("board", "Board", seats, new ChairPost("chief")),
         Optional.of(BOARD_CHAIR),
         quorum,
@@ -488,12 +495,12 @@ public final class Northshire {
   }
 
   private static Body body(String id, String name, List<Seat> seats, ChairRule chair) {
-    return new Body(
+    return BodyFixture.of(
         id, name, List.of(), seats, chair, new Citation("Northshire handbook", "page 2"));
   }
 
   private static Seat seat(String agency, String post, Optional<Criterion> when, boolean deputy) {
-    return new Seat(
+    return SeatFixture.of(
         "for-" + agency,
         "the seat of " + agency,
         Optional.of(agency),
@@ -521,14 +528,14 @@ public final class Northshire {
 
   /** The Chief Constable settles a disagreement if the child died; otherwise the executive does. */
   private static EscalationPath escalationPath() {
-    return new EscalationPath(
+    return EscalationPathFixture.of(
         "up",
         "Where a disagreement goes",
         DISPUTE,
         List.of(
-            new EscalationPath.EscalationLevel(
+            EscalationLevelFixture.of(
                 Optional.of(DIED), new Owner.HolderOf("commissioner", "the Chief Constable")),
-            new EscalationPath.EscalationLevel(
+            EscalationLevelFixture.of(
                 Optional.empty(), new Owner.HolderOf("chief", "the Chief Executive"))));
   }
 }

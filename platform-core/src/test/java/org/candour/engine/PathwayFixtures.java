@@ -6,6 +6,8 @@ import static org.candour.engine.RuleFixtures.mustBe;
 import static org.candour.engine.RuleFixtures.rule;
 import static org.candour.engine.RuleFixtures.yes;
 
+import org.candour.domain.pathway.ObligationFixture;
+import org.candour.domain.pathway.ReviewTypeFixture;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -53,7 +55,7 @@ public final class PathwayFixtures {
   private PathwayFixtures() {}
 
   public static ReviewType rapidReview(int days) {
-    return new ReviewType(
+    return ReviewTypeFixture.of(
         "rapid",
         "Rapid review",
         "rapid-review",
@@ -78,7 +80,7 @@ public final class PathwayFixtures {
 
   /** Copies the review type with different steps. */
   static ReviewType with(ReviewType type, List<Step> steps) {
-    return new ReviewType(
+    return ReviewTypeFixture.of(
         type.id(),
         type.name(),
         type.concept(),
@@ -193,7 +195,7 @@ public final class PathwayFixtures {
   private static Step records() {
     Rule warns = rule("NS-K-09", "Health secures its records first.", Enforcement.WARN);
     StepGuard guard = after("notice");
-    return new Step.Obligation(
+    return ObligationFixture.of(
         "records",
         "Secure the records",
         warns,
@@ -218,7 +220,7 @@ public final class PathwayFixtures {
             List.of(DecisionFixtures.option("review"), DecisionFixtures.option("nothing")),
             Optional.empty(),
             true);
-    return new ReviewType(
+    return ReviewTypeFixture.of(
         "forum-review",
         "Forum review",
         "learning-review",
@@ -262,7 +264,7 @@ public final class PathwayFixtures {
   public static DutyBuilder duty(
       String id, String name, String rule, Owner owner, StepGuard guard) {
     return new DutyBuilder(
-        new Step.Obligation(
+        ObligationFixture.of(
             id,
             name,
             rule(rule, name + "."),

@@ -12,6 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.domain.pathway.EscalationLevelFixture;
+import org.candour.domain.pathway.EscalationPathFixture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +56,7 @@ class SettledAtAMeetingTest {
 
   private static final Framework BOARD_FIRST =
       Northshire.withEscalationPath(
-          new EscalationPath(
+          EscalationPathFixture.of(
               "up",
               "Where a disagreement goes",
               Northshire.DISPUTE,
@@ -65,9 +67,9 @@ class SettledAtAMeetingTest {
                               Optional.empty(), new Owner.OfBody("board", "the Board"))),
                       Optional.of(new WorkingDays(5, CountingConvention.RECEIPT_IS_DAY_0)),
                       Optional.of(FIVE)),
-                  new EscalationPath.EscalationLevel(
+                  EscalationLevelFixture.of(
                       Optional.empty(), new Owner.OfBody("executive", "the Executive")),
-                  new EscalationPath.EscalationLevel(
+                  EscalationLevelFixture.of(
                       Optional.empty(),
                       new Owner.HolderOf("commissioner", "the Chief Constable")))));
 

@@ -2,6 +2,7 @@ package org.candour.persistence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.candour.application.store.AccessLogRowFixture;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -25,7 +26,7 @@ class AccessLogTest {
   void is_stored_as_written(TestStore db) {
     String subject = db.openCase(db.here());
     AccessLogRow refused =
-        new AccessLogRow(
+        AccessLogRowFixture.of(
             TestStore.id(),
             TestStore.SAM,
             TestStore.NOW,

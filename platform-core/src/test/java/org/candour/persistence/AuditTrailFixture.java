@@ -1,5 +1,6 @@
 package org.candour.persistence;
 
+import org.candour.application.store.CaseRowFixture;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -116,7 +117,7 @@ public final class AuditTrailFixture {
           tx.cases()
               .open(
                   p,
-                  new CaseRow(
+                  CaseRowFixture.of(
                       id,
                       reference,
                       now,

@@ -2,6 +2,7 @@ package org.candour.persistence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.candour.application.store.CaseRowFixture;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -41,7 +42,7 @@ class CaseListTest {
   void finds_by_status_kind_and_the_start_of_the_reference(TestStore db) {
     String id = db.openCase(db.here());
     CaseRow closed =
-        new CaseRow(
+        CaseRowFixture.of(
             id,
             "R-1",
             TestStore.NOW,

@@ -1,5 +1,7 @@
 package org.candour.persistence;
 
+import org.candour.application.store.CaseRowFixture;
+import org.candour.application.store.AccessLogRowFixture;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -126,7 +128,7 @@ public record TestStore(
   }
 
   public static CaseRow caseRow(String id, String reference) {
-    return new CaseRow(
+    return CaseRowFixture.of(
         id,
         reference,
         NOW,
@@ -153,7 +155,7 @@ public record TestStore(
 
   /** Returns an access log row: Sam viewed a case as a clerk. */
   public static AccessLogRow read(String id, String subject) {
-    return new AccessLogRow(id, SAM, NOW, ReadKind.CASE, Optional.of(subject), "Clerk", false);
+    return AccessLogRowFixture.of(id, SAM, NOW, ReadKind.CASE, Optional.of(subject), "Clerk", false);
   }
 
   /** Inserts a refusal in the legacy, unchained form: Sam tried to record a decision. */

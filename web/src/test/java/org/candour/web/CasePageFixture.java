@@ -1,5 +1,6 @@
 package org.candour.web;
 
+import org.candour.application.meetings.MeetingViewFixture;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -330,7 +331,7 @@ public final class CasePageFixture {
                         List.of(s.name()),
                         "Post"))
             .toList();
-    return new MeetingView(
+    return MeetingViewFixture.of(
         caller(),
         framework,
         standing,

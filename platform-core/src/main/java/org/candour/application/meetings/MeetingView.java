@@ -52,25 +52,6 @@ public record MeetingView(
     expected = List.copyOf(expected);
   }
 
-  /** Creates a view with no file access and no invitees. */
-  public MeetingView(
-      Caller caller,
-      Framework framework,
-      MeetingStatus standing,
-      List<Seat> seats,
-      List<Candidate> maySit,
-      Map<String, CaseLabel> cases,
-      Map<String, String> names,
-      List<JournalEntry> history,
-      String tag,
-      List<AgendaItem> agenda,
-      Optional<String> closed,
-      boolean mayChange,
-      Map<String, List<String>> unsure) {
-    this(
-        caller, framework, standing, seats, maySit, cases, names, history, tag, agenda, closed,
-        mayChange, unsure, false, List.of(), "", true);
-  }
 
   /** Returns the viewer's own response, or empty if they are not invited. */
   public Optional<Invitee> ownResponse() {

@@ -47,29 +47,6 @@ public record ReturnView(
     saved = List.copyOf(saved);
   }
 
-  /** Creates a view of a return that needs no approval. */
-  public ReturnView(
-      CaseView inCase,
-      ReturnLocator at,
-      String agencyName,
-      StepStatus standing,
-      List<PathwayQuestion> asks,
-      Optional<String> words,
-      List<Saved> saved,
-      Optional<Sent> sent) {
-    this(
-        inCase,
-        at,
-        agencyName,
-        standing,
-        asks,
-        words,
-        saved,
-        sent,
-        Optional.empty(),
-        List.of(),
-        Optional.empty());
-  }
 
   /** A possible approver. */
   public record Colleague(PersonId person, String name) {}

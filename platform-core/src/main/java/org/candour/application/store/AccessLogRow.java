@@ -21,15 +21,4 @@ public record AccessLogRow(
     String part,
     String capacity,
     boolean refused) {
-  /** Creates an entry for a read of the whole. */
-  public AccessLogRow(
-      String id,
-      PersonId person,
-      Instant at,
-      ReadKind what,
-      Optional<String> subject,
-      String capacity,
-      boolean refused) {
-    this(id, person, at, what, subject, "", capacity, refused);
-  }
 }

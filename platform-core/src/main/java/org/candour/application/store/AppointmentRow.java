@@ -26,16 +26,4 @@ public record AppointmentRow(
     Optional<LocalDate> until,
     Optional<Instant> left,
     boolean withdrawn) {
-  /** Creates an appointment that is neither withdrawn nor ended with immediate effect. */
-  public AppointmentRow(
-      String id,
-      PersonId person,
-      String agency,
-      String kind,
-      Optional<String> body,
-      Optional<String> holding,
-      LocalDate from,
-      Optional<LocalDate> until) {
-    this(id, person, agency, kind, body, holding, from, until, Optional.empty(), false);
-  }
 }

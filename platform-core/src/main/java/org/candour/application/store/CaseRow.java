@@ -26,27 +26,4 @@ public record CaseRow(
     String calendar,
     CaseSubject about) {
 
-  /** Creates a row for a case whose subject is not named. */
-  public CaseRow(
-      String id,
-      String reference,
-      Instant openedAt,
-      String kind,
-      String status,
-      Optional<Instant> nextDueAt,
-      Instant updatedAt,
-      ByteString tag,
-      String calendar) {
-    this(
-        id,
-        reference,
-        openedAt,
-        kind,
-        status,
-        nextDueAt,
-        updatedAt,
-        tag,
-        calendar,
-        CaseSubject.unknown());
-  }
 }

@@ -24,16 +24,6 @@ public record Body(
     seats = List.copyOf(seats);
   }
 
-  /** Creates a body with no rule and no eligibility conditions. */
-  public Body(
-      String id,
-      String name,
-      List<String> aliases,
-      List<Seat> seats,
-      ChairRule chair,
-      Citation cites) {
-    this(id, name, aliases, seats, chair, cites, Optional.empty(), Eligibility.unrestricted());
-  }
 
   /** Returns the seat's own rule, falling back to the body's. */
   public Optional<Rule> ruleOf(Seat seat) {

@@ -15,10 +15,6 @@ public record ChairOneOf(List<String> posts, Optional<ChairTerm> term) implement
     posts = List.copyOf(posts);
   }
 
-  /** Creates the rule without a term. */
-  public ChairOneOf(List<String> posts) {
-    this(posts, Optional.empty());
-  }
 
   @Override
   public Chair chair(Facts facts, LocalDate day, Register register) {

@@ -34,15 +34,6 @@ public record ChairRotates(
     }
   }
 
-  /** Creates a rotation among agencies in which each turn has a hard end. */
-  public ChairRotates(List<String> agencies, Period period, LocalDate since) {
-    this(
-        agencies.stream().map(ChairTurn::ofAgency).toList(),
-        period,
-        since,
-        ChairTerm.Ends.HARD,
-        false);
-  }
 
   @Override
   public Chair chair(Facts facts, LocalDate day, Register register) {

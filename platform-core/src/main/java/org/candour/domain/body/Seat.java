@@ -44,33 +44,6 @@ public record Seat(
     }
   }
 
-  /** Creates a seat with no rule and no eligibility conditions. */
-  public Seat(
-      String id,
-      String name,
-      Optional<String> agency,
-      List<String> posts,
-      int places,
-      Optional<Criterion> onlyWhen,
-      Set<String> tags,
-      boolean deputyAllowed,
-      boolean counts,
-      boolean votes) {
-    this(
-        id,
-        name,
-        agency,
-        posts,
-        places,
-        onlyWhen,
-        tags,
-        deputyAllowed,
-        counts,
-        votes,
-        false,
-        Eligibility.unrestricted(),
-        Optional.empty());
-  }
 
   /** Evaluates the seat's condition for a case. Empty if the seat is unconditional. */
   public Optional<Finding> condition(Facts facts) {

@@ -36,25 +36,6 @@ public record Constitution(
     meetings = List.copyOf(meetings);
   }
 
-  /** Creates a constitution with no special business, meeting programme or agenda. */
-  public Constitution(
-      Body body,
-      Optional<Rule> chairRule,
-      Quorum quorum,
-      Optional<Rule> quorumRule,
-      Voting voting,
-      Optional<Rule> votingRule) {
-    this(
-        body,
-        chairRule,
-        quorum,
-        quorumRule,
-        voting,
-        votingRule,
-        Map.of(),
-        List.of(),
-        Agenda.notSet());
-  }
 
   /** Returns the rules for this kind of business, or the general rules if no kind is given. */
   public Constitution on(Optional<String> kind) {

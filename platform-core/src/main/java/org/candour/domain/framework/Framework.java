@@ -163,50 +163,6 @@ public record Framework(
         RetentionRules.notSet());
   }
 
-  /** Creates a framework with no appointment questions and no duties outside reviews. */
-  public Framework(
-      PartnershipId partnership,
-      String name,
-      int version,
-      LocalDate inForceFrom,
-      String changes,
-      CountingConvention counting,
-      Optional<String> assumedCounting,
-      String bankHolidays,
-      Map<String, String> words,
-      Map<String, Agency> agencies,
-      Map<String, Post> posts,
-      Map<String, Constitution> bodies,
-      Map<String, Field> facts,
-      Map<String, ReviewType> reviews,
-      Map<String, EscalationPath> ladders,
-      Map<String, Rule> rules) {
-    this(
-        partnership,
-        name,
-        version,
-        inForceFrom,
-        changes,
-        counting,
-        assumedCounting,
-        bankHolidays,
-        words,
-        agencies,
-        posts,
-        bodies,
-        facts,
-        reviews,
-        ladders,
-        rules,
-        Map.of(),
-        Map.of(),
-        Map.of(),
-        Map.of(),
-        Map.of(),
-        List.of(),
-        Optional.empty(),
-        CaseAccessRules.notSet());
-  }
 
   /** Returns a copy with another version number and effective date. */
   public Framework as(int number, LocalDate from) {

@@ -32,10 +32,6 @@ public sealed interface DeadlineAnchor {
    */
   record NextMeeting(String body, DeadlineAnchor after, String name, boolean anyOfIts)
       implements DeadlineAnchor {
-    /** Creates an anchor on a meeting with this case on its agenda. */
-    public NextMeeting(String body, DeadlineAnchor after, String name) {
-      this(body, after, name, false);
-    }
   }
 
   /** The earliest of several events. */

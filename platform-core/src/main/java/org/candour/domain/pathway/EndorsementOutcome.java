@@ -24,11 +24,6 @@ public record EndorsementOutcome(
     rulesOut = Set.copyOf(rulesOut);
   }
 
-  /** Creates an outcome that passes or returns the decision without replacing it. */
-  public EndorsementOutcome(
-      String id, String label, Effect effect, OutcomeEffect sequel, Set<String> rulesOut) {
-    this(id, label, effect, sequel, rulesOut, Optional.empty(), false);
-  }
 
   /** The outcome's effect on the decision. */
   public enum Effect {

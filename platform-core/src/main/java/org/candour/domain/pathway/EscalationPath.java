@@ -23,10 +23,6 @@ public record EscalationPath(
     blocks = List.copyOf(blocks);
   }
 
-  /** Creates a path that blocks nothing. */
-  public EscalationPath(String id, String name, Rule rule, List<EscalationLevel> rungs) {
-    this(id, name, rule, rungs, List.of());
-  }
 
   /** Returns the owner of the first applicable level, or empty while that is unknown. */
   public Optional<Owner> settles(Facts facts) {
@@ -85,10 +81,6 @@ public record EscalationPath(
       routes = List.copyOf(routes);
     }
 
-    /** Creates a level with one owner and no time limit. */
-    public EscalationLevel(Optional<Criterion> onlyWhen, Owner owner) {
-      this(List.of(new Route(onlyWhen, owner)), Optional.empty(), Optional.empty());
-    }
 
     /** Returns whether any route applies to these facts. */
     Answer appliesTo(Facts facts) {

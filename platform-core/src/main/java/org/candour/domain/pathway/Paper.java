@@ -35,16 +35,6 @@ public record Paper(
     seenBy = List.copyOf(seenBy);
   }
 
-  /** Creates a paper that is never marked as a draft. */
-  public Paper(
-      String id,
-      String name,
-      Rule rule,
-      String review,
-      List<String> drawnFrom,
-      List<Access> seenBy) {
-    this(id, name, rule, review, drawnFrom, seenBy, Optional.empty(), Optional.empty());
-  }
 
   /**
    * Merges the entries of several responses into one sequence, as in a combined chronology.

@@ -78,30 +78,6 @@ public record ReviewType(
         Optional.empty());
   }
 
-  /** Creates a review type with no prohibitions, blind steps or end date. */
-  public ReviewType(
-      String id,
-      String name,
-      String concept,
-      Rule rule,
-      Optional<Criterion> onlyWhen,
-      List<WeightedCriterion> tests,
-      Referral referral,
-      List<Step> steps) {
-    this(
-        id,
-        name,
-        concept,
-        rule,
-        onlyWhen,
-        tests,
-        referral,
-        steps,
-        List.of(),
-        Optional.empty(),
-        Map.of(),
-        Optional.empty());
-  }
 
   /** The id of the case's own pathway, which is not a review. */
   public static final String OF_CASE = "";

@@ -201,19 +201,6 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
           Optional.empty());
     }
 
-    /** Creates a duty that the referral does not complete and that involves no further agencies. */
-    public Obligation(
-        String id,
-        String name,
-        Rule rule,
-        StepGuard guard,
-        List<TimeLimit> limits,
-        Owner owner,
-        List<PathwayQuestion> asks,
-        List<Option> answers,
-        List<Owner> tells) {
-      this(id, name, rule, guard, limits, owner, asks, answers, tells, false, Set.of());
-    }
   }
 
   /**
@@ -323,32 +310,6 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       outcomes = List.copyOf(outcomes);
     }
 
-    /** Creates an endorsement that may return the decision any number of times. */
-    public Endorsement(
-        String id,
-        String name,
-        Rule rule,
-        StepGuard guard,
-        List<TimeLimit> limits,
-        Owner owner,
-        List<PathwayQuestion> asks,
-        String of,
-        List<EndorsementOutcome> outcomes,
-        NoResponseRule silence) {
-      this(
-          id,
-          name,
-          rule,
-          guard,
-          limits,
-          owner,
-          asks,
-          of,
-          outcomes,
-          silence,
-          Optional.empty(),
-          StepLabels.NONE);
-    }
 
     /** Returns the outcome implied by no response, or empty if the review waits. */
     public Optional<EndorsementOutcome> silent() {

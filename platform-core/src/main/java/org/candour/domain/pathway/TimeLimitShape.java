@@ -165,10 +165,6 @@ public sealed interface TimeLimitShape {
    * @param eachYear whether it also applies to anniversaries of the event
    */
   record NotNear(Limit gap, DeadlineAnchor anchor, boolean eachYear) implements TimeLimitShape {
-    /** Creates a blackout around the event only. */
-    public NotNear(Limit gap, DeadlineAnchor anchor) {
-      this(gap, anchor, false);
-    }
 
     @Override
     public List<DeadlineAnchor> anchors() {

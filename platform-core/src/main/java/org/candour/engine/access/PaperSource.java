@@ -42,10 +42,6 @@ public record PaperSource(
    * @param entries the rows of a chronology, for which the text gives only the count
    */
   public record Line(String label, String words, Optional<MergedTable> entries) {
-    /** Creates a line whose text is the complete answer. */
-    public Line(String label, String words) {
-      this(label, words, Optional.empty());
-    }
   }
 
   static Optional<String> reviewOf(JournalEvent event) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.application.store.AppointmentRowFixture;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -71,7 +72,7 @@ class CaseAccessEnforcementTest {
 
     void appoint(String person, String agency, String kind, String holding) {
       AppointmentRow row =
-          new AppointmentRow(
+          AppointmentRowFixture.of(
               TestStore.id(),
               new PersonId(person),
               agency,

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.application.store.AppointmentRowFixture;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -193,7 +194,7 @@ class RefusalLogQueryTest {
     private static void appoint(TestStore db, String person, String kind, String holding) {
       PersonId id = new PersonId(person);
       AppointmentRow row =
-          new AppointmentRow(
+          AppointmentRowFixture.of(
               TestStore.id(),
               id,
               "council",

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.application.store.AppointmentRowFixture;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -196,7 +197,7 @@ class SessionServiceTest {
             tx.appointments()
                 .appoint(
                     partnership,
-                    new AppointmentRow(
+                    AppointmentRowFixture.of(
                         TestStore.id(),
                         person,
                         "police",

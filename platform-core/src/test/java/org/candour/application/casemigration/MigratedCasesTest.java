@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.application.store.AppointmentRowFixture;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -96,7 +97,7 @@ class MigratedCasesTest {
   private static TenantUser businessUnitUser(TestStore db) {
     PersonId ann = new PersonId("ann");
     AppointmentRow post =
-        new AppointmentRow(
+        AppointmentRowFixture.of(
             TestStore.id(),
             ann,
             "council",

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.application.store.AppointmentRowFixture;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -48,7 +49,7 @@ class HowCasesEndTest {
 
   private static TenantUser holder(TestStore db, PersonId person) {
     AppointmentRow post =
-        new AppointmentRow(
+        AppointmentRowFixture.of(
             TestStore.id(),
             person,
             "council",

@@ -3,6 +3,8 @@ package org.candour.application.meetings;
 import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.candour.domain.pathway.ObligationFixture;
+import org.candour.domain.pathway.ReviewTypeFixture;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -64,7 +66,7 @@ class CalendarOfABodyTest {
             Optional.empty());
     List<Step> steps = new ArrayList<>(rapid.steps());
     steps.add(
-        new Step.Obligation(
+        ObligationFixture.of(
             PAPER,
             "Paper for the Board",
             rapid.rule(),
@@ -77,7 +79,7 @@ class CalendarOfABodyTest {
     return Northshire.version(
         1,
         Northshire.FIRST.inForceFrom(),
-        new ReviewType(
+        ReviewTypeFixture.of(
             rapid.id(),
             rapid.name(),
             rapid.concept(),

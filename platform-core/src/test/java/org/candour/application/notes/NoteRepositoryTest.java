@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.application.store.AppointmentRowFixture;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -197,7 +198,7 @@ class NoteRepositoryTest {
             tx.appointments()
                 .change(
                     db.here(),
-                    new AppointmentRow(
+                    AppointmentRowFixture.of(
                         held.id(),
                         held.person(),
                         held.agency(),

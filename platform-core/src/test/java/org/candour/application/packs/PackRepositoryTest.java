@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.domain.pathway.PaperFixture;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -67,7 +68,7 @@ class PackRepositoryTest {
           CaseAccessRules.notSet(),
           Map.of(
               "form",
-              new Paper(
+              PaperFixture.of(
                   "form",
                   "Referral form",
                   Northshire.FIRST.reviews().get("rapid").rule(),

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.application.store.AppointmentRowFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -556,7 +557,7 @@ class PeopleJournalTest {
   @Test
   void and_appointments_that_predate_the_journal_are_backfilled_once(TestStore db) {
     AppointmentRow post =
-        new AppointmentRow(
+        AppointmentRowFixture.of(
             TestStore.id(),
             ANN,
             "council",

@@ -2,6 +2,7 @@ package org.candour.application.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.candour.application.store.CaseRowFixture;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ class BatchedCasesTest {
 
   private static CaseRow row(int number) {
     Instant now = Instant.EPOCH;
-    return new CaseRow(
+    return CaseRowFixture.of(
         "id-" + number,
         "" + number,
         now,

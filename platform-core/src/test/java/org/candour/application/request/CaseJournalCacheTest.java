@@ -2,6 +2,7 @@ package org.candour.application.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.candour.application.store.AppointmentRowFixture;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ class CaseJournalCacheTest {
 
   private static TenantUser manager(TestStore db) {
     AppointmentRow row =
-        new AppointmentRow(
+        AppointmentRowFixture.of(
             TestStore.id(),
             MANAGER,
             "council",

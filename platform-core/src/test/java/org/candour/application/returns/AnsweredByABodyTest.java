@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.application.store.AppointmentRowFixture;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,7 @@ class AnsweredByABodyTest {
           tx.appointments()
               .appoint(
                   db.here(),
-                  new AppointmentRow(
+                  AppointmentRowFixture.of(
                       TestStore.id(),
                       new PersonId(person),
                       agency,

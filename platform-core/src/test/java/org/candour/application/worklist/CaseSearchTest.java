@@ -2,6 +2,7 @@ package org.candour.application.worklist;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.candour.application.store.AppointmentRowFixture;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +108,7 @@ class CaseSearchTest {
           tx.appointments()
               .appoint(
                   db.here(),
-                  new AppointmentRow(
+                  AppointmentRowFixture.of(
                       TestStore.id(),
                       officer,
                       "police",

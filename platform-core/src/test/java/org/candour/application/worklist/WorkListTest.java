@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.application.store.AppointmentRowFixture;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -53,7 +54,7 @@ class WorkListTest {
   /** The business manager, who works for the council. */
   private static TenantUser manager(TestStore db) {
     AppointmentRow post =
-        new AppointmentRow(
+        AppointmentRowFixture.of(
             TestStore.id(),
             MANAGER,
             "council",

@@ -115,7 +115,7 @@ class ChairTest {
   @Nested
   @DisplayName("Milton Keynes: one of the three delegated partners (MK-B-01)")
   class One_of_a_set {
-    private final ChairRule rule = new ChairOneOf(List.of("director", "head", "commander"));
+    private final ChairRule rule = ChairOneOfFixture.of(List.of("director", "head", "commander"));
 
     @Test
     void refuses_anybody_else() {
@@ -152,7 +152,7 @@ class ChairTest {
   @DisplayName("Kent: yearly among the partners, beginning with the council (KE-B-01, 02)")
   class Rotating {
     private final ChairRule rule =
-        new ChairRotates(
+        ChairRotatesFixture.of(
             List.of("council", "police", "health"), Period.ofYears(1), LocalDate.of(2020, 3, 1));
 
     @ParameterizedTest(name = "on {0} it is {1}")
@@ -183,7 +183,7 @@ class ChairTest {
     void a_turn_lasts_at_least_a_day() {
       List<String> agencies = List.of("council");
       assertThrows(
-          IllegalArgumentException.class, () -> new ChairRotates(agencies, Period.ZERO, DAY));
+          IllegalArgumentException.class, () -> ChairRotatesFixture.of(agencies, Period.ZERO, DAY));
     }
   }
 

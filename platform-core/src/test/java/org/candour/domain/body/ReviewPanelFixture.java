@@ -53,7 +53,7 @@ public final class ReviewPanelFixture {
   }
 
   Body body() {
-    return new Body(
+    return BodyFixture.of(
         "panel",
         "Case Review Panel",
         List.of("Local Case Review Panel"),
@@ -100,7 +100,7 @@ public final class ReviewPanelFixture {
 
   private static SeatBuilder seat(String id, String name, String agency, List<String> posts) {
     return new SeatBuilder(
-        new Seat(
+        SeatFixture.of(
             id,
             name,
             Optional.of(agency),
@@ -123,7 +123,7 @@ public final class ReviewPanelFixture {
     }
 
     private Seat copy(Optional<Criterion> when, boolean deputy) {
-      return new Seat(
+      return SeatFixture.of(
           seat.id(),
           seat.name(),
           seat.agency(),

@@ -1,5 +1,6 @@
 package org.candour.domain.quorum;
 
+import org.candour.domain.body.SeatFixture;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -68,7 +69,7 @@ public record VotingScenario(List<Seat> seats, List<Attendee> present, List<Vote
         .seat()
         .map(
             id ->
-                new Seat(
+                SeatFixture.of(
                     id,
                     attendee.terms().name(),
                     attendee.terms().agency(),

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.engine.access.LineFixture;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -195,7 +196,7 @@ class CasePageFactoryTest {
             Optional.empty(),
             new OnDate(LocalDate.of(2026, 1, 14)),
             Optional.of("Nothing <held>"),
-            List.of(new PaperSource.Line("What is held?", "Two <notes>.")));
+            List.of(LineFixture.of("What is held?", "Two <notes>.")));
     String page = paper(scenes.view(), List.of(given), null);
     assertTrue(page.contains("Information &lt;returned&gt;</h2>"), page);
     assertTrue(page.contains("14 January 2026"), page);

@@ -2,6 +2,7 @@ package org.candour.web.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.candour.application.returns.ReturnViewFixture;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,7 +33,7 @@ class LimitedCasePageTest {
         .findFirst()
         .map(
             step ->
-                new ReturnView(
+                ReturnViewFixture.of(
                     view,
                     new ReturnLocator(view.reference(), "review-1", step.step().id(), agency),
                     "The " + agency,

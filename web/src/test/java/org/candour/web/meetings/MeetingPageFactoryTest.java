@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.application.meetings.MeetingViewFixture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -120,7 +121,7 @@ class MeetingPageFactoryTest {
     MeetingView.CaseLabel label = meetingView.cases().get("case");
     Challenge challenge =
         new Challenge(3, new AtInstant(CasePageFixture.NOW), "Why was <housing> not asked?");
-    return new MeetingView(
+    return MeetingViewFixture.of(
         meetingView.caller(),
         meetingView.framework(),
         meetingView.standing(),

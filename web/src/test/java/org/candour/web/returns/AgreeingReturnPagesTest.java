@@ -3,6 +3,7 @@ package org.candour.web.returns;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.application.returns.ReturnViewFixture;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
@@ -38,7 +39,7 @@ class AgreeingReturnPagesTest {
             .orElseThrow();
     StepStatus step = step(view).orElseThrow();
     ReturnView returnView =
-        new ReturnView(
+        ReturnViewFixture.of(
             view,
             new ReturnLocator(view.reference(), "review-1", step.step().id(), "police"),
             "The police",

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.application.returns.ReturnViewFixture;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,7 @@ class ChronologyPagesTest {
             .filter(caseView -> step(caseView).isPresent())
             .findFirst()
             .orElseThrow();
-    return new ReturnView(
+    return ReturnViewFixture.of(
         view,
         new ReturnLocator(
             view.reference(), "review-1", step(view).orElseThrow().step().id(), "police"),

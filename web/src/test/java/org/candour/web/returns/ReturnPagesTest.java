@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.application.returns.ReturnViewFixture;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
@@ -46,7 +47,7 @@ class ReturnPagesTest {
 
   private static ReturnView of(CaseView view, Saved... saved) {
     StepStatus step = step(view).orElseThrow();
-    return new ReturnView(
+    return ReturnViewFixture.of(
         view,
         new ReturnLocator(view.reference(), "review-1", step.step().id(), "police"),
         "The police",

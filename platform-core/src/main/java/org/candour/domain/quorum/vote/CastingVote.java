@@ -27,10 +27,6 @@ public record CastingVote(
     notOn = Map.copyOf(notOn);
   }
 
-  /** Creates a rule with a casting vote in all cases. */
-  public CastingVote(Electorate electorate, How how, Map<String, String> notOn) {
-    this(electorate, how, notOn, Optional.empty());
-  }
 
   /** How the chair breaks a tie. "Casting vote" in a source document can mean either. */
   public enum How {

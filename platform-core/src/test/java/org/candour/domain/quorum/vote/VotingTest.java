@@ -9,6 +9,7 @@ import static org.candour.domain.quorum.vote.Ballot.NO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.domain.body.SeatFixture;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -198,7 +199,7 @@ class VotingTest {
     @Test
     void naming_its_seat_in_words_and_never_by_its_id() {
       Seat seat =
-          new Seat(
+          SeatFixture.of(
               "council-children",
               "Council (children)",
               Optional.empty(),

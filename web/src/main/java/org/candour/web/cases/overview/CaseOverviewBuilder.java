@@ -35,12 +35,12 @@ import org.candour.web.returns.ReturnsPageBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the case overview. */
-record CaseOverviewBuilder(CaseView view, CaseHeader head) {
+public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
   private static final int MAX_TASKS = 4;
   private static final int MAX_TASKS_BELOW_RETURNS = 3;
   private static final int LATEST_ENTRIES = 6;
 
-  CaseOverviewBuilder(CaseView view) {
+  public CaseOverviewBuilder(CaseView view) {
     this(view, CaseHeader.of(view, ""));
   }
 
@@ -49,7 +49,7 @@ record CaseOverviewBuilder(CaseView view, CaseHeader head) {
    *
    * @param chosen the id of the review to show; if it names none, the most urgent is shown
    */
-  CasePage page(boolean intact, @Nullable String chosen, ReturnsPageBuilder returns) {
+  public CasePage page(boolean intact, @Nullable String chosen, ReturnsPageBuilder returns) {
     ReviewStatus review = reviewToShow(chosen);
     ReviewProgress progress = ReviewProgress.of(review, now());
     List<OverviewTask> tasks = new ArrayList<>(tasks(review, progress));

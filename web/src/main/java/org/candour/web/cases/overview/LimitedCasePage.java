@@ -71,7 +71,7 @@ public record LimitedCasePage(
   /** A decision that they have been notified of. */
   public record Outcome(String label, String decided) {}
 
-  static LimitedCasePage of(
+  public static LimitedCasePage of(
       CaseView view, List<ReturnView> returns, Optional<BusinessUnitContact> contact) {
     CaseHeader head = CaseHeader.of(view, "");
     List<AgencyRequestCard> requests = returns.stream().map(AgencyRequestCard::of).toList();
