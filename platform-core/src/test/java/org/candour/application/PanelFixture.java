@@ -1,6 +1,5 @@
 package org.candour.application;
 
-import org.candour.application.store.AppointmentRowFixture;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.AppointmentRow;
+import org.candour.application.store.AppointmentRowFixture;
 import org.candour.application.store.PersonRow;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.TestStore;

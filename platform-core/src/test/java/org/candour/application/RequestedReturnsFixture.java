@@ -1,6 +1,5 @@
 package org.candour.application;
 
-import org.candour.application.store.AppointmentRowFixture;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +12,7 @@ import org.candour.application.command.ProgressCommand;
 import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.ReferenceDataCache;
-import org.candour.application.store.AppointmentRow;
+import org.candour.application.store.AppointmentRowFixture;
 import org.candour.application.store.PersonRow;
 import org.candour.application.store.Store;
 import org.candour.domain.criteria.Value;

@@ -6,7 +6,6 @@ import static org.candour.engine.TestDates.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.candour.domain.pathway.NotNearFixture;
 import java.time.MonthDay;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +14,7 @@ import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.NotNearFixture;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.time.BlackoutDays;

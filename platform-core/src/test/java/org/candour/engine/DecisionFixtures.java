@@ -4,14 +4,14 @@ import static org.candour.engine.RuleFixtures.must;
 import static org.candour.engine.RuleFixtures.no;
 import static org.candour.engine.RuleFixtures.rule;
 
-import org.candour.domain.pathway.EndorsementFixture;
-import org.candour.domain.pathway.EndorsementOutcomeFixture;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.EndorsementFixture;
 import org.candour.domain.pathway.EndorsementOutcome;
+import org.candour.domain.pathway.EndorsementOutcomeFixture;
 import org.candour.domain.pathway.NoResponseRule;
 import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.Owner;

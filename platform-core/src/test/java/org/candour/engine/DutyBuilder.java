@@ -1,10 +1,10 @@
 package org.candour.engine;
 
-import org.candour.domain.pathway.ObligationFixture;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.ObligationFixture;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepLabels;

@@ -12,8 +12,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.candour.domain.pathway.EscalationLevelFixture;
-import org.candour.domain.pathway.EscalationPathFixture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +19,9 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.EscalationLevelFixture;
 import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.EscalationPathFixture;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;

@@ -9,7 +9,6 @@ import static org.candour.engine.PeopleFixtures.OFFICER;
 import static org.candour.engine.PeopleFixtures.SCRUTINEER;
 import static org.candour.engine.TestDates.day;
 
-import org.candour.domain.pathway.PaperFixture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +28,7 @@ import org.candour.domain.journal.RetentionEvent.HoldPlaced;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.PaperFixture;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;

@@ -6,14 +6,14 @@ import static org.candour.engine.TestDates.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.candour.domain.pathway.EndorsementFixture;
-import org.candour.domain.pathway.EndorsementOutcomeFixture;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.EndorsementFixture;
 import org.candour.domain.pathway.EndorsementOutcome;
+import org.candour.domain.pathway.EndorsementOutcomeFixture;
 import org.candour.domain.pathway.NoResponseRule;
 import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.Owner;

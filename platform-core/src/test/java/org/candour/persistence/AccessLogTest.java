@@ -2,13 +2,13 @@ package org.candour.persistence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.candour.application.store.AccessLogRowFixture;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.candour.application.store.AccessLogRow;
+import org.candour.application.store.AccessLogRowFixture;
 import org.candour.application.store.ReadKind;
 import org.candour.persistence.sql.Sql;
 import org.junit.jupiter.api.DisplayName;

@@ -1,6 +1,5 @@
 package org.candour.persistence;
 
-import org.candour.application.store.CaseRowFixture;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.audittrail.TreeHeadSigner;
 import org.candour.application.journal.RefusalEntry;
-import org.candour.application.store.CaseRow;
+import org.candour.application.store.CaseRowFixture;
 import org.candour.application.store.RefusalRow;
 import org.candour.application.store.StoredCalendar;
 import org.candour.application.store.StoredEntry;

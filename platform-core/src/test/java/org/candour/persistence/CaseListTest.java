@@ -2,7 +2,6 @@ package org.candour.persistence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.candour.application.store.CaseRowFixture;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.Set;
 import org.candour.application.store.CaseAccessProjection;
 import org.candour.application.store.CaseFilter;
 import org.candour.application.store.CaseRow;
+import org.candour.application.store.CaseRowFixture;
 import org.candour.application.store.PageOfCases;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;

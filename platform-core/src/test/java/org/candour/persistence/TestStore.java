@@ -1,7 +1,5 @@
 package org.candour.persistence;
 
-import org.candour.application.store.CaseRowFixture;
-import org.candour.application.store.AccessLogRowFixture;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,8 +12,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.candour.application.store.AccessLogRow;
+import org.candour.application.store.AccessLogRowFixture;
 import org.candour.application.store.AccessScope;
 import org.candour.application.store.CaseRow;
+import org.candour.application.store.CaseRowFixture;
 import org.candour.application.store.DueRow;
 import org.candour.application.store.PersonRow;
 import org.candour.application.store.ReadKind;
@@ -155,7 +155,8 @@ public record TestStore(
 
   /** Returns an access log row: Sam viewed a case as a clerk. */
   public static AccessLogRow read(String id, String subject) {
-    return AccessLogRowFixture.of(id, SAM, NOW, ReadKind.CASE, Optional.of(subject), "Clerk", false);
+    return AccessLogRowFixture.of(
+        id, SAM, NOW, ReadKind.CASE, Optional.of(subject), "Clerk", false);
   }
 
   /** Inserts a refusal in the legacy, unchained form: Sam tried to record a decision. */

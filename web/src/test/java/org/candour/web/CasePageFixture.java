@@ -1,6 +1,5 @@
 package org.candour.web;
 
-import org.candour.application.meetings.MeetingViewFixture;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.MeetingViewFixture;
 import org.candour.application.request.Caller;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.calendar.BankHolidays;

@@ -52,7 +52,6 @@ public record MeetingView(
     expected = List.copyOf(expected);
   }
 
-
   /** Returns the viewer's own response, or empty if they are not invited. */
   public Optional<Invitee> ownResponse() {
     return expected.stream()

@@ -47,7 +47,6 @@ public record ReturnView(
     saved = List.copyOf(saved);
   }
 
-
   /** A possible approver. */
   public record Colleague(PersonId person, String name) {}
 

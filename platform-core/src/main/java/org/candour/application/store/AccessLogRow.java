@@ -20,5 +20,4 @@ public record AccessLogRow(
     Optional<String> subject,
     String part,
     String capacity,
-    boolean refused) {
-}
+    boolean refused) {}

@@ -25,5 +25,4 @@ public record AppointmentRow(
     LocalDate from,
     Optional<LocalDate> until,
     Optional<Instant> left,
-    boolean withdrawn) {
-}
+    boolean withdrawn) {}

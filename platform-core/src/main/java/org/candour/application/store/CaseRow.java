@@ -24,6 +24,4 @@ public record CaseRow(
     Instant updatedAt,
     ByteString tag,
     String calendar,
-    CaseSubject about) {
-
-}
+    CaseSubject about) {}

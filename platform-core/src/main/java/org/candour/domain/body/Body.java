@@ -24,7 +24,6 @@ public record Body(
     seats = List.copyOf(seats);
   }
 
-
   /** Returns the seat's own rule, falling back to the body's. */
   public Optional<Rule> ruleOf(Seat seat) {
     return seat.rule().or(() -> rule);

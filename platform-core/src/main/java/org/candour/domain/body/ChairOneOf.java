@@ -15,7 +15,6 @@ public record ChairOneOf(List<String> posts, Optional<ChairTerm> term) implement
     posts = List.copyOf(posts);
   }
 
-
   @Override
   public Chair chair(Facts facts, LocalDate day, Register register) {
     return new Chair(

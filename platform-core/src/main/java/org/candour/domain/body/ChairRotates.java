@@ -34,7 +34,6 @@ public record ChairRotates(
     }
   }
 
-
   @Override
   public Chair chair(Facts facts, LocalDate day, Register register) {
     return chair(facts, day, register, Set.of());

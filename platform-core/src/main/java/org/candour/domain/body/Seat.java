@@ -44,7 +44,6 @@ public record Seat(
     }
   }
 
-
   /** Evaluates the seat's condition for a case. Empty if the seat is unconditional. */
   public Optional<Finding> condition(Facts facts) {
     return onlyWhen.map(criterion -> criterion.evaluate(facts));

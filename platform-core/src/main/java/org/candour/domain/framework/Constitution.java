@@ -36,7 +36,6 @@ public record Constitution(
     meetings = List.copyOf(meetings);
   }
 
-
   /** Returns the rules for this kind of business, or the general rules if no kind is given. */
   public Constitution on(Optional<String> kind) {
     return kind.map(business::get).map(this::overriddenBy).orElse(this);

@@ -163,7 +163,6 @@ public record Framework(
         RetentionRules.notSet());
   }
 
-
   /** Returns a copy with another version number and effective date. */
   public Framework as(int number, LocalDate from) {
     return copy(number, from, agencies);

@@ -31,8 +31,7 @@ public sealed interface DeadlineAnchor {
    *     on its agenda
    */
   record NextMeeting(String body, DeadlineAnchor after, String name, boolean anyOfIts)
-      implements DeadlineAnchor {
-  }
+      implements DeadlineAnchor {}
 
   /** The earliest of several events. */
   record FirstOf(List<DeadlineAnchor> events, String name) implements DeadlineAnchor {

@@ -24,7 +24,6 @@ public record EndorsementOutcome(
     rulesOut = Set.copyOf(rulesOut);
   }
 
-
   /** The outcome's effect on the decision. */
   public enum Effect {
     /** The decision is upheld and the review continues. */

@@ -23,7 +23,6 @@ public record EscalationPath(
     blocks = List.copyOf(blocks);
   }
 
-
   /** Returns the owner of the first applicable level, or empty while that is unknown. */
   public Optional<Owner> settles(Facts facts) {
     return from(1, facts).flatMap(ReachedLevel::owner);
@@ -80,7 +79,6 @@ public record EscalationPath(
     public EscalationLevel {
       routes = List.copyOf(routes);
     }
-
 
     /** Returns whether any route applies to these facts. */
     Answer appliesTo(Facts facts) {

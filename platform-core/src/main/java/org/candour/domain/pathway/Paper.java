@@ -35,7 +35,6 @@ public record Paper(
     seenBy = List.copyOf(seenBy);
   }
 
-
   /**
    * Merges the entries of several responses into one sequence, as in a combined chronology.
    *

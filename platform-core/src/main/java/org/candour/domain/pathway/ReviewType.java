@@ -78,7 +78,6 @@ public record ReviewType(
         Optional.empty());
   }
 
-
   /** The id of the case's own pathway, which is not a review. */
   public static final String OF_CASE = "";
 

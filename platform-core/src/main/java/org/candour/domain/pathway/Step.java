@@ -200,7 +200,6 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
           Optional.empty(),
           Optional.empty());
     }
-
   }
 
   /**
@@ -309,7 +308,6 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       asks = List.copyOf(asks);
       outcomes = List.copyOf(outcomes);
     }
-
 
     /** Returns the outcome implied by no response, or empty if the review waits. */
     public Optional<EndorsementOutcome> silent() {

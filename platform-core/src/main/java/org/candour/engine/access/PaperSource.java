@@ -41,8 +41,7 @@ public record PaperSource(
    *
    * @param entries the rows of a chronology, for which the text gives only the count
    */
-  public record Line(String label, String words, Optional<MergedTable> entries) {
-  }
+  public record Line(String label, String words, Optional<MergedTable> entries) {}
 
   static Optional<String> reviewOf(JournalEvent event) {
     if (event instanceof StepDone done) {

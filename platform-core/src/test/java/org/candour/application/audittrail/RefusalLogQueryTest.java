@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.candour.application.store.AppointmentRowFixture;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +32,7 @@ import org.candour.application.journal.RefusalEntry;
 import org.candour.application.request.ListRows;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.AppointmentRow;
+import org.candour.application.store.AppointmentRowFixture;
 import org.candour.application.store.PersonRow;
 import org.candour.application.store.RefusalRow;
 import org.candour.application.store.Store;

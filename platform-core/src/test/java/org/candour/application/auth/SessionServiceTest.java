@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.candour.application.store.AppointmentRowFixture;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -18,7 +17,7 @@ import java.util.Optional;
 import org.candour.application.auth.SavedFormService.Purpose;
 import org.candour.application.auth.SessionState.Standing;
 import org.candour.application.crypto.Secret;
-import org.candour.application.store.AppointmentRow;
+import org.candour.application.store.AppointmentRowFixture;
 import org.candour.application.store.PersonRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.candour.application.store.AppointmentRowFixture;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -27,6 +26,7 @@ import org.candour.application.command.TenantUser;
 import org.candour.application.request.PolicyTextService;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.AppointmentRow;
+import org.candour.application.store.AppointmentRowFixture;
 import org.candour.application.store.PersonRow;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredCalendar;

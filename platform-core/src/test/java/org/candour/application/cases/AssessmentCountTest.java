@@ -26,7 +26,8 @@ class AssessmentCountTest {
               CommandOptions seen = CommandOptions.now().withVersionTag(asked.seen().tag());
               RequestedReturnsFixture.done(asked.does("ann", RequestedReturnsFixture.ASK, seen));
               assertTrue(
-                  overview.view(RequestedReturnsFixture.who(db, "ann"), asked.reference())
+                  overview
+                      .view(RequestedReturnsFixture.who(db, "ann"), asked.reference())
                       .orElseThrow()
                       .intact());
             });

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.candour.application.store.AppointmentRowFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +39,7 @@ import org.candour.application.request.Caller;
 import org.candour.application.request.PolicyTextService;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.AppointmentRow;
+import org.candour.application.store.AppointmentRowFixture;
 import org.candour.application.store.PersonRow;
 import org.candour.application.store.StoredCalendar;
 import org.candour.application.store.StoredEntry;

@@ -2,7 +2,6 @@ package org.candour.application.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.candour.application.store.CaseRowFixture;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.candour.application.store.CaseRow;
+import org.candour.application.store.CaseRowFixture;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,6 @@ package org.candour.application.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.candour.application.store.AppointmentRowFixture;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,7 @@ import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.ReviewCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.store.AppointmentRow;
+import org.candour.application.store.AppointmentRowFixture;
 import org.candour.application.store.PersonRow;
 import org.candour.application.store.StoredValue;
 import org.candour.domain.criteria.Value;

@@ -6,15 +6,17 @@ import org.candour.domain.tenancy.PersonId;
 
 /** Creates {@link AccessLogRow} values for tests, with defaults for the other components. */
 public final class AccessLogRowFixture {
-private AccessLogRowFixture() {}
+  private AccessLogRowFixture() {}
 
-/** Creates an entry for a read of the whole. */
-public static AccessLogRow of(
+  /** Creates an entry for a read of the whole. */
+  public static AccessLogRow of(
       String id,
       PersonId person,
       Instant at,
       ReadKind what,
       Optional<String> subject,
       String capacity,
-      boolean refused) { return new AccessLogRow(id, person, at, what, subject, "", capacity, refused); }
+      boolean refused) {
+    return new AccessLogRow(id, person, at, what, subject, "", capacity, refused);
+  }
 }

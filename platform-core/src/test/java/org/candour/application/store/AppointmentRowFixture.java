@@ -1,16 +1,15 @@
 package org.candour.application.store;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
 import org.candour.domain.tenancy.PersonId;
 
 /** Creates {@link AppointmentRow} values for tests, with defaults for the other components. */
 public final class AppointmentRowFixture {
-private AppointmentRowFixture() {}
+  private AppointmentRowFixture() {}
 
-/** Creates an appointment that is neither withdrawn nor ended with immediate effect. */
-public static AppointmentRow of(
+  /** Creates an appointment that is neither withdrawn nor ended with immediate effect. */
+  public static AppointmentRow of(
       String id,
       PersonId person,
       String agency,
@@ -18,5 +17,8 @@ public static AppointmentRow of(
       Optional<String> body,
       Optional<String> holding,
       LocalDate from,
-      Optional<LocalDate> until) { return new AppointmentRow(id, person, agency, kind, body, holding, from, until, Optional.empty(), false); }
+      Optional<LocalDate> until) {
+    return new AppointmentRow(
+        id, person, agency, kind, body, holding, from, until, Optional.empty(), false);
+  }
 }

@@ -7,10 +7,10 @@ import org.candour.proof.ByteString;
 
 /** Creates {@link CaseRow} values for tests, with defaults for the other components. */
 public final class CaseRowFixture {
-private CaseRowFixture() {}
+  private CaseRowFixture() {}
 
-/** Creates a row for a case whose subject is not named. */
-public static CaseRow of(
+  /** Creates a row for a case whose subject is not named. */
+  public static CaseRow of(
       String id,
       String reference,
       Instant openedAt,
@@ -19,7 +19,8 @@ public static CaseRow of(
       Optional<Instant> nextDueAt,
       Instant updatedAt,
       ByteString tag,
-      String calendar) { return new CaseRow(
+      String calendar) {
+    return new CaseRow(
         id,
         reference,
         openedAt,
@@ -29,5 +30,6 @@ public static CaseRow of(
         updatedAt,
         tag,
         calendar,
-        CaseSubject.unknown()); }
+        CaseSubject.unknown());
+  }
 }

@@ -2,7 +2,6 @@ package org.candour.application.worklist;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.candour.application.store.AppointmentRowFixture;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +14,7 @@ import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.ListRows;
-import org.candour.application.store.AppointmentRow;
+import org.candour.application.store.AppointmentRowFixture;
 import org.candour.application.store.PersonRow;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.candour.application.store.AppointmentRowFixture;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -28,6 +27,7 @@ import org.candour.application.meetings.MeetingView;
 import org.candour.application.request.ListRows;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.AppointmentRow;
+import org.candour.application.store.AppointmentRowFixture;
 import org.candour.application.store.DueRow;
 import org.candour.application.store.PersonRow;
 import org.candour.domain.body.AttendanceClass;

@@ -2,23 +2,21 @@ package org.candour.domain.body;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import org.candour.domain.criteria.Answer;
-import org.candour.domain.criteria.Facts;
 import org.candour.domain.rule.Citation;
-import org.candour.domain.rule.Rule;
 
 /** Creates {@link Body} values for tests, with defaults for the other components. */
 public final class BodyFixture {
-private BodyFixture() {}
+  private BodyFixture() {}
 
-/** Creates a body with no rule and no eligibility conditions. */
-public static Body of(
+  /** Creates a body with no rule and no eligibility conditions. */
+  public static Body of(
       String id,
       String name,
       List<String> aliases,
       List<Seat> seats,
       ChairRule chair,
-      Citation cites) { return new Body(id, name, aliases, seats, chair, cites, Optional.empty(), Eligibility.unrestricted()); }
+      Citation cites) {
+    return new Body(
+        id, name, aliases, seats, chair, cites, Optional.empty(), Eligibility.unrestricted());
+  }
 }

@@ -3,18 +3,14 @@ package org.candour.domain.body;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
-import org.candour.domain.criteria.Facts;
-import org.candour.domain.criteria.Finding;
-import org.candour.domain.rule.Rule;
 
 /** Creates {@link Seat} values for tests, with defaults for the other components. */
 public final class SeatFixture {
-private SeatFixture() {}
+  private SeatFixture() {}
 
-/** Creates a seat with no rule and no eligibility conditions. */
-public static Seat of(
+  /** Creates a seat with no rule and no eligibility conditions. */
+  public static Seat of(
       String id,
       String name,
       Optional<String> agency,
@@ -24,7 +20,8 @@ public static Seat of(
       Set<String> tags,
       boolean deputyAllowed,
       boolean counts,
-      boolean votes) { return new Seat(
+      boolean votes) {
+    return new Seat(
         id,
         name,
         agency,
@@ -37,5 +34,6 @@ public static Seat of(
         votes,
         false,
         Eligibility.unrestricted(),
-        Optional.empty()); }
+        Optional.empty());
+  }
 }

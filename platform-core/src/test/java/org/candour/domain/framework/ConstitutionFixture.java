@@ -1,28 +1,27 @@
 package org.candour.domain.framework;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.body.Agenda;
 import org.candour.domain.body.Body;
-import org.candour.domain.body.MeetingProgramme;
 import org.candour.domain.quorum.Quorum;
 import org.candour.domain.quorum.vote.Voting;
 import org.candour.domain.rule.Rule;
 
 /** Creates {@link Constitution} values for tests, with defaults for the other components. */
 public final class ConstitutionFixture {
-private ConstitutionFixture() {}
+  private ConstitutionFixture() {}
 
-/** Creates a constitution with no special business, meeting programme or agenda. */
-public static Constitution of(
+  /** Creates a constitution with no special business, meeting programme or agenda. */
+  public static Constitution of(
       Body body,
       Optional<Rule> chairRule,
       Quorum quorum,
       Optional<Rule> quorumRule,
       Voting voting,
-      Optional<Rule> votingRule) { return new Constitution(
+      Optional<Rule> votingRule) {
+    return new Constitution(
         body,
         chairRule,
         quorum,
@@ -31,5 +30,6 @@ public static Constitution of(
         votingRule,
         Map.of(),
         List.of(),
-        Agenda.notSet()); }
+        Agenda.notSet());
+  }
 }

@@ -6,9 +6,11 @@ import org.candour.domain.pathway.EndorsementOutcome.Effect;
 
 /** Creates {@link EndorsementOutcome} values for tests, with defaults for the other components. */
 public final class EndorsementOutcomeFixture {
-private EndorsementOutcomeFixture() {}
+  private EndorsementOutcomeFixture() {}
 
-/** Creates an outcome that passes or returns the decision without replacing it. */
-public static EndorsementOutcome of(
-      String id, String label, Effect effect, OutcomeEffect sequel, Set<String> rulesOut) { return new EndorsementOutcome(id, label, effect, sequel, rulesOut, Optional.empty(), false); }
+  /** Creates an outcome that passes or returns the decision without replacing it. */
+  public static EndorsementOutcome of(
+      String id, String label, Effect effect, OutcomeEffect sequel, Set<String> rulesOut) {
+    return new EndorsementOutcome(id, label, effect, sequel, rulesOut, Optional.empty(), false);
+  }
 }

@@ -1,23 +1,15 @@
 package org.candour.domain.pathway;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.candour.domain.criteria.Answer;
-import org.candour.domain.criteria.Criterion;
-import org.candour.domain.criteria.Facts;
-import org.candour.domain.rule.Rule;
-import org.candour.domain.time.Limit;
-import org.candour.domain.pathway.EscalationPath.ReachedLevel;
 import org.candour.domain.pathway.EscalationPath.EscalationLevel;
-import org.candour.domain.pathway.EscalationPath.Block;
-import org.candour.domain.pathway.EscalationPath.Route;
+import org.candour.domain.rule.Rule;
 
 /** Creates {@link EscalationPath} values for tests, with defaults for the other components. */
 public final class EscalationPathFixture {
-private EscalationPathFixture() {}
+  private EscalationPathFixture() {}
 
-/** Creates a path that blocks nothing. */
-public static EscalationPath of(String id, String name, Rule rule, List<EscalationLevel> rungs) { return new EscalationPath(id, name, rule, rungs, List.of()); }
+  /** Creates a path that blocks nothing. */
+  public static EscalationPath of(String id, String name, Rule rule, List<EscalationLevel> rungs) {
+    return new EscalationPath(id, name, rule, rungs, List.of());
+  }
 }

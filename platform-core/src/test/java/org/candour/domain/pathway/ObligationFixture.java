@@ -1,33 +1,28 @@
 package org.candour.domain.pathway;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.candour.domain.criteria.Answer;
-import org.candour.domain.criteria.Criterion;
-import org.candour.domain.criteria.Facts;
-import org.candour.domain.criteria.Finding;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
-import org.candour.domain.rule.Rule;
 import org.candour.domain.pathway.Step.Obligation;
-import org.candour.domain.pathway.Step.Decision;
-import org.candour.domain.pathway.Step.Endorsement;
+import org.candour.domain.rule.Rule;
 
 /** Creates {@link Obligation} values for tests, with defaults for the other components. */
 public final class ObligationFixture {
-private ObligationFixture() {}
+  private ObligationFixture() {}
 
-/** Creates a duty that the referral does not complete and that involves no further agencies. */
-public static Obligation of(
-        String id,
-        String name,
-        Rule rule,
-        StepGuard guard,
-        List<TimeLimit> limits,
-        Owner owner,
-        List<PathwayQuestion> asks,
-        List<Option> answers,
-        List<Owner> tells) { return new Obligation(id, name, rule, guard, limits, owner, asks, answers, tells, false, Set.of()); }
+  /** Creates a duty that the referral does not complete and that involves no further agencies. */
+  public static Obligation of(
+      String id,
+      String name,
+      Rule rule,
+      StepGuard guard,
+      List<TimeLimit> limits,
+      Owner owner,
+      List<PathwayQuestion> asks,
+      List<Option> answers,
+      List<Owner> tells) {
+    return new Obligation(
+        id, name, rule, guard, limits, owner, asks, answers, tells, false, Set.of());
+  }
 }

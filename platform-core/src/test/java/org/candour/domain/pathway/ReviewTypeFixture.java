@@ -1,23 +1,18 @@
 package org.candour.domain.pathway;
 
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.candour.domain.criteria.Criterion;
-import org.candour.domain.form.Field;
-import org.candour.domain.form.PathwayQuestion;
-import org.candour.domain.rule.Rule;
 import org.candour.domain.pathway.ReviewType.Referral;
+import org.candour.domain.rule.Rule;
 
 /** Creates {@link ReviewType} values for tests, with defaults for the other components. */
 public final class ReviewTypeFixture {
-private ReviewTypeFixture() {}
+  private ReviewTypeFixture() {}
 
-/** Creates a review type with no prohibitions, blind steps or end date. */
-public static ReviewType of(
+  /** Creates a review type with no prohibitions, blind steps or end date. */
+  public static ReviewType of(
       String id,
       String name,
       String concept,
@@ -25,7 +20,8 @@ public static ReviewType of(
       Optional<Criterion> onlyWhen,
       List<WeightedCriterion> tests,
       Referral referral,
-      List<Step> steps) { return new ReviewType(
+      List<Step> steps) {
+    return new ReviewType(
         id,
         name,
         concept,
@@ -37,5 +33,6 @@ public static ReviewType of(
         List.of(),
         Optional.empty(),
         Map.of(),
-        Optional.empty()); }
+        Optional.empty());
+  }
 }

@@ -1,11 +1,11 @@
 package org.candour.domain.quorum;
 
-import org.candour.domain.body.SeatFixture;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.Seat;
+import org.candour.domain.body.SeatFixture;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Poll;
 import org.candour.domain.quorum.vote.Vote;

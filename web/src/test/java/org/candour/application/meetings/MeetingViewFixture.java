@@ -3,23 +3,21 @@ package org.candour.application.meetings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.meetings.MeetingView.Candidate;
+import org.candour.application.meetings.MeetingView.CaseLabel;
 import org.candour.application.request.Caller;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.Seat;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.meetings.Invitees.Invitee;
 import org.candour.engine.meetings.MeetingStatus;
-import org.candour.application.meetings.MeetingView.Candidate;
-import org.candour.application.meetings.MeetingView.CaseLabel;
 
 /** Creates {@link MeetingView} values for tests, with defaults for the other components. */
 public final class MeetingViewFixture {
-private MeetingViewFixture() {}
+  private MeetingViewFixture() {}
 
-/** Creates a view with no file access and no invitees. */
-public static MeetingView of(
+  /** Creates a view with no file access and no invitees. */
+  public static MeetingView of(
       Caller caller,
       Framework framework,
       MeetingStatus standing,
@@ -32,7 +30,9 @@ public static MeetingView of(
       List<AgendaItem> agenda,
       Optional<String> closed,
       boolean mayChange,
-      Map<String, List<String>> unsure) { return new MeetingView(
+      Map<String, List<String>> unsure) {
+    return new MeetingView(
         caller, framework, standing, seats, maySit, cases, names, history, tag, agenda, closed,
-        mayChange, unsure, false, List.of(), "", true); }
+        mayChange, unsure, false, List.of(), "", true);
+  }
 }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.candour.engine.access.LineFixture;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -20,6 +19,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.access.LineFixture;
 import org.candour.engine.access.MergedTable;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;

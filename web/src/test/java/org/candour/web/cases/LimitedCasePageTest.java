@@ -2,7 +2,6 @@ package org.candour.web.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.candour.application.returns.ReturnViewFixture;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,6 +9,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.home.BusinessUnitContact;
 import org.candour.application.returns.ReturnLocator;
 import org.candour.application.returns.ReturnView;
+import org.candour.application.returns.ReturnViewFixture;
 import org.candour.domain.pathway.Owner;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.candour.application.meetings.MeetingViewFixture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.meetings.Challenge;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.MeetingViewFixture;
 import org.candour.application.packs.PackStatus;
 import org.candour.application.request.ListRows;
 import org.candour.domain.pathway.Step;

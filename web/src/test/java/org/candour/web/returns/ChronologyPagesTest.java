@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.candour.application.returns.ReturnViewFixture;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +14,7 @@ import org.candour.application.command.ReturnCommand;
 import org.candour.application.returns.ReturnLocator;
 import org.candour.application.returns.ReturnView;
 import org.candour.application.returns.ReturnView.Saved;
+import org.candour.application.returns.ReturnViewFixture;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.candour.application.returns.ReturnViewFixture;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.candour.application.files.FileView;
 import org.candour.application.returns.ReturnLocator;
 import org.candour.application.returns.ReturnView;
 import org.candour.application.returns.ReturnView.Saved;
+import org.candour.application.returns.ReturnViewFixture;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;

@@ -27,7 +27,6 @@ public record CastingVote(
     notOn = Map.copyOf(notOn);
   }
 
-
   /** How the chair breaks a tie. "Casting vote" in a source document can mean either. */
   public enum How {
     SECOND_VOTE,

@@ -1,23 +1,15 @@
 package org.candour.domain.quorum.vote;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.domain.body.Attendee;
-import org.candour.domain.body.MeetingMode;
-import org.candour.domain.criteria.Answer;
-import org.candour.domain.criteria.Criterion;
-import org.candour.domain.criteria.Facts;
-import org.candour.domain.rule.Reason;
-import org.candour.domain.rule.Sentence;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.quorum.vote.CastingVote.How;
 
 /** Creates {@link CastingVote} values for tests, with defaults for the other components. */
 public final class CastingVoteFixture {
-private CastingVoteFixture() {}
+  private CastingVoteFixture() {}
 
-/** Creates a rule with a casting vote in all cases. */
-public static CastingVote of(Electorate electorate, How how, Map<String, String> notOn) { return new CastingVote(electorate, how, notOn, Optional.empty()); }
+  /** Creates a rule with a casting vote in all cases. */
+  public static CastingVote of(Electorate electorate, How how, Map<String, String> notOn) {
+    return new CastingVote(electorate, how, notOn, Optional.empty());
+  }
 }

@@ -9,13 +9,13 @@ import static org.candour.domain.quorum.vote.Ballot.NO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.candour.domain.body.SeatFixture;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.Seat;
+import org.candour.domain.body.SeatFixture;
 import org.candour.domain.quorum.AttendeeFixtures;
 import org.candour.domain.quorum.VotingScenario;
 import org.candour.domain.quorum.vote.Majority.Among;

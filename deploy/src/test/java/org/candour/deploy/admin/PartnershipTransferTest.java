@@ -1,0 +1,292 @@
+package org.candour.deploy.admin;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
+import org.candour.application.audittrail.TreeHeadSigner;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.RetentionCommand;
+import org.candour.application.command.TenantUser;
+import org.candour.application.files.AttachmentTarget;
+import org.candour.application.files.FileView;
+import org.candour.application.files.IncomingFile;
+import org.candour.application.retention.RetainedRecordId;
+import org.candour.deploy.database.DatabaseLogin;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.AuditTrailCheckCommand;
+import org.candour.persistence.backup.PartnershipExport;
+import org.candour.persistence.backup.PartnershipImport;
+import org.candour.proof.ByteString;
+import org.candour.proof.SigningKey;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("A partnership that moves to another installation")
+class PartnershipTransferTest {
+  private static final Instant NOW = Instant.parse("2026-12-23T10:00:00Z");
+  private static final PartnershipId KENT = new PartnershipId("kent");
+  private static final byte[] NOTE = "A note.".getBytes(StandardCharsets.UTF_8);
+  private static final TenantUser UNIT = new TenantUser(KENT, new PersonId("hannah"));
+
+  private static InstallationFixture from;
+  private static InstallationFixture to;
+  private static Path file;
+  private static String reference;
+  private static Path headsKey;
+
+  @BeforeAll
+  static void export() throws Exception {
+    from = InstallationFixture.start();
+    to = InstallationFixture.start();
+    file = from.home().folder().resolve("kent.zip");
+    PartnershipProvisioner opening =
+        new PartnershipProvisioner(
+            from.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));
+    for (String partnershipId : List.of("kent", "dudley")) {
+      opening.open(new PartnershipId(partnershipId));
+    }
+    opening.appoint(
+        KENT,
+        List.of(
+            InitialAppointment.ofPost(
+                UNIT.person(), "Hannah O’Neill 😀", "county-council", "partnership-manager")));
+    reference = refer();
+    attach();
+    from.at(NOW)
+        .retention()
+        .execute(
+            UNIT,
+            new RetainedRecordId.Case(reference),
+            new RetentionCommand.PlaceHold("A claim."),
+            CommandOptions.now());
+    SigningKey key = SigningKey.generate();
+    headsKey = Files.writeString(file.resolveSibling("heads.pem"), key.pem());
+    new TreeHeadSigner(from.store(), key, from.headsFolder(), InstantSource.fixed(NOW))
+        .signIfChanged(KENT);
+    assertEquals("0", exported("kent", file, headsKey.toString()));
+  }
+
+  @AfterAll
+  static void stop() {
+    from.close();
+    to.close();
+  }
+
+  private static void attach() throws IOException {
+    Outcome<FileView> attached =
+        from.files(NOW)
+            .attach(
+                UNIT,
+                new AttachmentTarget.InCase(reference),
+                new IncomingFile("Björk.txt", new ByteArrayInputStream(NOTE)),
+                CommandOptions.now());
+    assertInstanceOf(Outcome.Done.class, attached);
+  }
+
+  private static byte[] file(InstallationFixture in) throws IOException {
+    AttachmentTarget where = new AttachmentTarget.InCase(reference);
+    FileView file = in.files(NOW).list(UNIT, where).orElseThrow().files().get(0);
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    in.files(NOW).open(UNIT, where, file.id()).orElseThrow().writeTo(content);
+    return content.toByteArray();
+  }
+
+  private static String refer() {
+    Outcome<CaseView> outcome =
+        from.at(NOW)
+            .cases()
+            .refer(
+                UNIT,
+                new ReferralCommand.Refer(
+                    "rapid-review",
+                    "county-council",
+                    Map.of(
+                        "panel-notified", new Value.YesNo(true),
+                        "child-name", new Value.Text("Ida \"Quill\" \\ Björk")),
+                    Map.of(
+                        "national-reference", new Value.Text("N-1"),
+                        "initial-assessment", new Value.Text("Line one\nline two"))),
+                CommandOptions.now());
+    if (outcome instanceof Outcome.Done<CaseView> done) {
+      return done.now().reference();
+    }
+    throw new AssertionError(outcome);
+  }
+
+  private static String exported(String partnership, Path into, String signedBy)
+      throws IOException {
+    DatabaseLogin owner = from.database().owner();
+    return PartnershipExport.run(
+        owner.url(),
+        owner.user(),
+        owner.password(),
+        partnership,
+        into.toString(),
+        from.filesKey().toString(),
+        signedBy);
+  }
+
+  /** Runs the import and returns its exit status and output. */
+  private static String imported(Path whole) throws IOException {
+    DatabaseLogin owner = to.database().owner();
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    PrintStream before = System.out;
+    System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
+    try {
+      return PartnershipImport.run(
+              owner.url(),
+              owner.user(),
+              owner.password(),
+              whole.toString(),
+              to.heads().toString(),
+              to.filesKey().toString())
+          + " "
+          + output.toString(StandardCharsets.UTF_8);
+    } finally {
+      System.setOut(before);
+    }
+  }
+
+  private static boolean arrived() {
+    return to.store().inTransaction(tx -> tx.partnerships().find(KENT)).isPresent();
+  }
+
+  private static void refused(String because, Path whole) throws IOException {
+    String output = imported(whole);
+    assertTrue(output.startsWith("2 Nothing was imported. "), output);
+    assertTrue(output.contains(because), output);
+    assertTrue(!arrived());
+  }
+
+  @Test
+  void works_as_before_and_its_audit_trail_verifies_and_is_not_imported_twice() throws Exception {
+    anything_but_a_valid_export_of_it_is_refused();
+    String output = imported(file);
+    assertTrue(output.startsWith("0 "), output);
+    assertTrue(output.contains("signature is valid and its audit trail is intact"), output);
+    CaseView caseView = from.at(NOW).cases().view(UNIT, reference).orElseThrow();
+    CaseView here = to.at(NOW).cases().view(UNIT, reference).orElseThrow();
+    assertEquals(caseView.assessment(), here.assessment());
+    assertEquals(caseView.history(), here.history());
+    assertArrayEquals(NOTE, file(from));
+    assertArrayEquals(NOTE, file(to));
+    assertEquals(1, to.at(NOW).retention().list(UNIT).orElseThrow().held().size());
+    assertEquals(
+        from.at(NOW).lists().work(UNIT, false, 1).due(),
+        to.at(NOW).lists().work(UNIT, false, 1).due());
+    DatabaseLogin runtime = to.database().runtime();
+    assertEquals(
+        "0",
+        AuditTrailCheckCommand.run(
+            runtime.url(), runtime.user(), runtime.password(), "kent", to.heads().toString()));
+    assertEquals(
+        Files.readString(from.headsFolder().heads("kent")),
+        Files.readString(to.headsFolder().heads("kent")));
+    String again = imported(file);
+    assertTrue(again.contains("already exists on this installation"), again);
+  }
+
+  /** Covers the unsigned archives that earlier releases wrote. */
+  @Test
+  void says_what_could_not_be_checked_if_its_archive_is_unsigned() throws Exception {
+    Path plain = file.resolveSibling("dudley.zip");
+    assertEquals("0", exported("dudley", plain, ""));
+    String output = imported(plain);
+    assertTrue(output.startsWith("0 "), output);
+    assertTrue(output.contains("this file is not signed"), output);
+  }
+
+  private static void anything_but_a_valid_export_of_it_is_refused() throws IOException {
+    String entries = "rows/journal_entry.jsonl";
+    refused("does not match the manifest", tampered(entries, text -> text + " ", false));
+    refused(
+        "audit trail is not intact",
+        tampered(entries, text -> text.replaceFirst("panel-notified", "panel-notifieD"), true));
+    refused(
+        "the changes are in people's names",
+        tampered(
+            "rows/person.jsonl", text -> text.replace("Hannah O’Neill", "Anna O’Neill"), true));
+    refused("an unexpected file", tampered("../../etc/cron.d/x", text -> "x", true));
+    refused("“rows/../x.jsonl”", tampered("rows/../x.jsonl", text -> "{}", true));
+    refused(
+        "a row of another partnership: line 2 of “person”",
+        tampered("rows/person.jsonl", text -> text + text.replace("\"kent\"", "\"dudley\""), true));
+    refused(
+        "by a newer release",
+        tampered(
+            "partnership.json",
+            text -> text.replaceFirst("\"schema\":[0-9]+", "\"schema\":999"),
+            true));
+    refused(
+        "columns unknown to this release in “person”: [mood]",
+        tampered("rows/person.jsonl", text -> text.replace("{", "{\"mood\":\"x\","), true));
+    refused("tables unknown to this release", tampered("rows/moods.jsonl", text -> "", true));
+    refused(
+        "cannot be read as a zip file. Check that",
+        Files.writeString(file.resolveSibling("x.zip"), "x"));
+  }
+
+  /** Returns a copy of the archive with one of its files changed. */
+  private static Path tampered(String name, UnaryOperator<String> change, boolean listed)
+      throws IOException {
+    Map<String, String> all = new LinkedHashMap<>();
+    try (ZipFile zip = new ZipFile(file.toFile())) {
+      for (ZipEntry entry : zip.stream().toList()) {
+        all.put(
+            entry.getName(),
+            new String(zip.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8));
+      }
+    }
+    all.put(name, change.apply(all.getOrDefault(name, "")));
+    if (listed) {
+      StringBuilder manifest = new StringBuilder();
+      all.remove("manifest.txt");
+      all.forEach(
+          (fileName, text) ->
+              manifest
+                  .append(HexFormat.of().formatHex(ByteString.utf8(text).sha256().array()))
+                  .append("  ")
+                  .append(fileName)
+                  .append('\n'));
+      all.put("manifest.txt", manifest.toString());
+    }
+    Path bent = file.resolveSibling(UUID.randomUUID() + ".zip");
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(bent))) {
+      for (Map.Entry<String, String> archiveEntry : all.entrySet()) {
+        zip.putNextEntry(new ZipEntry(archiveEntry.getKey()));
+        zip.write(archiveEntry.getValue().getBytes(StandardCharsets.UTF_8));
+        zip.closeEntry();
+      }
+    }
+    return bent;
+  }
+}

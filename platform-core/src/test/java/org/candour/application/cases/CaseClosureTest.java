@@ -1,0 +1,192 @@
+package org.candour.application.cases;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.StubPolicyTextService;
+import org.candour.application.command.CaseCommand;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.ReviewCommand;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.ListRows;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.AppointmentRow;
+import org.candour.application.store.AppointmentRowFixture;
+import org.candour.application.store.PersonRow;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("How cases end, and who is left to do what is due")
+class CaseClosureTest {
+  private static final PersonId MANAGER = new PersonId("manager");
+  private static final PersonId DIRECTOR = new PersonId("director");
+  private static final LocalDate SINCE = LocalDate.of(2026, 1, 1);
+  private static final Instant NOW = TestStore.NOW;
+
+  private static Casework casework(TestStore db) {
+    return new Casework(db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> NOW);
+  }
+
+  private static TenantUser holder(TestStore db, PersonId person) {
+    AppointmentRow post =
+        AppointmentRowFixture.of(
+            TestStore.id(),
+            person,
+            "council",
+            "post",
+            Optional.empty(),
+            Optional.of(person.value()),
+            SINCE,
+            Optional.empty());
+    db.run(
+        tx -> {
+          tx.appointments().upsertPerson(db.here(), new PersonRow(person, "Sam " + person.value()));
+          tx.appointments().appoint(db.here(), post);
+        });
+    return new TenantUser(db.here(), person);
+  }
+
+  private static String refer(
+      TestStore db, TenantUser who, CommandOptions terms, Map<String, Value> answers) {
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
+            "rapid",
+            "council",
+            Map.of(
+                "child",
+                new Value.YesNo(true),
+                "abuse",
+                new Value.YesNo(true),
+                "aware",
+                new Value.Moment(new AtInstant(NOW))),
+            answers);
+    return done(casework(db).cases().refer(who, referral, terms)).reference();
+  }
+
+  private static String refer(TestStore db, TenantUser who) {
+    return refer(db, who, CommandOptions.now(), Map.of("summary", new Value.Text("A fall.")));
+  }
+
+  private static <T> T done(Outcome<T> outcome) {
+    if (outcome instanceof Outcome.Done<T> done) {
+      return done.now();
+    }
+    throw new AssertionError(outcome);
+  }
+
+  private static ListRows.CaseRow row(TestStore db, TenantUser who, String reference) {
+    return casework(db).lists().cases(who, reference, 1).rows().get(0);
+  }
+
+  private static List<ListRows.WorkRow> due(TestStore db, TenantUser who, String reference) {
+    return casework(db).lists().work(who, false, 1).due().rows().stream()
+        .filter(workRow -> workRow.reference().equals(reference))
+        .toList();
+  }
+
+  private static Outcome<CaseView> setAside(
+      TestStore db, TenantUser who, String reference, Optional<String> instead) {
+    return casework(db)
+        .cases()
+        .execute(
+            who,
+            reference,
+            new ReviewCommand.SetAside(instead, "Sent twice."),
+            CommandOptions.now());
+  }
+
+  @Test
+  void a_case_opened_by_mistake_leaves_the_lists_of_what_is_due(TestStore db) {
+    TenantUser who = holder(db, MANAGER);
+    String goesOn = refer(db, who);
+    String twice = refer(db, who);
+    assertTrue(!due(db, who, twice).isEmpty());
+    String typed = "case " + goesOn.toLowerCase(Locale.UK);
+    CaseView closed = done(setAside(db, who, twice, Optional.of(typed)));
+    assertEquals(Optional.of(goesOn), closed.assessment().mistake().orElseThrow().instead());
+    assertEquals("opened-by-mistake", row(db, who, twice).status());
+    assertEquals(Optional.empty(), row(db, who, twice).nextDue());
+    assertEquals(List.of(), due(db, who, twice));
+    assertEquals(1, casework(db).lists().work(who, false, 1).counts().openCases());
+  }
+
+  @Test
+  void the_replacement_case_must_exist_and_be_open(TestStore db) {
+    TenantUser who = holder(db, MANAGER);
+    String firstReference = refer(db, who);
+    String other = refer(db, who);
+    assertInstanceOf(
+        Outcome.Refused.class, setAside(db, who, firstReference, Optional.of("NS-2026-999")));
+    done(setAside(db, who, firstReference, Optional.of(other)));
+    assertInstanceOf(Outcome.Refused.class, setAside(db, who, other, Optional.of(firstReference)));
+    assertEquals("open", row(db, who, other).status());
+  }
+
+  @Test
+  void a_referral_without_effect_stays_open_and_is_the_business_units_to_look_at(TestStore db) {
+    TenantUser who = holder(db, MANAGER);
+    CommandOptions report =
+        new CommandOptions(
+            EntryBasis.REPORT,
+            Optional.of(new AtInstant(NOW)),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    String lost = refer(db, who, report, Map.of());
+    assertEquals("open", row(db, who, lost).status());
+    assertEquals(
+        List.of("Check a referral that did not start a review"),
+        due(db, who, lost).stream().map(ListRows.WorkRow::stepName).toList());
+    assertTrue(due(db, who, lost).get(0).mine());
+    CaseCommand anew =
+        new ReviewCommand.OpenReview(
+            "rapid", "council", Map.of(), Map.of("summary", new Value.Text("A fall.")));
+    done(casework(db).cases().execute(who, lost, anew, CommandOptions.now()));
+    assertTrue(
+        due(db, who, lost).stream().noneMatch(workRow -> workRow.stepName().startsWith("Look at")));
+  }
+
+  @Test
+  void a_duty_of_a_vacant_post_reports_the_vacancy(TestStore db) {
+    TenantUser who = holder(db, MANAGER);
+    String reference = refer(db, who);
+    assertEquals(
+        List.of(Optional.of("This role is vacant")),
+        due(db, who, reference).stream()
+            .filter(workRow -> workRow.rule().equals("NS-H-01"))
+            .map(ListRows.WorkRow::nobody)
+            .toList());
+    holder(db, DIRECTOR);
+    assertEquals(
+        List.of("Northshire Police"),
+        casework(db).lists().unassignedWork(who).stream().map(ListRows.WorkRow::owesName).toList(),
+        "nobody of the police is known here, and somebody is the director now");
+    Appointment last =
+        new Appointment(DIRECTOR, "council", new HoldsPost("director"), SINCE, Optional.empty());
+    ListRows.LeftVacant left = casework(db).lists().leftVacantBy(who, last, LondonTime.dayOf(NOW));
+    assertEquals(
+        List.of("NS-H-01", "NS-H-06", "NS-H-07"),
+        left.due().stream().map(ListRows.WorkRow::rule).toList());
+    assertTrue(left.seats().stream().anyMatch(s -> s.contains("Review Panel")), left.toString());
+  }
+}

@@ -1,0 +1,178 @@
+package org.candour.application.meetings;
+
+import static org.candour.application.PanelFixture.done;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.PanelFixture;
+import org.candour.application.StubPolicyTextService;
+import org.candour.application.calendar.DeadlineRecalculator;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.ScheduleCommand;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.DueRow;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.ObligationFixture;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.ReviewTypeFixture;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.BackwardLimit;
+import org.candour.domain.time.CountingConvention;
+import org.candour.domain.time.WorkingDays;
+import org.candour.engine.Northshire;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("A step is due five working days before a body's next meeting, whatever its agenda")
+class BodyCalendarDeadlineTest {
+  private static final String PAPER = "paper";
+  private static final AtInstant THURSDAY = new AtInstant(Instant.parse("2026-01-29T10:00:00Z"));
+  private static final AtInstant WEEK_AFTER = new AtInstant(Instant.parse("2026-02-05T10:00:00Z"));
+
+  private static Framework framework() {
+    ReviewType rapid = Northshire.FIRST.reviews().get("rapid");
+    DeadlineAnchor next =
+        new DeadlineAnchor.NextMeeting(
+            "board",
+            new DeadlineAnchor.Referral("the referral was received"),
+            "the next meeting in the calendar of the Board",
+            true);
+    TimeLimit limit =
+        new TimeLimit(
+            rapid.rule(),
+            new TimeLimitShape.Within(
+                new BackwardLimit(new WorkingDays(5, CountingConvention.RECEIPT_IS_DAY_0)), next),
+            false,
+            Optional.empty());
+    List<Step> steps = new ArrayList<>(rapid.steps());
+    steps.add(
+        ObligationFixture.of(
+            PAPER,
+            "Paper for the Board",
+            rapid.rule(),
+            StepGuard.none(),
+            List.of(limit),
+            new Owner.HolderOf("manager", "Manager"),
+            List.of(),
+            List.of(),
+            List.of()));
+    return Northshire.version(
+        1,
+        Northshire.FIRST.inForceFrom(),
+        ReviewTypeFixture.of(
+            rapid.id(),
+            rapid.name(),
+            rapid.concept(),
+            rapid.rule(),
+            rapid.onlyWhen(),
+            rapid.tests(),
+            rapid.referral(),
+            steps));
+  }
+
+  /** A partnership that uses that policy. */
+  private record Office(TestStore db, ReferenceDataCache policies) {
+    static Office staffed(TestStore db) {
+      PanelFixture.appointed(db);
+      return new Office(db, new ReferenceDataCache(new StubPolicyTextService(framework())));
+    }
+
+    Casework casework() {
+      return new Casework(db.store(), policies, () -> TestStore.NOW);
+    }
+
+    TenantUser who() {
+      return new PanelFixture(db, TestStore.NOW).who("manager");
+    }
+
+    String refer() {
+      ReferralCommand.Refer referral =
+          new ReferralCommand.Refer(
+              "rapid",
+              "council",
+              Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
+              Map.of("summary", new Value.Text("A fall.")));
+      return done(casework().cases().refer(who(), referral, CommandOptions.now())).reference();
+    }
+
+    Optional<LocalDate> due(String reference) {
+      return casework()
+          .cases()
+          .view(who(), reference)
+          .orElseThrow()
+          .assessment()
+          .review("review-1")
+          .flatMap(review -> review.step(PAPER))
+          .flatMap(step -> step.due().stream().findFirst())
+          .flatMap(StepDeadline::day);
+    }
+
+    /**
+     * Recalculates deadlines based on an outdated calendar and returns the dates that the lists
+     * then show.
+     */
+    List<Instant> listed() {
+      DeadlineRecalculator again =
+          new DeadlineRecalculator(db.store(), policies, () -> TestStore.NOW);
+      List<String> cases = again.next(db.here(), "");
+      cases.forEach(id -> again.recalculate(db.here(), id));
+      return cases.stream()
+          .flatMap(id -> db.get(tx -> tx.dueDates().of(db.here(), id)).stream())
+          .filter(row -> row.step().equals(PAPER))
+          .map(DueRow::dueAt)
+          .toList();
+    }
+  }
+
+  @Test
+  void and_moves_with_that_meeting_on_the_case_and_in_the_lists(TestStore db) {
+    Office office = Office.staffed(db);
+    String reference = office.refer();
+    assertEquals(Optional.empty(), office.due(reference));
+    assertEquals(List.of(), office.listed(), "nothing has changed since");
+
+    String meeting =
+        done(office
+                .casework()
+                .meetings()
+                .call(office.who(), "board", THURSDAY, MeetingMode.IN_ROOM, CommandOptions.now()))
+            .standing()
+            .meeting();
+    assertEquals(Optional.of(LocalDate.of(2026, 1, 22)), office.due(reference));
+    assertEquals(List.of(Instant.parse("2026-01-23T00:00:00Z")), office.listed());
+
+    done(
+        office
+            .casework()
+            .meetings()
+            .execute(
+                office.who(),
+                "board",
+                meeting,
+                new ScheduleCommand.MoveMeeting(WEEK_AFTER),
+                CommandOptions.now()));
+    assertEquals(Optional.of(LocalDate.of(2026, 1, 29)), office.due(reference));
+    assertEquals(List.of(Instant.parse("2026-01-30T00:00:00Z")), office.listed());
+    assertEquals(List.of(), office.listed(), "each once");
+  }
+}

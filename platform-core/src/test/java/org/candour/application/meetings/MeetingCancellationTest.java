@@ -1,0 +1,88 @@
+package org.candour.application.meetings;
+
+import static org.candour.application.PanelFixture.done;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.DecidedCase;
+import org.candour.application.PanelFixture;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.AgendaCommand;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.NewMeetingCommand;
+import org.candour.application.command.ScheduleCommand;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.EventTime;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("A meeting that is called off")
+class MeetingCancellationTest {
+  private static final AtInstant SET = new AtInstant(Instant.parse("2026-01-19T10:00:00Z"));
+  private static final AtInstant OTHER = new AtInstant(Instant.parse("2026-01-20T10:00:00Z"));
+
+  private static MeetingView called(PanelFixture panel, String reference, AtInstant starts) {
+    return done(
+        panel
+            .casework()
+            .meetings()
+            .call(
+                panel.who("manager"),
+                new NewMeetingCommand.CallMeeting("panel", starts, MeetingMode.IN_ROOM),
+                new AgendaCommand.ListItem(reference, "review-1", "what-next"),
+                CommandOptions.now()));
+  }
+
+  private static CaseView view(PanelFixture panel, String reference) {
+    return panel.casework().cases().view(panel.who("manager"), reference).orElseThrow();
+  }
+
+  private static Optional<EventTime> planned(PanelFixture panel, String reference) {
+    return view(panel, reference)
+        .assessment()
+        .review("review-1")
+        .flatMap(review -> review.step("what-next"))
+        .orElseThrow()
+        .planned();
+  }
+
+  @Test
+  void unschedules_its_cases_and_is_unlisted_but_stays_readable(TestStore db) {
+    PanelFixture panel = PanelFixture.appointed(db);
+    String reference = DecidedCase.referred(panel);
+    String meeting = called(panel, reference, SET).standing().meeting();
+    assertEquals(1, view(panel, reference).meetings().size());
+
+    panel.execute(
+        meeting, CommandOptions.now(), new ScheduleCommand.CallOffMeeting("Nobody can come."));
+
+    assertEquals(Optional.empty(), planned(panel, reference));
+    assertEquals(List.of(), view(panel, reference).meetings());
+    assertEquals(List.of(), panel.casework().lists().meetings(panel.who("manager")));
+    MeetingView off =
+        panel.casework().meetings().view(panel.who("manager"), "panel", meeting).orElseThrow();
+    assertTrue(off.standing().calledOff());
+    assertFalse(off.mayChange());
+  }
+
+  @Test
+  void keeps_the_date_of_another_scheduled_meeting(TestStore db) {
+    PanelFixture panel = PanelFixture.appointed(db);
+    String reference = DecidedCase.referred(panel);
+    String first = called(panel, reference, SET).standing().meeting();
+    called(panel, reference, OTHER);
+
+    panel.execute(
+        first, CommandOptions.now(), new ScheduleCommand.CallOffMeeting("Nobody can come."));
+
+    assertEquals(Optional.of(OTHER), planned(panel, reference));
+  }
+}

@@ -1,0 +1,178 @@
+package org.candour.application.meetings;
+
+import static org.candour.application.PanelFixture.done;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.DecidedCase;
+import org.candour.application.PanelFixture;
+import org.candour.application.command.AgendaCommand;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MeetingCommand;
+import org.candour.application.command.NewMeetingCommand;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.ScheduleCommand;
+import org.candour.application.request.ListRows;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.OnDate;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("A meeting that is moved")
+class MeetingReschedulingTest {
+  private static final AtInstant SET = at("2026-01-19T10:00:00Z");
+  private static final AtInstant LATER = at("2026-01-21T13:30:00Z");
+  private static final AtInstant TOO_LATE = at("2026-03-20T10:00:00Z");
+
+  private static AtInstant at(String instant) {
+    return new AtInstant(Instant.parse(instant));
+  }
+
+  /** A case before the panel and the meeting scheduled to decide it. */
+  private record Planned(PanelFixture panel, String reference, String meeting) {
+    static Planned on(TestStore db) {
+      PanelFixture panel = PanelFixture.appointed(db);
+      String reference = DecidedCase.referred(panel);
+      return new Planned(panel, reference, called(panel, reference, SET));
+    }
+
+    private static String called(PanelFixture panel, String reference, EventTime starts) {
+      return done(call(panel, reference, starts)).standing().meeting();
+    }
+
+    Outcome<MeetingView> execute(String person, CommandOptions terms, MeetingCommand command) {
+      return panel
+          .casework()
+          .meetings()
+          .execute(panel.who(person), "panel", meeting, command, terms);
+    }
+
+    Optional<EventTime> plannedFor() {
+      return panel
+          .casework()
+          .cases()
+          .view(panel.who("manager"), reference)
+          .orElseThrow()
+          .assessment()
+          .review("review-1")
+          .flatMap(review -> review.step("what-next"))
+          .orElseThrow()
+          .planned();
+    }
+
+    List<EventTime> listed() {
+      return meetings(panel).stream().map(ListRows.MeetingRow::startsAt).toList();
+    }
+  }
+
+  private static List<ListRows.MeetingRow> meetings(PanelFixture panel) {
+    return panel.casework().lists().meetings(panel.who("manager"));
+  }
+
+  private static Outcome<MeetingView> call(PanelFixture panel, String reference, EventTime starts) {
+    return panel
+        .casework()
+        .meetings()
+        .call(
+            panel.who("manager"),
+            new NewMeetingCommand.CallMeeting("panel", starts, MeetingMode.IN_ROOM),
+            new AgendaCommand.ListItem(reference, "review-1", "what-next"),
+            CommandOptions.now());
+  }
+
+  private static CommandOptions because(String why) {
+    return new CommandOptions(
+        EntryBasis.ACT, Optional.empty(), Optional.of(why), Optional.empty(), Optional.empty());
+  }
+
+  @Test
+  void moves_the_planned_date_of_its_cases(TestStore db) {
+    Planned planned = Planned.on(db);
+    assertEquals(Optional.of(SET), planned.plannedFor());
+
+    MeetingView moved =
+        done(
+            planned.execute(
+                "inspector", CommandOptions.now(), new ScheduleCommand.MoveMeeting(LATER)));
+
+    assertEquals(LATER, moved.standing().startsAt());
+    assertEquals(Optional.of(LATER), planned.plannedFor());
+    assertEquals(List.of(LATER), planned.listed());
+  }
+
+  @Test
+  void to_a_day_without_an_hour_is_not_listed_for_midnight(TestStore db) {
+    Planned planned = Planned.on(db);
+    OnDate day = new OnDate(LATER.day());
+
+    done(planned.execute("inspector", CommandOptions.now(), new ScheduleCommand.MoveMeeting(day)));
+
+    assertEquals(List.of(day), planned.listed());
+  }
+
+  @Test
+  void past_a_limit_of_a_case_is_asked_about_first(TestStore db) {
+    Planned planned = Planned.on(db);
+    Outcome<MeetingView> asked =
+        planned.execute("manager", CommandOptions.now(), new ScheduleCommand.MoveMeeting(TOO_LATE));
+
+    List<Reason> reasons = ((Outcome.Refused<MeetingView>) asked).reasons();
+    assertTrue(
+        reasons.get(0).says().startsWith("Case " + planned.reference() + ": "), reasons::toString);
+    assertEquals(Optional.of(SET), planned.plannedFor());
+    assertEquals(List.of(SET), planned.listed());
+
+    done(
+        planned.execute(
+            "manager",
+            because("Nobody can come before."),
+            new ScheduleCommand.MoveMeeting(TOO_LATE)));
+    assertEquals(Optional.of(TOO_LATE), planned.plannedFor());
+  }
+
+  @Test
+  void that_is_refused_for_a_case_is_not_called_either(TestStore db) {
+    PanelFixture panel = PanelFixture.appointed(db);
+    String reference = DecidedCase.referred(panel);
+
+    assertInstanceOf(Outcome.Refused.class, call(panel, reference, TOO_LATE));
+    assertEquals(List.of(), meetings(panel));
+  }
+
+  @Test
+  void to_a_non_working_day_warns_first(TestStore db) {
+    Planned planned = Planned.on(db);
+    PanelFixture panel = planned.panel();
+    LocalDate saturday = LocalDate.of(2026, 1, 24);
+
+    assertEquals(
+        List.of("24 January 2026 is not a working day: Saturday."),
+        panel
+            .casework()
+            .meetings()
+            .dateWarnings(panel.who("manager"), "panel", planned.meeting(), saturday));
+    assertEquals(
+        Map.of(saturday, List.of("24 January 2026 is not a working day: Saturday.")),
+        panel
+            .casework()
+            .meetings()
+            .dateWarnings(
+                panel.who("manager"),
+                new AgendaCommand.ListItem(planned.reference(), "review-1", "what-next"),
+                Set.of(saturday, LATER.day())));
+  }
+}

@@ -1,0 +1,186 @@
+package org.candour.engine;
+
+import static org.candour.engine.CaseScenario.answers;
+import static org.candour.engine.CaseScenario.done;
+import static org.candour.engine.TestDates.day;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Circular and minimal step definitions")
+class CircularAndMinimalStepsTest {
+
+  private static CaseScenario of(Step... steps) {
+    ReviewType rapid = PathwayFixtures.with(PathwayFixtures.rapidReview(10), List.of(steps));
+    return CaseScenario.referred(
+        CaseScenario.blank(
+            Northshire.version(1, day("Thu 1 Jan 2026"), rapid), "Mon 2 Mar 2026 9:00"),
+        false);
+  }
+
+  private static Step step(String id) {
+    return PathwayFixtures.rapidReview(10).step(id).orElseThrow();
+  }
+
+  @Test
+  void a_decision_may_have_to_answer_a_challenge_within_days_of_it() {
+    DeadlineAnchor challenge = new DeadlineAnchor.StepMet("scrutiny", "the scrutineer answered");
+    Step.Decision decides = (Step.Decision) step("what-next");
+    Step.Decision answering =
+        new Step.Decision(
+            decides.id(),
+            decides.name(),
+            decides.rule(),
+            StepGuard.none(),
+            List.of(PathwayFixtures.within("NS-H-30", PathwayFixtures.elapsed(1), challenge)),
+            decides.owner(),
+            decides.asks(),
+            decides.options(),
+            decides.ladder(),
+            false);
+    CaseScenario decided =
+        of(answering, step("scrutiny"))
+            .on("Wed 11 Mar 2026 14:00")
+            .by(PeopleFixtures.MANAGER)
+            .does(CaseScenario.decides("review", CaseScenario.fullPanel()));
+
+    assertEquals(StepStatus.State.OPEN, decided.step("scrutiny").state());
+    CaseScenario challenged =
+        decided
+            .on("Thu 12 Mar 2026 9:00")
+            .by(PeopleFixtures.SCRUTINEER)
+            .does(answers("scrutiny", "challenge"));
+    assertEquals(Optional.of(day("Fri 13 Mar 2026")), challenged.due("what-next", "NS-H-30").day());
+    assertEquals(StepDeadline.State.OPEN, challenged.due("what-next", "NS-H-30").state());
+  }
+
+  @Test
+  void two_steps_that_wait_for_each_other_do_not_cause_an_infinite_loop() {
+    CaseScenario story =
+        of(
+            PathwayFixtures.duty(
+                    "a", "First", "X-1", PathwayFixtures.DIRECTOR, PathwayFixtures.after("b"))
+                .step(),
+            PathwayFixtures.duty(
+                    "b", "Second", "X-2", PathwayFixtures.DIRECTOR, PathwayFixtures.after("a"))
+                .step());
+
+    assertEquals(StepStatus.State.WAITS, story.step("a").state());
+    assertEquals(StepStatus.State.WAITS, story.step("b").state());
+  }
+
+  @Test
+  void an_answer_of_each_agency_that_has_no_time_limit_can_be_given() {
+    Owner each = new Owner.EachInvolvedAgency("each agency involved");
+    CaseScenario story =
+        of(PathwayFixtures.duty("returns", "Return", "X-3", each, StepGuard.none())
+                .answering("return")
+                .step())
+            .by(PeopleFixtures.MANAGER)
+            .does(new AgencyEvent.AgenciesNamed("r1", Set.of("police")));
+
+    assertEquals(
+        StepStatus.State.MET,
+        story
+            .by(PeopleFixtures.OFFICER)
+            .does(CaseScenario.returns("police"))
+            .step("returns")
+            .state());
+  }
+
+  @Test
+  void limits_of_one_rule_on_two_steps_are_extended_one_by_one() {
+    TimeLimit limit =
+        new TimeLimit(
+            RuleFixtures.rule("X-H", "Within 5 working days."),
+            PathwayFixtures.within("X-H", PathwayFixtures.elapsed(5), PathwayFixtures.REFERRAL)
+                .shape(),
+            false,
+            Optional.of(
+                new TimeLimit.Extension(
+                    RuleFixtures.rule("X-E", "By the Director."),
+                    List.of(PathwayFixtures.DIRECTOR))));
+    CaseScenario story =
+        of(
+                PathwayFixtures.duty(
+                        "a", "First", "X-1", PathwayFixtures.DIRECTOR, StepGuard.none())
+                    .by(limit)
+                    .step(),
+                PathwayFixtures.duty(
+                        "b", "Second", "X-2", PathwayFixtures.DIRECTOR, StepGuard.none())
+                    .by(limit)
+                    .step())
+            .by(PeopleFixtures.DIRECTOR)
+            .does(CaseScenario.extended("a", "X-H", "Fri 13 Mar 2026"));
+
+    assertEquals(Optional.of(day("Fri 13 Mar 2026")), story.due("a", "X-H").day());
+    assertEquals(Optional.of(day("Mon 9 Mar 2026")), story.due("b", "X-H").day());
+  }
+
+  @Test
+  void a_case_may_hold_several_reviews_each_with_its_own_path() {
+    CaseScenario two =
+        CaseScenario.referred()
+            .by(PeopleFixtures.DIRECTOR)
+            .does(new ReviewEvent.ReviewOpened("r2", "forum-review", "council", Map.of()))
+            .by(PeopleFixtures.OFFICER)
+            .does(done("log"));
+
+    assertEquals(2, two.assessment().reviews().size());
+    assertTrue(two.assessment().review("r2").orElseThrow().step("log").isEmpty());
+    assertEquals(
+        StepStatus.State.OPEN,
+        two.assessment().review("r2").orElseThrow().step("forum-decides").orElseThrow().state());
+  }
+
+  @Test
+  void a_body_whose_quorum_and_voting_are_not_set_decides_and_that_is_noted() {
+    JournalEvent decides =
+        new DecisionEvent.DecisionMade(
+            "r2",
+            "forum-decides",
+            "review",
+            Map.of(),
+            Optional.of(
+                new org.candour.domain.journal.Sitting(
+                    "forum",
+                    "m1",
+                    "i1",
+                    1,
+                    "",
+                    Optional.empty(),
+                    CaseScenario.seated("forum", PeopleFixtures.DIRECTOR),
+                    List.of(),
+                    0)),
+            Optional.empty());
+    CaseScenario decided =
+        CaseScenario.referred()
+            .by(PeopleFixtures.DIRECTOR)
+            .does(new ReviewEvent.ReviewOpened("r2", "forum-review", "council", Map.of()))
+            .by(PeopleFixtures.MANAGER)
+            .does(decides);
+
+    assertEquals(
+        List.of(
+            "Quorum is not set in the policy.", "How this group decides is not set in the policy."),
+        decided.flagged(org.candour.domain.journal.EntryFlag.Kind.NOTE));
+  }
+}

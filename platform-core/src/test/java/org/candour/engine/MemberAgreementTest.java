@@ -1,0 +1,132 @@
+package org.candour.engine;
+
+import static org.candour.engine.CaseScenario.extended;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.DecisionEvent.Agreed;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent.Extended;
+import org.candour.domain.rule.Reason;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** The panel sets the commissioning date, and its quorum is the council, the police and health. */
+@DisplayName("A body's agreement without a meeting")
+class MemberAgreementTest {
+  private static final JournalEvent MORE = extended("commission", "NS-H-10", "Fri 27 Mar 2026");
+  private static final JournalEvent AGREED = Agreed.to((Extended) MORE);
+
+  private final CaseScenario decided = CaseScenario.referred().decided("review");
+
+  @Test
+  void is_not_given_by_a_single_member() {
+    List<Reason> refused = decided.by(PeopleFixtures.DIRECTOR).isRefused(MORE);
+
+    assertEquals(1, refused.size());
+    assertEquals(Optional.of(Northshire.QUORUM), refused.get(0).rule());
+  }
+
+  @Test
+  void is_given_once_a_quorum_has_agreed() {
+    CaseScenario two =
+        decided.by(PeopleFixtures.DIRECTOR).does(AGREED).by(PeopleFixtures.INSPECTOR).does(AGREED);
+
+    assertEquals(1, two.by(PeopleFixtures.INSPECTOR).isRefused(MORE).size());
+    CaseScenario all = two.by(PeopleFixtures.NURSE).does(AGREED, MORE);
+    assertEquals(
+        Optional.of(TestDates.day("Fri 27 Mar 2026")), all.due("commission", "NS-H-10").day());
+    assertTrue(
+        all.flagged(EntryFlag.Kind.NOTE).stream()
+            .anyMatch(says -> says.startsWith("Agreed individually, without a meeting")));
+  }
+
+  @Test
+  void ignores_duplicates_and_agreement_to_a_different_date() {
+    CaseScenario caseScenario = decided.by(PeopleFixtures.DIRECTOR).does(AGREED);
+
+    assertEquals(
+        List.of("You have already agreed to this."),
+        CaseScenario.messages(caseScenario.by(PeopleFixtures.DIRECTOR).isRefused(AGREED)));
+    JournalEvent later = Agreed.to((Extended) extended("commission", "NS-H-10", "Tue 31 Mar 2026"));
+    CaseScenario mixed =
+        caseScenario.by(PeopleFixtures.INSPECTOR).does(later).by(PeopleFixtures.NURSE).does(AGREED);
+    assertEquals(1, mixed.by(PeopleFixtures.NURSE).isRefused(MORE).size());
+  }
+
+  @Test
+  void counts_the_latest_response_of_each_member() {
+    JournalEvent later = Agreed.to((Extended) extended("commission", "NS-H-10", "Tue 31 Mar 2026"));
+    CaseScenario two =
+        decided.by(PeopleFixtures.DIRECTOR).does(AGREED).by(PeopleFixtures.INSPECTOR).does(AGREED);
+    CaseScenario changed =
+        two.by(PeopleFixtures.INSPECTOR).does(later).by(PeopleFixtures.NURSE).does(AGREED);
+
+    assertEquals(1, changed.by(PeopleFixtures.NURSE).isRefused(MORE).size());
+    CaseScenario back = changed.by(PeopleFixtures.INSPECTOR).does(AGREED, MORE);
+    assertEquals(
+        Optional.of(TestDates.day("Fri 27 Mar 2026")), back.due("commission", "NS-H-10").day());
+  }
+
+  @Test
+  void is_agreed_to_by_members_alone() {
+    assertTrue(
+        CaseScenario.messages(decided.by(PeopleFixtures.CHIEF).isRefused(AGREED))
+            .get(0)
+            .startsWith("Only members of"));
+  }
+
+  @Test
+  void is_flagged_when_reported_by_the_business_unit() {
+    CaseScenario reported =
+        decided.by(PeopleFixtures.MANAGER).reports(TestDates.at("Wed 11 Mar 2026 14:00"), MORE);
+
+    assertTrue(reported.last().effective());
+    assertTrue(
+        reported.flagged(EntryFlag.Kind.NOTE).stream()
+            .anyMatch(says -> says.startsWith("Reported by the business unit, with no record")));
+  }
+
+  @Test
+  void must_be_given_again_when_the_reasons_for_a_decision_change() {
+    CaseScenario agreed =
+        decided.by(PeopleFixtures.SCRUTINEER).does(CaseScenario.answers("scrutiny", "agree"));
+    long decision = agreed.step("what-next").place().orElseThrow();
+    CaseScenario changed =
+        agreed
+            .by(PeopleFixtures.MANAGER)
+            .does(
+                new CorrectionEvent.Corrected(
+                    decision, "reasons", Map.of("reasons", new Value.Text("It was not."))));
+
+    assertEquals(
+        List.of(
+            "“Scrutineer's answer” was recorded before a change to the information behind"
+                + " “What happens next”."),
+        changed.assessment().findings().stream().map(f -> f.reason().says()).toList());
+    CaseScenario again =
+        changed.by(PeopleFixtures.SCRUTINEER).does(CaseScenario.answers("scrutiny", "challenge"));
+    assertEquals(List.of(), again.assessment().findings());
+    assertEquals(
+        org.candour.engine.assessment.StepStatus.State.RETURNED, again.step("what-next").state());
+  }
+
+  @Test
+  void is_not_given_once_the_time_is_over() {
+    CaseScenario late = CaseScenario.referred().asked().on("Wed 25 Mar 2026 9:00");
+
+    assertEquals(
+        List.of(
+            "The deadline for “Return what you hold” passed on 13 March 2026. It can only"
+                + " be extended before it passes."),
+        CaseScenario.messages(
+            late.by(PeopleFixtures.DIRECTOR)
+                .isRefused(extended("returns", "NS-H-03", "Fri 27 Mar 2026"))));
+  }
+}

@@ -1,0 +1,214 @@
+package org.candour.config.form;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.request.TemplateParameters;
+import org.candour.config.TemplateCatalogue;
+import org.candour.config.UploadContext;
+import org.candour.config.edit.YamlEdit;
+import org.candour.config.edit.YamlEdits;
+import org.candour.config.error.FrameworkError;
+import org.candour.config.prose.PolicyChanges;
+import org.candour.config.prose.PolicyChanges.Changed;
+import org.candour.domain.tenancy.PartnershipId;
+import org.junit.jupiter.api.Test;
+
+class MultiSectionEditTest {
+  private static final EditablePolicy FENMOOR = EditablePolicyFixtures.of("fenmoor");
+
+  /** A copy of any review type is valid immediately. */
+  @Test
+  void typesOfReviewCanBeCopied() {
+    List<String> wrong = new ArrayList<>();
+    EditablePolicyFixtures.frameworks()
+        .forEach(
+            text ->
+                text.keys("reviews").keySet().stream()
+                    .limit(2)
+                    .forEach(
+                        review -> {
+                          String copy =
+                              ReviewCopy.of(text, review, "Learning circle").applyTo(text.yaml());
+                          ParsedDraft.of(copy, UploadContext.unknown())
+                              .defects()
+                              .forEach(defect -> wrong.add(review + ": " + defect.describe()));
+                        }));
+    assertEquals(List.of(), wrong);
+  }
+
+  @Test
+  void aSharedRuleSurvivesRemovalOfItsSection() {
+    PolicySectionRemoval out =
+        PolicySectionRemoval.of(FENMOOR, "reviews.joint-review.steps.harm-findings");
+    assertEquals(
+        List.of(
+            "Each panel reports within six weeks of the decision to review. Weeks in August are"
+                + " left out."),
+        out.kept());
+    assertTrue(out.text().contains("  - rule: FM-G-01\n    says: Each panel reports"), out.text());
+    List<String> named = out.named().stream().map(FrameworkError::message).toList();
+    assertFalse(named.isEmpty());
+    assertTrue(named.stream().allMatch(says -> says.contains("harm-findings")), named::toString);
+  }
+
+  /** The step remains and shows that no date is set. */
+  @Test
+  void anInlineTimeLimitIsRemovedAsAWhole() {
+    List<String> steps =
+        FENMOOR.layout().paths().stream()
+            .filter(path -> InlineTimeLimit.pathIn(FENMOOR, path).isPresent())
+            .toList();
+    assertTrue(steps.size() > 10, steps::toString);
+    for (String step : steps) {
+      PolicySectionForm form = PolicySectionForm.of(FENMOOR, step, FormFieldFactory.LIMIT);
+      String limit = form.removable().orElseThrow();
+      assertEquals("this time limit", FENMOOR.describe(limit));
+      PolicySectionRemoval out = PolicySectionRemoval.of(FENMOOR, limit);
+      EditablePolicy without = EditablePolicy.of(out.text()).orElseThrow();
+      assertTrue(without.layout().has(step), step);
+      assertEquals(Optional.empty(), InlineTimeLimit.pathIn(without, step));
+      boolean ends = FENMOOR.keys(step).containsKey("silence means"); // which then needs a fix
+      assertEquals(ends, !out.named().isEmpty(), step);
+    }
+  }
+
+  /** It also appears in the list of limits, because no sentence shows which of the two is meant. */
+  @Test
+  void aTimeLimitWithinAStepIsFoundBesideOthers() {
+    String step = "reviews.joint-review.steps.acknowledged";
+    EditablePolicy two =
+        EditablePolicy.of(
+                new YamlEdit.Add(
+                        step,
+                        Optional.of("limits"),
+                        List.of(Map.of("by", "day 3", "of", "referral")))
+                    .applyTo(FENMOOR.yaml()))
+            .orElseThrow();
+    String rule = (String) two.keys(step).get("rule");
+    assertEquals(EditTarget.EditorKind.LIST, EditTarget.of(two, step + ".limits", rule).look());
+    List<PolicySectionList.Line> lines = PolicySectionList.of(two, step + ".limits").lines();
+    assertEquals(2, lines.size());
+    assertEquals(
+        new EditTarget(EditTarget.EditorKind.FORM, step, FormFieldFactory.LIMIT, ""),
+        EditTarget.of(two, lines.get(0).at(), ""));
+  }
+
+  @Test
+  void referencesToABodyAreReported() {
+    PolicySectionRemoval out = PolicySectionRemoval.of(FENMOOR, "bodies.case-committee");
+    assertFalse(out.named().isEmpty());
+  }
+
+  @Test
+  void casesAreLinesOfAFactAndAnAnswer() {
+    String at = "reviews.joint-review.steps.accepted.options.review.when";
+    ConditionForm cases = ConditionForm.of(FENMOOR, at);
+    assertEquals("any of", cases.how());
+    Map<String, List<String>> answers =
+        Map.of(
+            "how", List.of("all of"),
+            "line-0", List.of("died=yes"),
+            "line-1", List.of("place=coast"));
+    String changed =
+        YamlEdits.apply(FENMOOR.yaml(), cases.edits(name -> answers.getOrDefault(name, List.of())));
+    assertTrue(
+        changed.contains("when: { all of: [{ fact: died }, { fact: place, is: coast }] }"),
+        changed);
+    assertEquals(List.of(), ParsedDraft.of(changed, UploadContext.unknown()).defects());
+  }
+
+  /** It replaces the "not set" sentence instead of appearing as an addition and a removal. */
+  @Test
+  void aFirstQuorumIsOneChangedSentence() {
+    String at = "bodies.safeguarding-partners.quorum";
+    String before =
+        TemplateCatalogue.firstVersionText(
+            "children",
+            new TemplateParameters(
+                new PartnershipId("northshire"),
+                "Northshire",
+                "england-and-wales",
+                LocalDate.of(2026, 4, 1)));
+    String now =
+        new YamlEdit.Put(
+                at,
+                Map.of(
+                    "rule", "NA-S-99",
+                    "says", "Two must be there.",
+                    "cites", "Working Together, chapter 2",
+                    "level", "refuse",
+                    "at least", "2",
+                    "online", "counts"))
+            .applyTo(before);
+    List<Changed> changes =
+        PolicyChanges.between(
+                ParsedDraft.policy(before, UploadContext.unknown()).orElseThrow(),
+                ParsedDraft.policy(now, UploadContext.unknown()).orElseThrow())
+            .all();
+    Changed quorum =
+        changes.stream().filter(changed -> changed.at().equals(at)).findFirst().orElseThrow();
+    assertEquals(List.of("Quorum is not set in the policy."), quorum.was());
+    assertTrue(quorum.is().get(0).startsWith("At least 2 members."), changes::toString);
+  }
+
+  @Test
+  void oneChangedLimitIsOneChangedSentence() {
+    String changed = FENMOOR.yaml().replace("within: 30 days", "within: 31 days");
+    List<Changed> changes =
+        PolicyChanges.between(
+                ParsedDraft.of(FENMOOR.yaml(), UploadContext.unknown()).policy().orElseThrow(),
+                ParsedDraft.of(changed, UploadContext.unknown()).policy().orElseThrow())
+            .all();
+    assertEquals(1, changes.size(), changes::toString);
+    assertTrue(changes.get(0).was().get(0).contains("30 days"), changes::toString);
+    assertTrue(changes.get(0).is().get(0).contains("31 days"), changes::toString);
+  }
+
+  private static Changed duty(String alternatives) {
+    String kent = EditablePolicyFixtures.of("kent").yaml();
+    String any = "any of: [{ fact: died }, { fact: seriously-harmed }]";
+    assertTrue(kent.contains(any));
+    List<Changed> changes =
+        PolicyChanges.between(
+                ParsedDraft.policy(kent, UploadContext.unknown()).orElseThrow(),
+                ParsedDraft.policy(kent.replace(any, alternatives), UploadContext.unknown())
+                    .orElseThrow())
+            .all();
+    assertEquals(1, changes.size(), changes::toString);
+    return changes.get(0);
+  }
+
+  /**
+   * A nested line is reported with its parent; alone it would read as one more required condition.
+   */
+  @Test
+  void aNestedLineIsReportedWithItsParent() {
+    String any = "any of these (The child died; The child was seriously harmed)";
+    Changed both = duty("all of: [{ fact: died }, { fact: seriously-harmed }]");
+    assertTrue(both.was().contains(any), both::toString);
+    assertTrue(both.is().contains(any.replace("any of", "all of")), both::toString);
+    Changed changed = duty("any of: [{ fact: died }]");
+    assertTrue(
+        changed.was().contains(any) && changed.is().contains("The child died"), changed::toString);
+    Changed more =
+        duty("any of: [{ fact: died }, { fact: seriously-harmed }, { fact: looked-after }]");
+    String three = any.replace(")", "; The child was looked after)");
+    assertTrue(more.was().contains(any) && more.is().contains(three), more::toString);
+  }
+
+  @Test
+  void anInvalidDraftStillReadsAsSentences() {
+    ParsedDraft read =
+        ParsedDraft.of(
+            FENMOOR.yaml().replace("who: registrar", "who: regsitrar"), UploadContext.unknown());
+    assertFalse(read.defects().isEmpty());
+    assertTrue(read.policy().isPresent());
+  }
+}

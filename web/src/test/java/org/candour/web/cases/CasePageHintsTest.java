@@ -1,0 +1,133 @@
+package org.candour.web.cases;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.web.PathwayCaseFixture;
+import org.candour.web.TestPageRenderer;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The page of a case says")
+class CasePageHintsTest {
+  private final PathwayCaseFixture paths = new PathwayCaseFixture();
+
+  private String page(String post) {
+    CaseView view = paths.view(post);
+    return TestPageRenderer.page(
+        "cases/steps.vm",
+        CaseHeader.page(paths.caller(post), view.title()),
+        new CasePageFactory(view).steps());
+  }
+
+  private String overview(String post) {
+    CaseView view = paths.view(post);
+    return TestPageRenderer.page(
+        "cases/case.vm",
+        CaseHeader.page(paths.caller(post), view.title()),
+        CaseOverviewTest.page(view, null));
+  }
+
+  private String history(String post) {
+    CaseView view = paths.view(post);
+    return TestPageRenderer.page(
+        "cases/history.vm", CaseHeader.subpage(view, "History"), HistoryPage.of(view));
+  }
+
+  private static JournalEvent done(String step) {
+    return new ProgressEvent.StepDone(
+        "review-1", step, Optional.empty(), Optional.empty(), Map.of());
+  }
+
+  @Test
+  void what_may_not_be_done() {
+    assertTrue(page("manager").contains("Not permitted in this review"));
+    assertTrue(page("manager").contains("The family takes part"));
+  }
+
+  @Test
+  void that_the_review_ended_and_with_what() {
+    paths.does(
+        "manager",
+        new DecisionEvent.DecisionMade(
+            "review-1", "decide", "none", Map.of(), Optional.empty(), Optional.empty()));
+
+    assertTrue(page("manager").contains("This review ended on"));
+    assertTrue(page("manager").contains("with “Nothing more” (What is done)."));
+  }
+
+  @Test
+  void that_a_disagreement_was_escalated_and_when_it_must_be_settled() {
+    paths.does(
+        "manager",
+        new DecisionEvent.DisagreementRaised("review-1", "decide", Map.of(), Optional.empty()));
+    assertTrue(page("director").contains("Settle the disagreement: What is done"));
+
+    paths.does(
+        "director",
+        new DecisionEvent.DisagreementEscalated(
+            "review-1", "decide", 2, Map.of(), Optional.empty()));
+    assertTrue(history("director").contains("Escalated to Chief Executive."));
+  }
+
+  @Test
+  void that_something_is_left_out_and_leaves_it_out() {
+    paths.does("chief", done("other"));
+
+    assertTrue(page("director").contains("What you cannot see yet"));
+    assertTrue(overview("director").contains("Some information is hidden from you"));
+    assertFalse(page("director").contains("app-finished__name\">The Chief Executive"));
+    assertTrue(history("director").contains("What you cannot see yet"));
+    assertFalse(history("director").contains("Entry 3."));
+    assertTrue(history("chief").contains("Entry 3."));
+  }
+
+  private static JournalEvent notified() {
+    return new ProgressEvent.StepDone(
+        ReviewType.OF_CASE, "told", Optional.empty(), Optional.empty(), Map.of());
+  }
+
+  @Test
+  void what_the_case_itself_owes_and_where_to_do_it() {
+    String page = page("manager");
+
+    assertTrue(page.contains("Tasks for the whole case"));
+    assertTrue(page.contains("/duties/told/do\""));
+    assertTrue(overview("manager").contains("/duties/told/do\""));
+    assertTrue(page.contains("Deadlines<span class=\"govuk-visually-hidden\"> of the case itself"));
+  }
+
+  @Test
+  void that_the_case_itself_owes_it_still_when_its_review_has_ended() {
+    paths.does(
+        "manager",
+        new DecisionEvent.DecisionMade(
+            "review-1", "decide", "none", Map.of(), Optional.empty(), Optional.empty()));
+
+    assertTrue(page("manager").contains("/duties/told/do\""));
+  }
+
+  @Test
+  void that_what_the_case_itself_owed_was_done() {
+    paths.does("manager", notified());
+
+    assertFalse(page("manager").contains("/duties/told/do\""));
+    assertTrue(page("manager").contains("app-finished__name\">Family told of the case"));
+    assertTrue(history("manager").contains("Family told of the case"));
+  }
+
+  @Test
+  void nothing_about_hidden_steps_once_both_have_decided() {
+    paths.does("chief", done("other")).does("director", done("one"));
+
+    assertFalse(page("director").contains("What you cannot see yet"));
+    assertTrue(history("director").contains("Entry 3."));
+  }
+}
