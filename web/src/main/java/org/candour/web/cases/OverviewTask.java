@@ -24,7 +24,9 @@ public record OverviewTask(
     REQUEST,
     OVERDUE,
     BOOKING,
-    NORMAL
+    NORMAL,
+    /** Returns that are outstanding but not yet due. */
+    WAITING
   }
 
   /** Returns whether the name is short enough to be the label of a button. */

@@ -51,7 +51,7 @@ public record ReturnRow(
       return colour;
     }
 
-    boolean isAnswered() {
+    public boolean isAnswered() {
       return this == RECEIVED || this == NIL;
     }
   }

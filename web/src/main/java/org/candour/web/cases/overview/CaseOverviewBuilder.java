@@ -57,6 +57,9 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
     tasks.removeAll(next);
     List<ReturnsPage.Section> tables =
         currentReturns(review, progress).map(step -> returns.section(review, step)).toList();
+    if (!tables.isEmpty()) {
+      tasks.removeIf(task -> task.priority() == OverviewTask.Priority.WAITING);
+    }
     int shown = tables.isEmpty() ? MAX_TASKS : MAX_TASKS_BELOW_RETURNS;
     return new CasePage(
         head,

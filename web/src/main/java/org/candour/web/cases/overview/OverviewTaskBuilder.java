@@ -157,7 +157,7 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
         "",
         step.step().name(),
         task.deadline(),
-        OverviewTask.Priority.NORMAL);
+        OverviewTask.Priority.WAITING);
   }
 
   private String describe(List<String> agencies) {
