@@ -55,19 +55,19 @@ class LimitsTest {
               "CaseEntry",
               CaseCommandParser::read,
               "AccessRequest",
-              (form, any) -> AccessCommandParser.request(form),
+              (json, any) -> AccessCommandParser.request(json),
               "AccessEntry",
-              (form, any) -> AccessCommandParser.read(form),
+              (json, any) -> AccessCommandParser.read(json),
               "MeetingCall",
-              (form, any) -> MeetingCommandParser.call(form, "panel"),
+              (json, any) -> MeetingCommandParser.call(json, "panel"),
               "DutyEntry",
-              (form, any) -> MeetingCommandParser.duty(form, "audit"),
+              (json, any) -> MeetingCommandParser.duty(json, "audit"),
               "MeetingEntry",
               MeetingCommandParser::read,
               "RetentionEntry",
-              (form, any) -> RetentionCommandParser.read(form),
+              (json, any) -> RetentionCommandParser.read(json),
               "PeopleEntry",
-              (form, any) -> PeopleCommandParser.read(form, any, false)));
+              (json, any) -> PeopleCommandParser.read(json, any, false)));
 
   /** A request schema and its parser. */
   record RequestSchema(String schema, BiConsumer<JsonRequest, Framework> reader) {
@@ -78,14 +78,14 @@ class LimitsTest {
 
     /** Returns the validation errors for this request, by field. */
     Map<String, Reason> errors(ObjectNode sent) {
-      JsonRequest form = JsonRequest.of(sent);
-      reader.accept(form, ANY);
-      CommandOptionsParser.of(form);
+      JsonRequest json = JsonRequest.of(sent);
+      reader.accept(json, ANY);
+      CommandOptionsParser.of(json);
       Map<String, Reason> faults = new TreeMap<>();
       try {
-        form.validate();
-      } catch (InvalidRequestException bad) {
-        bad.reasons().forEach(reason -> faults.put(reason.field().orElse(""), reason));
+        json.validate();
+      } catch (InvalidRequestException invalid) {
+        invalid.reasons().forEach(reason -> faults.put(reason.field().orElse(""), reason));
       }
       return faults;
     }

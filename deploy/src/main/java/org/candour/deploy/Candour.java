@@ -14,7 +14,7 @@ import org.candour.deploy.settings.StartupException;
  * everything it started and exits with code 1.
  */
 public final class Candour {
-  private final ShutdownHooks stopping = new ShutdownHooks();
+  private final ShutdownHooks shutdown = new ShutdownHooks();
 
   private Candour() {}
 
@@ -46,7 +46,7 @@ public final class Candour {
       System.exit(UnknownCommand.EXIT_FAILURE);
     }
     Candour candour = new Candour();
-    Runtime.getRuntime().addShutdownHook(new Thread(candour.stopping::run, "stopping"));
+    Runtime.getRuntime().addShutdownHook(new Thread(candour.shutdown::run, "stopping"));
     try {
       candour.start(LauncherSettings.ofThisProcess());
     } catch (StartupException e) {
@@ -72,39 +72,39 @@ public final class Candour {
     LogFormat format = LogFormat.fromSettings(settings);
     Optional<String> address = settings.publicAddress();
     StartupPlaceholderServer starting =
-        stopping.register(StartupPlaceholderServer.start(listening));
-    Bootstrap groundwork = stopping.register(Bootstrap.prepare(settings, installation));
-    groundwork.applicationProperties().forEach(System::setProperty);
+        shutdown.register(StartupPlaceholderServer.start(listening));
+    Bootstrap bootstrap = shutdown.register(Bootstrap.prepare(settings, installation));
+    bootstrap.applicationProperties().forEach(System::setProperty);
     JwksCachingProxy.startIfNeeded(settings)
-        .map(stopping::register)
+        .map(shutdown::register)
         .ifPresent(keys -> System.setProperty(JwksCachingProxy.LOCATION, keys.location()));
     EmbeddedPayaraServer server =
-        stopping.register(
-            EmbeddedPayaraServer.start(installation, groundwork.home(), listening, format));
+        shutdown.register(
+            EmbeddedPayaraServer.start(installation, bootstrap.home(), listening, format));
     starting.close();
     server.listen();
-    StartupProbe page = new StartupProbe(listening);
-    page.requireUp();
-    stopping.register(
-        new DailyBackupJob(settings, installation, groundwork.home().folder()).start());
-    printReadyMessage(page, Duration.between(begun, Instant.now()), groundwork);
+    StartupProbe probe = new StartupProbe(listening);
+    probe.requireUp();
+    shutdown.register(
+        new DailyBackupJob(settings, installation, bootstrap.home().folder()).start());
+    printReadyMessage(probe, Duration.between(begun, Instant.now()), bootstrap);
     address.ifPresent(known -> System.out.println("  public URL: " + known));
     metrics.ifPresent(
         listenAddress -> System.out.println("  metrics URL: " + listenAddress.url("/metrics")));
   }
 
-  private static void printReadyMessage(StartupProbe page, Duration taken, Bootstrap groundwork)
+  private static void printReadyMessage(StartupProbe probe, Duration taken, Bootstrap bootstrap)
       throws StartupException {
     System.out.println();
-    System.out.println("Candour is ready at " + page.address().resolve("/"));
+    System.out.println("Candour is ready at " + probe.address().resolve("/"));
     System.out.println(
         "  started in "
             + taken.toSeconds()
             + " seconds; its data is in "
-            + groundwork.home().folder());
-    String signIns = page.demoUsers();
+            + bootstrap.home().folder());
+    String signIns = probe.demoUsers();
     if (!signIns.isEmpty()) {
-      System.out.println("  sign in at " + page.address() + " as one of these demo users:");
+      System.out.println("  sign in at " + probe.address() + " as one of these demo users:");
       signIns.lines().forEach(line -> System.out.println("    " + line));
     }
     System.out.println("  stop it with Ctrl+C");

@@ -38,12 +38,12 @@ public class BackgroundWork {
   public BackgroundWork(
       Casework casework,
       Store store,
-      ReferenceDataCache policies,
+      ReferenceDataCache cache,
       PolicyTextService texts,
       InstantSource clock) {
     this.casework = casework;
     this.store = store;
-    this.trials = new DryRunExecutor(store, policies, texts, clock);
+    this.trials = new DryRunExecutor(store, cache, texts, clock);
   }
 
   /** Returns the partnerships in which work was started on this node since the last call. */

@@ -17,7 +17,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.Engine;
 
 /** Backfills case projections from the journals, in small batches of one transaction each. */
-record CaseAccessBackfill(Store store, ReferenceDataCache policies, InstantSource clock) {
+record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantSource clock) {
   private static final int BATCH_SIZE = 50;
 
   /** Builds the access rows of cases that have none, and returns the number of cases. */
@@ -48,7 +48,7 @@ record CaseAccessBackfill(Store store, ReferenceDataCache policies, InstantSourc
           store.inTransactionWithRetry(
               tx -> {
                 Instant now = Clocks.now(clock, partnership, tx);
-                PartnershipData data = new PartnershipData(partnership, tx, policies, now);
+                PartnershipData data = new PartnershipData(partnership, tx, cache, now);
                 List<CaseRow> rows = tx.cases().withoutProjectedSubject(partnership, BATCH_SIZE);
                 for (CaseRow row : rows) {
                   tx.cases()
@@ -87,7 +87,7 @@ record CaseAccessBackfill(Store store, ReferenceDataCache policies, InstantSourc
 
   private List<CaseRow> projectProgress(PartnershipId partnership, String after, Store.Tx tx) {
     Instant now = Clocks.now(clock, partnership, tx);
-    PartnershipData data = new PartnershipData(partnership, tx, policies, now);
+    PartnershipData data = new PartnershipData(partnership, tx, cache, now);
     List<CaseRow> rows =
         tx.repository(ProgressRepository.class).outdated(partnership, after, BATCH_SIZE);
     List<StoredCase> cases = data.storedCases(rows);
@@ -102,7 +102,7 @@ record CaseAccessBackfill(Store store, ReferenceDataCache policies, InstantSourc
 
   void rebuild(PartnershipId partnership, List<String> cases, Store.Tx tx) {
     Instant now = Clocks.now(clock, partnership, tx);
-    PartnershipData data = new PartnershipData(partnership, tx, policies, now);
+    PartnershipData data = new PartnershipData(partnership, tx, cache, now);
     for (String id : cases) {
       PartnershipData.Loaded file = data.caseFile(id, now);
       tx.parties()

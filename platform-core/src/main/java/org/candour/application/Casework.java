@@ -57,12 +57,12 @@ import org.candour.application.worklist.ListService;
 public class Casework {
   private final CommandRunner runner;
   private final QueryRunner queries;
-  private final BackgroundWorkTrigger errands = new BackgroundWorkTrigger();
+  private final BackgroundWorkTrigger trigger = new BackgroundWorkTrigger();
 
   @Inject
-  public Casework(Store store, ReferenceDataCache policies, InstantSource clock) {
-    this.runner = new CommandRunner(store, policies, clock);
-    this.queries = new QueryRunner(store, policies, clock);
+  public Casework(Store store, ReferenceDataCache cache, InstantSource clock) {
+    this.runner = new CommandRunner(store, cache, clock);
+    this.queries = new QueryRunner(store, cache, clock);
   }
 
   /** Returns the current time on the application clock. */
@@ -209,17 +209,17 @@ public class Casework {
 
   /** Returns the service for dry runs of a policy against open cases. */
   public DryRunService trials() {
-    return new DryRunService(queries, errands);
+    return new DryRunService(queries, trigger);
   }
 
   /** Returns the service that migrates cases to another policy version. */
   public CaseMigrationService moves() {
-    return new CaseMigrationService(runner, queries, errands);
+    return new CaseMigrationService(runner, queries, trigger);
   }
 
   /** Returns the trigger for newly queued background work. */
   BackgroundWorkTrigger backgroundWorkTrigger() {
-    return errands;
+    return trigger;
   }
 
   /** What is stored, and erasing chosen parts of it. */
@@ -237,7 +237,7 @@ public class Casework {
     return new RetentionService(runner, queries);
   }
 
-  public AuditTrailService record() {
+  public AuditTrailService auditTrail() {
     return new AuditTrailService(queries);
   }
 }

@@ -28,24 +28,24 @@ public record PartnershipService(QueryRunner queries) {
   }
 
   /** Returns the user's roles in a partnership today, or empty if they have none. */
-  public Optional<Caller> caller(TenantUser who) {
-    return queries.read(who, RequestContext::caller);
+  public Optional<Caller> caller(TenantUser user) {
+    return queries.read(user, RequestContext::caller);
   }
 
   /**
    * Like {@link #caller}, but for a user who did not make the request, so no refusal is logged if
    * they have no role.
    */
-  public Optional<Caller> resolveCaller(TenantUser who) {
-    return queries.resolveCaller(who);
+  public Optional<Caller> resolveCaller(TenantUser user) {
+    return queries.resolveCaller(user);
   }
 
   /**
    * Returns the published versions of the partnership's framework, oldest first, excluding
    * withdrawn ones.
    */
-  public List<StoredFramework> frameworks(TenantUser who) {
-    return queries.read(who, PartnershipService::frameworks).orElse(List.of());
+  public List<StoredFramework> frameworks(TenantUser user) {
+    return queries.read(user, PartnershipService::frameworks).orElse(List.of());
   }
 
   private static List<StoredFramework> frameworks(RequestContext request) {
@@ -61,11 +61,10 @@ public record PartnershipService(QueryRunner queries) {
    * and returns the number of projections built.
    */
   public int backfillCaseProjections(PartnershipId partnership) {
-    CaseAccessBackfill missing =
-        new CaseAccessBackfill(
-            queries.store().withLongTimeout(), queries.policies(), queries.clock());
-    return missing.backfillAccess(partnership)
-        + missing.backfillSubjects(partnership)
-        + missing.backfillProgress(partnership);
+    CaseAccessBackfill backfill =
+        new CaseAccessBackfill(queries.store().withLongTimeout(), queries.cache(), queries.clock());
+    return backfill.backfillAccess(partnership)
+        + backfill.backfillSubjects(partnership)
+        + backfill.backfillProgress(partnership);
   }
 }

@@ -23,16 +23,16 @@ public abstract class RateLimitFilter implements ContainerRequestFilter, Contain
 
   @Context @Nullable ResourceInfo resource;
   @Context @Nullable HttpServletRequest sent;
-  @Inject RateLimiter paces;
+  @Inject RateLimiter limiter;
   @Inject BulkheadSlot slot;
-  @Inject RejectionLog watch;
+  @Inject RejectionLog rejections;
 
   @Override
   public void filter(ContainerRequestContext request) {
     HttpServletRequest from = sent;
     if (from != null) {
       rateLimitAnnotation()
-          .flatMap(rateLimited -> paces.wait(rateLimited.value(), from))
+          .flatMap(rateLimited -> limiter.wait(rateLimited.value(), from))
           .ifPresent(this::refuse);
       Principal user = from.getUserPrincipal();
       if (user != null && isHeavy() && !slot.acquire(tenant(request, user), user.getName())) {
@@ -42,7 +42,7 @@ public abstract class RateLimitFilter implements ContainerRequestFilter, Contain
   }
 
   private boolean isHeavy() {
-    return rateLimitAnnotation().filter(paced -> paced.value().isHeavy()).isPresent()
+    return rateLimitAnnotation().filter(annotation -> annotation.value().isHeavy()).isPresent()
         || Optional.ofNullable(resource)
             .map(ResourceInfo::getResourceMethod)
             .filter(method -> method.isAnnotationPresent(Heavy.class))
@@ -59,7 +59,7 @@ public abstract class RateLimitFilter implements ContainerRequestFilter, Contain
   public void filter(ContainerRequestContext request, ContainerResponseContext response) {
     HttpServletRequest from = sent;
     if (response.getStatus() == NOT_FOUND && from != null) {
-      rateLimitAnnotation().ifPresent(rateLimited -> paces.refund(rateLimited.value(), from));
+      rateLimitAnnotation().ifPresent(rateLimited -> limiter.refund(rateLimited.value(), from));
     }
   }
 
@@ -70,7 +70,7 @@ public abstract class RateLimitFilter implements ContainerRequestFilter, Contain
   }
 
   private void refuse(Duration wait) {
-    watch.recordRejection(Rejection.FLOOD);
+    rejections.recordRejection(Rejection.FLOOD);
     throw refusal(wait.toSeconds() + 1);
   }
 

@@ -51,9 +51,9 @@ public class RateLimiter {
    * @param refillInterval the time it takes to refill one token
    */
   private record Bucket(String name, int capacity, Duration refillInterval) {
-    static Bucket of(RateLimit pace, String who, int times) {
+    static Bucket of(RateLimit limit, String who, int times) {
       return new Bucket(
-          pace + " " + who, pace.burst() * times, pace.refillInterval().dividedBy(times));
+          limit + " " + who, limit.burst() * times, limit.refillInterval().dividedBy(times));
     }
 
     /** Hashes the name, so that the database does not reveal who requested what, or from where. */
@@ -63,22 +63,22 @@ public class RateLimiter {
   }
 
   /** Returns the buckets of the user, if signed in, and of the client's IP address. */
-  private List<Bucket> buckets(RateLimit pace, HttpServletRequest request) {
+  private List<Bucket> buckets(RateLimit limit, HttpServletRequest request) {
     List<Bucket> all = new ArrayList<>();
     Principal person = request.getUserPrincipal();
-    if (person != null && pace != RateLimit.SIGN_IN) {
-      all.add(Bucket.of(pace, "person " + person.getName(), 1));
+    if (person != null && limit != RateLimit.SIGN_IN) {
+      all.add(Bucket.of(limit, "person " + person.getName(), 1));
     }
-    all.add(Bucket.of(pace, "address " + clientIp.of(request), RateLimit.OFFICE));
+    all.add(Bucket.of(limit, "address " + clientIp.of(request), RateLimit.OFFICE));
     return all;
   }
 
   /**
    * Takes a token. Returns how long the caller has to wait, or empty if the request may proceed.
    */
-  public Optional<Duration> wait(RateLimit pace, HttpServletRequest request) {
+  public Optional<Duration> wait(RateLimit limit, HttpServletRequest request) {
     Instant now = clock.instant();
-    List<Bucket> applicable = buckets(pace, request);
+    List<Bucket> applicable = buckets(limit, request);
     for (Bucket bucket : applicable) {
       Optional<Duration> retryAfter =
           buckets.take(bucket.name(), bucket.capacity(), bucket.refillInterval(), now);
@@ -110,11 +110,11 @@ public class RateLimiter {
    * Refunds the token of a request for something that does not exist, as it cost nothing. Sign-in
    * is never refunded, because failed guesses are what must be slowed down.
    */
-  void refund(RateLimit pace, HttpServletRequest request) {
-    if (pace == RateLimit.SIGN_IN) {
+  void refund(RateLimit limit, HttpServletRequest request) {
+    if (limit == RateLimit.SIGN_IN) {
       return;
     }
-    List<Bucket> applicable = buckets(pace, request);
+    List<Bucket> applicable = buckets(limit, request);
     applicable.forEach(bucket -> buckets.refund(bucket.name(), bucket.refillInterval()));
     try {
       store.inTransaction(

@@ -62,9 +62,9 @@ public final class AuditTrailCheckCommand {
         } else {
           // take a new database snapshot after reading the directory, or a head signed in between
           // would be missing
-          ExternalHeadStore outside = heads.readExternalHeads(partnership);
+          ExternalHeadStore headStore = heads.readExternalHeads(partnership);
           connection.rollback();
-          VerificationReport checked = check(sql, new PartnershipId(partnership), outside);
+          VerificationReport checked = check(sql, new PartnershipId(partnership), headStore);
           checked.lines().forEach(to::println);
           worst = Math.max(worst, checked.isIntact() ? Verify.HOLDS : Verify.FAULT);
         }
@@ -87,8 +87,8 @@ public final class AuditTrailCheckCommand {
   }
 
   private static VerificationReport check(
-      Sql sql, PartnershipId partnership, ExternalHeadStore outside) {
+      Sql sql, PartnershipId partnership, ExternalHeadStore headStore) {
     return new SqlAttachmentIntegrityCheck(sql, partnership)
-        .appendTo(AuditTrailVerifier.of(new SqlAuditTrailSnapshot(sql, partnership), outside));
+        .appendTo(AuditTrailVerifier.of(new SqlAuditTrailSnapshot(sql, partnership), headStore));
   }
 }

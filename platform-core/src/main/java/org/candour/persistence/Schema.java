@@ -49,7 +49,7 @@ public final class Schema {
    * @throws IllegalStateException with a remedy, if the server is too old or does not let the owner
    *     create triggers, or if the runtime user cannot be created or has excessive grants
    */
-  public static void bringUp(
+  public static void migrate(
       String url,
       String ownerUser,
       String ownerPassword,
@@ -79,7 +79,7 @@ public final class Schema {
   }
 
   /** Migrates an empty or older database to the given schema version. */
-  public static void bringTo(String url, String user, String password, String version) {
+  public static void migrateTo(String url, String user, String password, String version) {
     String address = JdbcUrl.complete(url);
     try (Connection owner = FailoverDataSource.connect(address, user, password)) {
       new DatabaseServerCheck(owner).check();
@@ -94,7 +94,7 @@ public final class Schema {
    * otherwise an empty string. Also empty after a failed migration, since no further one will
    * start.
    */
-  public static String behind(String url, String user, String password) {
+  public static String outdatedVersion(String url, String user, String password) {
     String address = JdbcUrl.complete(url);
     try (Connection owner = FailoverDataSource.connect(address, user, password)) {
       MigrationInfoService known = flyway(address, user, password, LATEST).info();

@@ -21,9 +21,9 @@ public final class AuditTrailVerifier {
   /** The maximum number of violations reported. More than this indicates a general problem. */
   private static final int MAX_REPORTED = 50;
 
-  private final AuditTrailSnapshot holdings;
-  private final ExternalHeadStore outside;
-  private final List<IntegrityViolation> faults = new ArrayList<>();
+  private final AuditTrailSnapshot snapshot;
+  private final ExternalHeadStore headStore;
+  private final List<IntegrityViolation> violations = new ArrayList<>();
   private final Map<String, JournalIdentity> broken = new LinkedHashMap<>();
   private final Set<String> read = new HashSet<>();
   private final List<RestoreEntry> restored = new ArrayList<>();
@@ -34,27 +34,28 @@ public final class AuditTrailVerifier {
   private long erased;
   private long unsigned;
 
-  private AuditTrailVerifier(AuditTrailSnapshot holdings, ExternalHeadStore outside) {
-    this.holdings = holdings;
-    this.outside = outside;
+  private AuditTrailVerifier(AuditTrailSnapshot snapshot, ExternalHeadStore headStore) {
+    this.snapshot = snapshot;
+    this.headStore = headStore;
   }
 
   /** Runs all checks. The report notes if there was no external copy to compare with. */
-  public static VerificationReport of(AuditTrailSnapshot holdings, ExternalHeadStore outside) {
-    return new AuditTrailVerifier(holdings, outside).run();
+  public static VerificationReport of(
+      AuditTrailSnapshot auditTrailSnapshot, ExternalHeadStore externalHeadStore) {
+    return new AuditTrailVerifier(auditTrailSnapshot, externalHeadStore).run();
   }
 
   private VerificationReport run() {
-    TreeHeadVerifier heads = new TreeHeadVerifier(holdings, outside);
+    TreeHeadVerifier heads = new TreeHeadVerifier(snapshot, headStore);
     heads.run().forEach(this::addViolation);
     checkTexts(heads);
     checkJournals();
-    faults.replaceAll(this::explained);
+    violations.replaceAll(this::explained);
     checkMissingJournals(heads);
     checkLostHeads(heads);
-    new ProjectionVerifier(holdings).run().forEach(this::addViolation);
+    new ProjectionVerifier(snapshot).run().forEach(this::addViolation);
     return new VerificationReport(
-        "Partnership " + holdings.partnership(), found(heads), faults, notes(heads));
+        "Partnership " + snapshot.partnership(), found(heads), violations, notes(heads));
   }
 
   /**
@@ -69,22 +70,22 @@ public final class AuditTrailVerifier {
               .findFirst();
       if (why.isPresent()) {
         explained.add(why.get().describe(lost));
-      } else if (outside.justRestored()) {
+      } else if (headStore.justRestored()) {
         explained.add(
             "The database was restored from a backup, and the service has not been"
                 + " started since. Start it and verify again: the audit trail will then"
                 + " record which signed heads were lost.");
         return;
       } else {
-        faults.add(0, heads.externalMismatch(lost));
+        violations.add(0, heads.externalMismatch(lost));
         return;
       }
     }
   }
 
-  private void addViolation(IntegrityViolation fault) {
-    if (faults.size() < MAX_REPORTED) {
-      faults.add(fault);
+  private void addViolation(IntegrityViolation violation) {
+    if (violations.size() < MAX_REPORTED) {
+      violations.add(violation);
     }
   }
 
@@ -131,14 +132,14 @@ public final class AuditTrailVerifier {
               + (unsigned == 1 ? " is" : " are")
               + " not yet covered by a signed head.");
     }
-    if (!outside.isAvailable()) {
+    if (!headStore.isAvailable()) {
       notes.add(
           "The heads were not compared with a copy outside the database, so anyone"
               + " with the signing key could have rewritten all of them.");
-    } else if (heads.count() > outside.lastCounter()) {
+    } else if (heads.count() > headStore.lastCounter()) {
       notes.add(
           "Outside the database there are heads up to "
-              + outside.lastCounter()
+              + headStore.lastCounter()
               + "; newer ones were not compared.");
     }
     return notes;
@@ -146,7 +147,7 @@ public final class AuditTrailVerifier {
 
   private void checkTexts(TreeHeadVerifier heads) {
     Map<String, AuditTrailSnapshot.Text> storedTexts = new HashMap<>();
-    for (AuditTrailSnapshot.Text text : holdings.texts()) {
+    for (AuditTrailSnapshot.Text text : snapshot.texts()) {
       storedTexts.put(text.leaf().key(), text);
       if (!Sha256.of(text.content().raw()).equals(text.leaf().hash())) {
         addViolation(
@@ -180,18 +181,18 @@ public final class AuditTrailVerifier {
     try {
       Optional<JournalVerifier> open = Optional.empty();
       Optional<JournalIdentity> of = Optional.empty();
-      Future<List<AuditTrailSnapshot.Part>> coming = reader.submit(holdings::next);
+      Future<List<AuditTrailSnapshot.Part>> coming = reader.submit(snapshot::next);
       for (List<AuditTrailSnapshot.Part> parts = await(coming);
           !parts.isEmpty();
           parts = await(coming)) {
-        coming = reader.submit(holdings::next);
+        coming = reader.submit(snapshot::next);
         for (AuditTrailSnapshot.Part part : parts) {
           if (!of.map(part.journal()::equals).orElse(false)) {
             finishJournal(open, of);
             of = Optional.of(part.journal());
             open =
                 Optional.of(
-                    new JournalVerifier(holdings.partnership(), part.journal(), part.leaves()));
+                    new JournalVerifier(snapshot.partnership(), part.journal(), part.leaves()));
           }
           open.ifPresent(check -> entries(check, part));
         }
@@ -231,9 +232,9 @@ public final class AuditTrailVerifier {
     JournalVerifier check = open.get();
     JournalIdentity journal = of.get();
     read.add(journal.id());
-    for (IntegrityViolation fault : check.finish()) {
-      addViolation(fault);
-      broken.put(fault.where(), journal);
+    for (IntegrityViolation violation : check.finish()) {
+      addViolation(violation);
+      broken.put(violation.where(), journal);
     }
     entries += check.entries();
     refusals += journal.kind().equals(JournalIdentity.REFUSALS) ? check.entries() : 0;
@@ -263,18 +264,18 @@ public final class AuditTrailVerifier {
     }
   }
 
-  private IntegrityViolation explained(IntegrityViolation fault) {
+  private IntegrityViolation explained(IntegrityViolation violation) {
     boolean chain =
-        fault.kind() == IntegrityViolation.Kind.CHANGED
-            || fault.kind() == IntegrityViolation.Kind.UNLINKED
-            || fault.kind() == IntegrityViolation.Kind.REWRITTEN
-            || fault.kind() == IntegrityViolation.Kind.MISSING;
-    return Optional.ofNullable(broken.get(fault.where()))
+        violation.kind() == IntegrityViolation.Kind.CHANGED
+            || violation.kind() == IntegrityViolation.Kind.UNLINKED
+            || violation.kind() == IntegrityViolation.Kind.REWRITTEN
+            || violation.kind() == IntegrityViolation.Kind.MISSING;
+    return Optional.ofNullable(broken.get(violation.where()))
         .filter(journal -> chain)
         .flatMap(
             j ->
-                new MovedEntryDetector(holdings.partnership(), j, holdings.allEntries(j.id()))
-                    .explain(fault))
-        .orElse(fault);
+                new MovedEntryDetector(snapshot.partnership(), j, snapshot.allEntries(j.id()))
+                    .explain(violation))
+        .orElse(violation);
   }
 }

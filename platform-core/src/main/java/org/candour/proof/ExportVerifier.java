@@ -16,22 +16,22 @@ import java.util.stream.Collectors;
  */
 public final class ExportVerifier {
   private final ExportArchive export;
-  private final ExternalHeadStore outside;
-  private final List<IntegrityViolation> faults = new ArrayList<>();
+  private final ExternalHeadStore headStore;
+  private final List<IntegrityViolation> violations = new ArrayList<>();
   private final List<String> found = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private final Map<String, MerkleLeaf> leaves = new TreeMap<>();
   private MinimalJsonParser.Node about = MinimalJsonParser.parse("{}");
   private ExportedRows rows = ExportedRows.none();
 
-  private ExportVerifier(ExportArchive export, ExternalHeadStore outside) {
+  private ExportVerifier(ExportArchive export, ExternalHeadStore headStore) {
     this.export = export;
-    this.outside = outside;
+    this.headStore = headStore;
   }
 
-  public static VerificationReport of(byte[] zip, ExternalHeadStore outside) {
+  public static VerificationReport of(byte[] zip, ExternalHeadStore externalHeadStore) {
     try {
-      return new ExportVerifier(ExportArchive.read(zip), outside).run();
+      return new ExportVerifier(ExportArchive.read(zip), externalHeadStore).run();
     } catch (IllegalArgumentException e) {
       return new VerificationReport(
           "The file",
@@ -47,12 +47,12 @@ public final class ExportVerifier {
     runStep(this::read);
     runStep(this::checkManifest);
     Optional<SignedTreeHead> head = checkHead();
-    if (faults.isEmpty() && head.isPresent()) {
+    if (violations.isEmpty() && head.isPresent()) {
       runStep(() -> leaves(head.get().head()));
       runStep(this::checkTexts);
       runStep(() -> new ExportedJournalsVerifier(this, head.get()).check());
     }
-    return new VerificationReport(title(), found, faults, notes);
+    return new VerificationReport(title(), found, violations, notes);
   }
 
   private void runStep(Runnable what) {
@@ -75,11 +75,11 @@ public final class ExportVerifier {
   }
 
   void addViolation(IntegrityViolation.Kind kind, String where, long place, String says) {
-    faults.add(new IntegrityViolation(kind, where, place, says));
+    violations.add(new IntegrityViolation(kind, where, place, says));
   }
 
-  void addViolation(IntegrityViolation fault) {
-    faults.add(fault);
+  void addViolation(IntegrityViolation violation) {
+    violations.add(violation);
   }
 
   void found(String says) {
@@ -91,7 +91,7 @@ public final class ExportVerifier {
   }
 
   int violationCount() {
-    return faults.size();
+    return violations.size();
   }
 
   MinimalJsonParser.Node about() {
@@ -169,7 +169,7 @@ public final class ExportVerifier {
           "The list of files",
           0,
           "it is not signed by a key included in the file.");
-    } else if (faults.isEmpty()) {
+    } else if (violations.isEmpty()) {
       checkKeyTrusted(signature[0], "The list of files");
       found("Every file is as it was exported, and the list of them is signed.");
     }
@@ -178,7 +178,7 @@ public final class ExportVerifier {
   /** Reports a violation if the reader supplied trusted keys and this is not one of them. */
   private void checkKeyTrusted(String key, String what) {
     boolean untrusted =
-        outside
+        headStore
             .keys()
             .map(known -> known.stream().noneMatch(k -> k.id().equals(key)))
             .orElse(false);
@@ -221,12 +221,12 @@ public final class ExportVerifier {
           IntegrityViolation.Kind.HEAD, "The signed head", 0, "it belongs to another partnership.");
     }
     checkKeyTrusted(head.key(), "The signed head");
-    if (outside.wasLost(signed)) {
+    if (headStore.wasLost(signed)) {
       addNote(
           "The database has since been restored from a backup that predates this"
               + " signed head.");
     } else {
-      outside
+      headStore
           .describeMismatch(signed)
           .ifPresent(
               says ->
@@ -247,16 +247,16 @@ public final class ExportVerifier {
             + " is signed by key "
             + head.key()
             + ".");
-    if (outside.keys().isEmpty()) {
+    if (headStore.keys().isEmpty()) {
       addNote(
           "The key is the one in the file. Compare its id, "
               + head.key()
               + ", with the keys published at /api/record/keys, or pass a copy of those"
               + " with --keys. Otherwise anyone could have created both file and key.");
     }
-    if (outside.head(head.counter()).isPresent() || outside.wasLost(signed)) {
+    if (headStore.head(head.counter()).isPresent() || headStore.wasLost(signed)) {
       found("It is the same as in your copy of the heads.");
-    } else if (outside.lastCounter() > 0) {
+    } else if (headStore.lastCounter() > 0) {
       addNote("It is newer than your copy of the heads, so it was not compared with that.");
     }
   }
@@ -275,7 +275,7 @@ public final class ExportVerifier {
       }
       leaves.put(leaf.key(), leaf);
     }
-    if (faults.isEmpty()) {
+    if (violations.isEmpty()) {
       found(
           VerificationText.count(leaves.size(), "Merkle path")
               + (leaves.size() == 1 ? " leads" : " lead")
@@ -289,7 +289,7 @@ public final class ExportVerifier {
       texts += checkText(file, ExportArchive.FRAMEWORKS, "framework") ? 1 : 0;
       texts += checkText(file, ExportArchive.CALENDARS, "calendar") ? 1 : 0;
     }
-    if (faults.isEmpty()) {
+    if (violations.isEmpty()) {
       found(
           VerificationText.count(texts, "published text")
               + (texts == 1 ? " is" : " are")

@@ -58,11 +58,11 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
     for (ExportedRows.Line line : lines) {
       check.checkEntry(line.row(), values(line.row()));
     }
-    List<IntegrityViolation> faults = check.finish();
+    List<IntegrityViolation> violations = check.finish();
     List<AuditEntryRow> rows = lines.stream().map(ExportedRows.Line::row).toList();
     MovedEntryDetector moved = new MovedEntryDetector(signed.head().partnership(), journal, rows);
-    faults.forEach(f -> export.addViolation(moved.explain(f).orElse(f)));
-    if (faults.isEmpty()) {
+    violations.forEach(f -> export.addViolation(moved.explain(f).orElse(f)));
+    if (violations.isEmpty()) {
       reportJournal(journal, check, rows);
     }
   }

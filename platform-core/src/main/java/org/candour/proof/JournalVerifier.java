@@ -23,7 +23,7 @@ final class JournalVerifier {
   private final Map<String, Long> tombstones = new LinkedHashMap<>();
   private final Map<String, Long> presentValues = new HashMap<>();
   private final Set<String> erasedOnRecord = new HashSet<>();
-  private final List<IntegrityViolation> faults = new ArrayList<>();
+  private final List<IntegrityViolation> violations = new ArrayList<>();
   private final Map<Long, RestoreEntry> restored = new LinkedHashMap<>();
   private ByteString previous = Sha256.START;
   private long place;
@@ -168,7 +168,7 @@ final class JournalVerifier {
               && leaf.entries().equals(tree.root());
       if (!same) {
         String from = signedUpTo + 1 == place ? "entry " + place : between(signedUpTo + 1, place);
-        faults.add(
+        violations.add(
             new IntegrityViolation(
                 IntegrityViolation.Kind.REWRITTEN,
                 journal.entryName(signedUpTo + 1),
@@ -190,7 +190,7 @@ final class JournalVerifier {
   }
 
   private void addViolation(IntegrityViolation.Kind kind, String says) {
-    faults.add(new IntegrityViolation(kind, journal.entryName(place), place, says));
+    violations.add(new IntegrityViolation(kind, journal.entryName(place), place, says));
     broken = true;
   }
 
@@ -202,12 +202,12 @@ final class JournalVerifier {
       }
       checkErasures();
     }
-    return faults;
+    return violations;
   }
 
   private void reportTruncation(StampedLeaf last) {
     long gone = last.leaf().place() - place;
-    faults.add(
+    violations.add(
         new IntegrityViolation(
             IntegrityViolation.Kind.CUT,
             journal.entryName(place + 1),
@@ -227,7 +227,7 @@ final class JournalVerifier {
     tombstones.forEach(
         (id, at) -> {
           if (!erasedOnRecord.contains(id)) {
-            faults.add(
+            violations.add(
                 new IntegrityViolation(
                     IntegrityViolation.Kind.ERASED_UNRECORDED,
                     journal.entryName(at),
@@ -241,7 +241,7 @@ final class JournalVerifier {
         .sorted()
         .forEach(
             id ->
-                faults.add(
+                violations.add(
                     new IntegrityViolation(
                         IntegrityViolation.Kind.NOT_ERASED,
                         journal.entryName(presentValues.getOrDefault(id, 0L)),

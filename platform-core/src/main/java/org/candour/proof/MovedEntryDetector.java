@@ -10,12 +10,13 @@ import java.util.Optional;
 record MovedEntryDetector(String partnership, JournalIdentity journal, List<AuditEntryRow> all) {
 
   /** Returns a more specific violation if the entry came from another position. */
-  Optional<IntegrityViolation> explain(IntegrityViolation fault) {
-    if (fault.kind() == IntegrityViolation.Kind.REWRITTEN) {
+  Optional<IntegrityViolation> explain(IntegrityViolation violation) {
+    if (violation.kind() == IntegrityViolation.Kind.REWRITTEN) {
       return firstBrokenLink().flatMap(this::explain);
     }
-    return row(fault.place())
-        .flatMap(row -> findOriginalPosition(row, fault).or(() -> findContentOwner(row, fault)));
+    return row(violation.place())
+        .flatMap(
+            row -> findOriginalPosition(row, violation).or(() -> findContentOwner(row, violation)));
   }
 
   /** Finds the first broken link, which is more informative than a mismatch with a signed head. */
@@ -37,7 +38,7 @@ record MovedEntryDetector(String partnership, JournalIdentity journal, List<Audi
   }
 
   private Optional<IntegrityViolation> findOriginalPosition(
-      AuditEntryRow row, IntegrityViolation fault) {
+      AuditEntryRow row, IntegrityViolation violation) {
     if (row.hashMatches(partnership, row.place())) {
       return Optional.empty();
     }
@@ -47,7 +48,7 @@ record MovedEntryDetector(String partnership, JournalIdentity journal, List<Audi
             row(from).map(other -> other.hashMatches(partnership, row.place())).orElse(false);
         return Optional.of(
             asMoved(
-                fault,
+                violation,
                 swapped
                     ? "it and entry " + from + " were swapped."
                     : "this entry was written as entry "
@@ -62,12 +63,12 @@ record MovedEntryDetector(String partnership, JournalIdentity journal, List<Audi
 
   /** Detects an entry whose bytes belong to another entry. */
   private Optional<IntegrityViolation> findContentOwner(
-      AuditEntryRow row, IntegrityViolation fault) {
+      AuditEntryRow row, IntegrityViolation violation) {
     return all.stream()
         .filter(other -> other.place() != row.place())
         .filter(other -> withContentOf(other, row).hashMatches(partnership, other.place()))
         .findFirst()
-        .map(other -> asMoved(fault, "its bytes are those of entry " + other.place() + "."));
+        .map(other -> asMoved(violation, "its bytes are those of entry " + other.place() + "."));
   }
 
   private static AuditEntryRow withContentOf(AuditEntryRow row, AuditEntryRow bytes) {
@@ -81,8 +82,8 @@ record MovedEntryDetector(String partnership, JournalIdentity journal, List<Audi
         row.columns());
   }
 
-  private static IntegrityViolation asMoved(IntegrityViolation fault, String says) {
+  private static IntegrityViolation asMoved(IntegrityViolation violation, String says) {
     return new IntegrityViolation(
-        IntegrityViolation.Kind.MOVED, fault.where(), fault.place(), says);
+        IntegrityViolation.Kind.MOVED, violation.where(), violation.place(), says);
   }
 }

@@ -14,17 +14,17 @@ import java.util.regex.Pattern;
 final class ProjectionVerifier {
   private static final Pattern NUMBERED = Pattern.compile(".*-(\\d{4})-(\\d{4,9})");
 
-  private final AuditTrailSnapshot holdings;
-  private final List<IntegrityViolation> faults = new ArrayList<>();
+  private final AuditTrailSnapshot snapshot;
+  private final List<IntegrityViolation> violations = new ArrayList<>();
 
-  ProjectionVerifier(AuditTrailSnapshot holdings) {
-    this.holdings = holdings;
+  ProjectionVerifier(AuditTrailSnapshot snapshot) {
+    this.snapshot = snapshot;
   }
 
   List<IntegrityViolation> run() {
     checkReferenceNumbers();
     checkAppointments();
-    return faults;
+    return violations;
   }
 
   /**
@@ -32,7 +32,7 @@ final class ProjectionVerifier {
    * journal.
    */
   private void checkAppointments() {
-    AuditTrailSnapshot.Appointed all = holdings.appointed();
+    AuditTrailSnapshot.Appointed all = snapshot.appointed();
     all.journal().ifPresent(journal -> checkAppointments(new TreeMap<>(all.listed()), journal));
   }
 
@@ -56,7 +56,7 @@ final class ProjectionVerifier {
   }
 
   private void checkAppointments(String says) {
-    faults.add(
+    violations.add(
         new IntegrityViolation(
             IntegrityViolation.Kind.APPOINTED, "The list of appointments", 0, says));
   }
@@ -64,7 +64,7 @@ final class ProjectionVerifier {
   /** Checks that the issued reference numbers match the existing cases. */
   private void checkReferenceNumbers() {
     Map<Integer, Set<Long>> given = new HashMap<>();
-    for (String reference : holdings.references()) {
+    for (String reference : snapshot.references()) {
       Matcher matcher = NUMBERED.matcher(reference);
       if (matcher.matches()) {
         given
@@ -72,14 +72,14 @@ final class ProjectionVerifier {
             .add(Long.valueOf(matcher.group(2)));
       }
     }
-    holdings
+    snapshot
         .lastNumbers()
         .forEach(
             (year, last) -> {
               Set<Long> used = given.getOrDefault(year, Set.of());
               for (long number = 1; number <= last; number++) {
                 if (!used.contains(number)) {
-                  faults.add(
+                  violations.add(
                       new IntegrityViolation(
                           IntegrityViolation.Kind.COUNT,
                           "The cases of " + year,
@@ -94,7 +94,7 @@ final class ProjectionVerifier {
                   .findFirst()
                   .ifPresent(
                       number ->
-                          faults.add(
+                          violations.add(
                               new IntegrityViolation(
                                   IntegrityViolation.Kind.COUNT,
                                   "The cases of " + year,

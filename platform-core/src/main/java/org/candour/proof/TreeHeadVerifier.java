@@ -13,19 +13,19 @@ import java.util.Optional;
 final class TreeHeadVerifier {
   private static final int BATCH_SIZE = 500;
 
-  private final AuditTrailSnapshot holdings;
-  private final ExternalHeadStore outside;
+  private final AuditTrailSnapshot snapshot;
+  private final ExternalHeadStore headStore;
   private final Map<String, VerificationKey> keys = new HashMap<>();
   private final PartnershipMerkleTree tree = new PartnershipMerkleTree();
-  private final List<IntegrityViolation> faults = new ArrayList<>();
+  private final List<IntegrityViolation> violations = new ArrayList<>();
   private ByteString previous = TreeHead.start();
   private long counter;
   private Optional<IntegrityViolation> differs = Optional.empty();
   private Optional<SignedTreeHead> newest = Optional.empty();
 
-  TreeHeadVerifier(AuditTrailSnapshot holdings, ExternalHeadStore outside) {
-    this.holdings = holdings;
-    this.outside = outside;
+  TreeHeadVerifier(AuditTrailSnapshot snapshot, ExternalHeadStore headStore) {
+    this.snapshot = snapshot;
+    this.headStore = headStore;
   }
 
   /**
@@ -33,33 +33,33 @@ final class TreeHeadVerifier {
    * with the external copy is held back until the journals have been read.
    */
   List<IntegrityViolation> run() {
-    holdings.keys().stream().filter(VerificationKey::hasValidId).forEach(k -> keys.put(k.id(), k));
-    outside
+    snapshot.keys().stream().filter(VerificationKey::hasValidId).forEach(k -> keys.put(k.id(), k));
+    headStore
         .keys()
         .ifPresent(
             known -> {
               List<String> trusted = known.stream().map(VerificationKey::id).toList();
               keys.keySet().retainAll(trusted);
             });
-    for (List<SignedTreeHead> batch = holdings.heads(0, BATCH_SIZE);
-        !batch.isEmpty() && faults.isEmpty();
-        batch = holdings.heads(counter, BATCH_SIZE)) {
+    for (List<SignedTreeHead> batch = snapshot.heads(0, BATCH_SIZE);
+        !batch.isEmpty() && violations.isEmpty();
+        batch = snapshot.heads(counter, BATCH_SIZE)) {
       check(batch);
     }
-    if (faults.isEmpty()) {
+    if (violations.isEmpty()) {
       checkForRemovedHeads();
     }
-    return faults;
+    return violations;
   }
 
   private void check(List<SignedTreeHead> batch) {
     Map<Long, List<MerkleLeaf>> leaves = new HashMap<>();
-    holdings
+    snapshot
         .leaves(counter + 1, batch.get(batch.size() - 1).head().counter())
         .forEach(l -> leaves.computeIfAbsent(l.counter(), c -> new ArrayList<>()).add(l.leaf()));
     for (SignedTreeHead signed : batch) {
       check(signed, leaves.getOrDefault(signed.head().counter(), List.of()));
-      if (!faults.isEmpty()) {
+      if (!violations.isEmpty()) {
         return;
       }
     }
@@ -72,7 +72,7 @@ final class TreeHeadVerifier {
       addViolation(
           IntegrityViolation.Kind.HEAD,
           "is missing; the next one present is signed head " + head.counter());
-    } else if (!head.partnership().equals(holdings.partnership())) {
+    } else if (!head.partnership().equals(snapshot.partnership())) {
       addViolation(IntegrityViolation.Kind.HEAD, "belongs to another partnership");
     } else if (!head.previous().equals(previous)) {
       addViolation(IntegrityViolation.Kind.HEAD, "does not follow the one before it");
@@ -89,8 +89,8 @@ final class TreeHeadVerifier {
             IntegrityViolation.Kind.HEAD,
             "does not match the stored Merkle leaves of the journals");
       }
-      if (faults.isEmpty()) {
-        outside.describeMismatch(signed).ifPresent(this::differs);
+      if (violations.isEmpty()) {
+        headStore.describeMismatch(signed).ifPresent(this::differs);
       }
       previous = head.hash();
       newest = Optional.of(signed);
@@ -99,7 +99,7 @@ final class TreeHeadVerifier {
 
   /** Detects heads that exist externally but were removed from the database. */
   private void checkForRemovedHeads() {
-    long lastExternal = outside.lastCounter();
+    long lastExternal = headStore.lastCounter();
     if (lastExternal > counter) {
       counter++;
       differs("is missing in the database; outside it there are heads up to " + lastExternal);
@@ -122,13 +122,13 @@ final class TreeHeadVerifier {
    */
   boolean isKeyKnownExternally() {
     return newest
-        .map(signedTreeHead -> outside.knowsKey(signedTreeHead.head().key()))
+        .map(signedTreeHead -> headStore.knowsKey(signedTreeHead.head().key()))
         .orElse(false);
   }
 
   /** Returns the external heads that are missing from the database, in the order they were lost. */
   List<ExternalHeadStore.LostHeads> lost() {
-    return differs.map(first -> outside.lostAfter(first.place() - 1)).orElseGet(outside::lost);
+    return differs.map(first -> headStore.lostAfter(first.place() - 1)).orElseGet(headStore::lost);
   }
 
   /** Returns the violation for a mismatch between the external copy and the database. */
@@ -143,8 +143,8 @@ final class TreeHeadVerifier {
   }
 
   private void addViolation(IntegrityViolation.Kind kind, String says) {
-    if (faults.isEmpty()) {
-      faults.add(new IntegrityViolation(kind, "Signed head " + counter, counter, says + "."));
+    if (violations.isEmpty()) {
+      violations.add(new IntegrityViolation(kind, "Signed head " + counter, counter, says + "."));
     }
   }
 

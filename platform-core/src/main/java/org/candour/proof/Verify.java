@@ -62,10 +62,10 @@ public final class Verify {
       return UNCHECKED;
     }
     try {
-      ExternalHeadStore outside = readExternalHeads(heads, keys);
+      ExternalHeadStore headStore = readExternalHeads(heads, keys);
       int worst = HOLDS;
       for (Path file : files) {
-        VerificationReport checked = ExportVerifier.of(Files.readAllBytes(file), outside);
+        VerificationReport checked = ExportVerifier.of(Files.readAllBytes(file), headStore);
         checked.lines().forEach(to::println);
         worst = Math.max(worst, checked.isIntact() ? HOLDS : FAULT);
       }

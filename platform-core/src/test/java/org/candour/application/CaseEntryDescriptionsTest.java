@@ -253,15 +253,15 @@ class CaseEntryDescriptionsTest {
 
   private static CaseView view() {
     JournalSubject subject = JournalSubject.ofCase("case-1");
-    EntryMetadata stamp =
+    EntryMetadata metadata =
         new EntryMetadata(
             new OnDate(DAY), NOW, new Actor(MO, "Business Manager"), EntryBasis.REPORT, 1, 1);
-    EntryFlag mark =
+    EntryFlag flag =
         new EntryFlag(EntryFlag.Kind.OVERRIDDEN, Optional.empty(), "The chair was away.");
     List<JournalEntry> entries = new ArrayList<>();
     for (JournalEvent event : events()) {
-      Verdict verdict = new Verdict(true, List.of(mark), Map.of());
-      entries.add(new JournalEntry(subject, entries.size() + 1L, stamp, event, verdict));
+      Verdict verdict = new Verdict(true, List.of(flag), Map.of());
+      entries.add(new JournalEntry(subject, entries.size() + 1L, metadata, event, verdict));
     }
     CaseFile caseFile =
         new CaseFile(
@@ -270,9 +270,9 @@ class CaseEntryDescriptionsTest {
             new FrameworkHistory(List.of(Northshire.FIRST)),
             new WorkingCalendar("england-and-wales", 1, Map.of(), LocalDate.of(2027, 12, 31)),
             new Appointments(List.of()));
-    TenantUser who = new TenantUser(Northshire.FIRST.partnership(), MO);
+    TenantUser user = new TenantUser(Northshire.FIRST.partnership(), MO);
     return new CaseView(
-        new Caller(who, "Mo Field", List.of(), Set.of(), true, false, Northshire.FIRST),
+        new Caller(user, "Mo Field", List.of(), Set.of(), true, false, Northshire.FIRST),
         "case-1",
         "NS-1",
         "A case",
@@ -300,8 +300,8 @@ class CaseEntryDescriptionsTest {
   @Test
   void has_a_description() {
     CaseView view = view();
-    CaseEntryFormatter words = view.words();
-    List<String> lines = view.history().stream().map(e -> line(words.of(e))).toList();
+    CaseEntryFormatter formatter = view.words();
+    List<String> lines = view.history().stream().map(e -> line(formatter.of(e))).toList();
     assertEquals(SAID, String.join("\n", lines) + "\n");
   }
 

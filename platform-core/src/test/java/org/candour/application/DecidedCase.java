@@ -50,7 +50,7 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
                     starts,
                     MeetingMode.IN_ROOM,
                     CommandOptions.now()))
-            .standing()
+            .status()
             .meeting();
     String item =
         before
@@ -58,7 +58,7 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
                 meeting,
                 CommandOptions.now(),
                 new AgendaCommand.ListItem(reference, "review-1", "what-next"))
-            .standing()
+            .status()
             .items()
             .get(0)
             .item();
@@ -116,17 +116,20 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
   }
 
   /** Reports the corrected attendance at eleven. */
-  public MeetingView correctAttendance(int since, AttendanceClass as, MeetingMode mode) {
+  public MeetingView correctAttendance(
+      int since, AttendanceClass attendanceClass, MeetingMode mode) {
     return at.execute(
-        meeting, report(since), new AttendanceCommand.AttendOtherwise(arrives("nurse", as, mode)));
+        meeting,
+        report(since),
+        new AttendanceCommand.AttendOtherwise(arrives("nurse", attendanceClass, mode)));
   }
 
   public Optional<String> outcome(Casework casework, String person) {
     MeetingView view = casework.meetings().view(at.who(person), "panel", meeting).orElseThrow();
     assertEquals(
-        view.standing().items().get(0).concluded().equals(Optional.of("review")),
+        view.status().items().get(0).concluded().equals(Optional.of("review")),
         view.history().stream().anyMatch(e -> e.what() instanceof AgendaEvent.ItemConcluded));
-    return view.standing().items().get(0).concluded();
+    return view.status().items().get(0).concluded();
   }
 
   /** Reports, as this person, that the nurse left. */
@@ -161,7 +164,8 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
   }
 
   public static AttendanceCommand.Arrive arrives(
-      String person, AttendanceClass as, MeetingMode mode) {
-    return new AttendanceCommand.Arrive(new PersonId(person), as, mode, Optional.empty());
+      String person, AttendanceClass attendanceClass, MeetingMode mode) {
+    return new AttendanceCommand.Arrive(
+        new PersonId(person), attendanceClass, mode, Optional.empty());
   }
 }

@@ -70,14 +70,14 @@ public record PanelFixture(TestStore db, Instant now) {
     done(casework().cases().execute(who(person), reference, command, CommandOptions.now()));
   }
 
-  public MeetingView execute(String meeting, CommandOptions terms, MeetingCommand command) {
-    return done(casework().meetings().execute(who("manager"), "panel", meeting, command, terms));
+  public MeetingView execute(String meeting, CommandOptions options, MeetingCommand command) {
+    return done(casework().meetings().execute(who("manager"), "panel", meeting, command, options));
   }
 
   /** Returns the result of a command, failing if it was refused. */
   public static <T> T done(Outcome<T> outcome) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return done.now();
+      return done.result();
     }
     throw new AssertionError(outcome);
   }

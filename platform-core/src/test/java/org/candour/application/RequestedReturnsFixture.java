@@ -75,8 +75,8 @@ public record RequestedReturnsFixture(TestStore db, Casework casework, String re
     return new TenantUser(db.here(), new PersonId(person));
   }
 
-  public Outcome<CaseView> does(String person, CaseCommand command, CommandOptions terms) {
-    return casework.cases().execute(who(db, person), reference, command, terms);
+  public Outcome<CaseView> does(String person, CaseCommand command, CommandOptions options) {
+    return casework.cases().execute(who(db, person), reference, command, options);
   }
 
   public CaseView seen() {
@@ -91,7 +91,7 @@ public record RequestedReturnsFixture(TestStore db, Casework casework, String re
 
   public static <T> T done(Outcome<T> outcome) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return done.now();
+      return done.result();
     }
     throw new AssertionError(outcome);
   }

@@ -47,9 +47,12 @@ public record SearchScenario(PanelFixture panel, String reference, String meetin
   }
 
   public AttachmentService attachments() {
-    FileStorageConfig vault = FileStorageConfig.of(new FileKeys(ByteString.of(new byte[32])));
+    FileStorageConfig storage = FileStorageConfig.of(new FileKeys(ByteString.of(new byte[32])));
     return new AttachmentService(
-        panel.db().store(), new ReferenceDataCache(new StubPolicyTextService()), panel::now, vault);
+        panel.db().store(),
+        new ReferenceDataCache(new StubPolicyTextService()),
+        panel::now,
+        storage);
   }
 
   public String refer(String name, String summary) {
@@ -109,10 +112,10 @@ public record SearchScenario(PanelFixture panel, String reference, String meetin
     return new AttachmentTarget.AtMeeting("panel", meeting);
   }
 
-  public FileView attach(AttachmentTarget where, String name, String content) throws IOException {
+  public FileView attach(AttachmentTarget target, String name, String content) throws IOException {
     IncomingFile file =
         new IncomingFile(name, new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8)));
-    return done(attachments().attach(manager(), where, file, CommandOptions.now()));
+    return done(attachments().attach(manager(), target, file, CommandOptions.now()));
   }
 
   public void note(String person, String caseReference, String text) {
@@ -133,6 +136,6 @@ public record SearchScenario(PanelFixture panel, String reference, String meetin
   }
 
   public List<ListRows.AccessLogRow> accessLog(String caseReference) {
-    return casework().record().accessLog(manager(), caseReference, 1).orElseThrow().rows();
+    return casework().auditTrail().accessLog(manager(), caseReference, 1).orElseThrow().rows();
   }
 }

@@ -33,7 +33,7 @@ class StoredRequestsTest {
   @MethodSource("requests")
   void has_the_same_operation_and_bytes(String sent) throws JsonProcessingException {
     JsonNode parts = parts(sent);
-    CommandOptions terms =
+    CommandOptions options =
         new CommandOptions(
             JournalFormat.JSON.treeToValue(parts.get(1), EntryBasis.class),
             Optional.ofNullable(JournalFormat.JSON.treeToValue(parts.get(2), EventTime.class)),
@@ -41,7 +41,7 @@ class StoredRequestsTest {
             Optional.empty(),
             Optional.empty());
     Command command = command(sent);
-    byte[] again = JournalFormat.request(command, terms);
+    byte[] again = JournalFormat.request(command, options);
     assertEquals(sent, command.operation() + " " + new String(again, StandardCharsets.UTF_8));
   }
 

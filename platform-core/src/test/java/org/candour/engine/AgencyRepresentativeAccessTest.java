@@ -83,7 +83,7 @@ class AgencyRepresentativeAccessTest {
   }
 
   private static List<String> accessReasons(CaseScenario story, PersonId person) {
-    return Engine.checkAccess(story.caseFile(), story.assessment(), person).grounds().stream()
+    return Engine.checkAccess(story.caseFile(), story.assessment(), person).accessReasons().stream()
         .map(AccessDecision.AccessReason::says)
         .toList();
   }
@@ -273,14 +273,14 @@ class AgencyRepresentativeAccessTest {
         f.bodies(),
         f.facts(),
         f.reviews(),
-        f.ladders(),
+        f.escalationPaths(),
         f.rules(),
         f.appointmentAsks(),
         f.duties(),
         f.occasions(),
         f.papers(),
         f.tags(),
-        f.beside(),
+        f.additionalRules(),
         f.ofCase(),
         f.access());
   }

@@ -74,7 +74,7 @@ class CaseAccessReasonsTest {
   }
 
   private static List<String> accessReasons(CaseScenario story, PersonId person) {
-    return accessDecision(story, person).grounds().stream()
+    return accessDecision(story, person).accessReasons().stream()
         .map(AccessDecision.AccessReason::says)
         .toList();
   }
@@ -146,7 +146,7 @@ class CaseAccessReasonsTest {
     }
 
     private static List<String> byOffice(CaseScenario story, PersonId person) {
-      return accessDecision(story, person).grounds().stream()
+      return accessDecision(story, person).accessReasons().stream()
           .filter(AccessDecision.AccessReason::office)
           .map(AccessDecision.AccessReason::says)
           .toList();

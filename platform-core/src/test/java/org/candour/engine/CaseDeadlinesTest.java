@@ -143,7 +143,7 @@ class CaseDeadlinesTest {
     void past_the_last_published_bank_holiday_is_provisional() {
       CaseScenario story = CaseScenario.referred(CaseScenario.blank("Wed 23 Dec 2026 9:00"), false);
 
-      assertTrue(story.due("returns", "NS-H-03").reckoning().orElseThrow().provisional());
+      assertTrue(story.due("returns", "NS-H-03").calculation().orElseThrow().provisional());
       assertTrue(story.due("returns", "NS-H-03").says().contains("so this date may change"));
     }
   }
@@ -364,7 +364,7 @@ class CaseDeadlinesTest {
   void a_clock_that_counts_from_a_moment_says_the_moment() {
     StepDeadline due = CaseScenario.referred().due("request", "NS-H-02");
 
-    assertEquals(at("Tue 3 Mar 2026 9:00").instant(), due.reckoning().orElseThrow().lastMoment());
+    assertEquals(at("Tue 3 Mar 2026 9:00").instant(), due.calculation().orElseThrow().lastMoment());
     assertEquals(
         "3 March 2026 at 9am: 24 hours after 2 March 2026 at 9am. Counted from: the referral was"
             + " received.",

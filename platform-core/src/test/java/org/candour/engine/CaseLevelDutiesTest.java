@@ -110,18 +110,18 @@ class CaseLevelDutiesTest {
     @Test
     void nothing_again_when_another_review_begins() {
       CaseScenario told = referred.by(PeopleFixtures.MANAGER).does(done("told"));
-      Assessment now = second(told, "Wed 3 Jun 2026 9:00").assessment();
-      assertEquals(2, now.reviews().size());
-      assertEquals(State.MET, duty(now, "told").state());
-      assertEquals(StepDeadline.State.MET, due(now, "told").state());
+      Assessment assessment = second(told, "Wed 3 Jun 2026 9:00").assessment();
+      assertEquals(2, assessment.reviews().size());
+      assertEquals(State.MET, duty(assessment, "told").state());
+      assertEquals(StepDeadline.State.MET, due(assessment, "told").state());
     }
 
     @Test
     void the_duties_of_the_version_it_was_opened_under() {
-      Assessment now = second(referred, "Wed 3 Jun 2026 9:00").assessment();
-      assertEquals(2, now.review("r2").orElseThrow().version());
-      assertEquals(1, now.itself().orElseThrow().version());
-      assertEquals(Optional.of(day("Wed 4 Mar 2026")), due(now, "told").day());
+      Assessment assessment = second(referred, "Wed 3 Jun 2026 9:00").assessment();
+      assertEquals(2, assessment.review("r2").orElseThrow().version());
+      assertEquals(1, assessment.itself().orElseThrow().version());
+      assertEquals(Optional.of(day("Wed 4 Mar 2026")), due(assessment, "told").day());
     }
 
     @Test

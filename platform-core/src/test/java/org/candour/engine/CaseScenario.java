@@ -181,14 +181,14 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
     }
     List<JournalEntry> longer = new ArrayList<>(caseFile.journal());
     longer.addAll(((Ruling.Admitted) ruling).entries());
-    CaseFile grown =
+    CaseFile appended =
         new CaseFile(
             caseFile.subject(),
             longer,
             caseFile.frameworks(),
             caseFile.calendar(),
             caseFile.appointments());
-    return new CaseScenario(grown, now, Optional.empty());
+    return new CaseScenario(appended, now, Optional.empty());
   }
 
   private static List<Reason> refused(Ruling ruling) {

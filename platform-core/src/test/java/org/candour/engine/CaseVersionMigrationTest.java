@@ -59,8 +59,8 @@ class CaseVersionMigrationTest {
     @Test
     void and_later_entries_are_validated_against_the_new_version() {
       CaseScenario answered = moved.by(PeopleFixtures.DIRECTOR).does(returns("council"));
-      assertEquals(2, last(answered).stamp().framework());
-      assertEquals(1, answered.caseFile().journal().get(3).stamp().framework());
+      assertEquals(2, last(answered).metadata().framework());
+      assertEquals(1, answered.caseFile().journal().get(3).metadata().framework());
     }
 
     @Test
@@ -68,10 +68,10 @@ class CaseVersionMigrationTest {
       CaseScenario later = moved.on("Wed 10 Jun 2026 9:00");
       CaseScenario before =
           later.by(PeopleFixtures.MANAGER).reports(on("Mon 1 Jun 2026"), returns("council"));
-      assertEquals(1, last(before).stamp().framework());
+      assertEquals(1, last(before).metadata().framework());
       CaseScenario after =
           later.by(PeopleFixtures.MANAGER).reports(on("Tue 9 Jun 2026"), returns("council"));
-      assertEquals(2, last(after).stamp().framework());
+      assertEquals(2, last(after).metadata().framework());
     }
 
     private JournalEntry last(CaseScenario caseScenario) {

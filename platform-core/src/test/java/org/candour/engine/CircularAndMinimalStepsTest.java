@@ -54,7 +54,7 @@ class CircularAndMinimalStepsTest {
             decides.owner(),
             decides.asks(),
             decides.options(),
-            decides.ladder(),
+            decides.escalationPath(),
             false);
     CaseScenario decided =
         of(answering, step("scrutiny"))

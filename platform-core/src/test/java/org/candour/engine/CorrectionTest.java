@@ -382,7 +382,7 @@ class CorrectionTest {
           june.by(PeopleFixtures.MANAGER)
               .does(corrects(FACTS, "abuse", no()))
               .last()
-              .stamp()
+              .metadata()
               .framework());
     }
   }

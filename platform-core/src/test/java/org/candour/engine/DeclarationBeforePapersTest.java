@@ -181,12 +181,12 @@ class DeclarationBeforePapersTest {
             person.equals(PeopleFixtures.NURSE) || person.equals(PeopleFixtures.MANAGER);
         assertEquals(isOwnPaper, paper.against().isEmpty(), person.value());
       }
-      Reason why = seen(story, PeopleFixtures.CLERK).papers().get(0).against().get(0);
-      assertEquals("NS-M-01", why.rule().orElseThrow().id().value());
+      Reason reason = seen(story, PeopleFixtures.CLERK).papers().get(0).against().get(0);
+      assertEquals("NS-M-01", reason.rule().orElseThrow().id().value());
       assertEquals(
           "“Referral form” can only be read by the Review Panel. The form is for the panel"
               + " only.",
-          why.says());
+          reason.says());
     }
 
     @Test
@@ -239,7 +239,8 @@ class DeclarationBeforePapersTest {
               .map(
                   e ->
                       e.what() instanceof ReviewEvent.ReviewOpened
-                          ? new JournalEntry(e.subject(), e.place(), e.stamp(), e.what(), verdict)
+                          ? new JournalEntry(
+                              e.subject(), e.place(), e.metadata(), e.what(), verdict)
                           : e)
               .toList();
       return new CaseFile(
@@ -257,16 +258,16 @@ class DeclarationBeforePapersTest {
               false,
               new EntryFlag(
                   EntryFlag.Kind.BREACH, Optional.of("NS-F-02"), "“Safe?” is answered No."));
-      Assessment now =
+      Assessment assessment =
           Engine.assess(caseFile, story.assessment().knownAt(), story.assessment().about());
-      assertEquals(List.of(), now.reviews());
-      assertEquals(1, now.findings().size());
-      VisibleCase clerk = Engine.visibleTo(caseFile, now, PeopleFixtures.CLERK);
+      assertEquals(List.of(), assessment.reviews());
+      assertEquals(1, assessment.findings().size());
+      VisibleCase clerk = Engine.visibleTo(caseFile, assessment, PeopleFixtures.CLERK);
       assertThat(clerk.journal())
           .noneMatch(entry -> entry.what() instanceof ReviewEvent.ReviewOpened);
       assertEquals(List.of(), clerk.assessment().findings());
       for (PersonId person : List.of(PeopleFixtures.MANAGER, PeopleFixtures.OFFICER)) {
-        VisibleCase visible = Engine.visibleTo(caseFile, now, person);
+        VisibleCase visible = Engine.visibleTo(caseFile, assessment, person);
         assertFalse(referral(visible).answers().isEmpty(), person.value());
         assertEquals(1, visible.assessment().findings().size());
       }

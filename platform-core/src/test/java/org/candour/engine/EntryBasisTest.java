@@ -150,7 +150,7 @@ class EntryBasisTest {
               .by(PeopleFixtures.NURSE)
               .does(CaseScenario.done("records"));
 
-      assertEquals(at("Wed 11 Mar 2026 14:00"), lagging.last().stamp().happened());
+      assertEquals(at("Wed 11 Mar 2026 14:00"), lagging.last().metadata().happened());
     }
 
     @Test
@@ -214,14 +214,14 @@ class EntryBasisTest {
 
       @Test
       void is_recorded_and_flagged_with_the_rule() {
-        EntryFlag mark =
+        EntryFlag flag =
             breach.last().verdict().marks().stream()
                 .filter(m -> m.kind() == EntryFlag.Kind.BREACH)
                 .findFirst()
                 .orElseThrow();
 
-        assertEquals(Optional.of("NS-C-01"), mark.rule());
-        assertTrue(mark.says().contains("There is no representative from the police."));
+        assertEquals(Optional.of("NS-C-01"), flag.rule());
+        assertTrue(flag.says().contains("There is no representative from the police."));
       }
 
       @Test
@@ -449,8 +449,8 @@ class EntryBasisTest {
     void and_stores_the_verdict_with_every_sub_condition_and_the_versions_used() {
       CaseScenario story = ready.by(PeopleFixtures.MANAGER).does(decides("review", fullPanel()));
 
-      assertEquals(1, story.last().stamp().framework());
-      assertEquals(3, story.last().stamp().calendar());
+      assertEquals(1, story.last().metadata().framework());
+      assertEquals(3, story.last().metadata().calendar());
       assertEquals(Answer.YES, story.last().verdict().criteria().get("NS-E-02").answer());
       assertEquals(9, story.last().place());
     }
@@ -463,7 +463,7 @@ class EntryBasisTest {
               .by(PeopleFixtures.DIRECTOR)
               .does(notified(yes()));
 
-      assertEquals(1, story.last().stamp().framework());
+      assertEquals(1, story.last().metadata().framework());
     }
 
     @Test
@@ -474,7 +474,7 @@ class EntryBasisTest {
               .by(PeopleFixtures.CLERK)
               .does(fact("died", no()));
 
-      assertEquals(2, story.last().stamp().framework());
+      assertEquals(2, story.last().metadata().framework());
     }
 
     @Test
@@ -482,7 +482,7 @@ class EntryBasisTest {
       CaseScenario story = CaseScenario.referred().on("Sun 1 Mar 2026 9:00");
 
       story = story.by(PeopleFixtures.DIRECTOR).does(notified(yes()));
-      assertEquals(at("Mon 2 Mar 2026 9:00").instant(), story.last().stamp().recorded());
+      assertEquals(at("Mon 2 Mar 2026 9:00").instant(), story.last().metadata().recorded());
       assertEquals(
           1,
           story

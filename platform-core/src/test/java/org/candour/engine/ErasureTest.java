@@ -43,7 +43,7 @@ class ErasureTest {
                   return new JournalEntry(
                       e.subject(),
                       e.place(),
-                      e.stamp(),
+                      e.metadata(),
                       e.what().withAnswers(answers),
                       e.verdict());
                 })

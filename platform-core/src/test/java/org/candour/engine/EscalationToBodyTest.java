@@ -324,7 +324,7 @@ class EscalationToBodyTest {
     @Test
     void by_that_body_and_no_longer_by_those_who_disagree() {
       assertEquals("the Board", up.due("what-next", "NS-H-07").owesName());
-      assertEquals("body:board", up.due("what-next", "NS-H-07").owes());
+      assertEquals("body:board", up.due("what-next", "NS-H-07").responsibleParty());
       assertEquals(
           "the Review Panel",
           CaseScenario.referred().returned().due("what-next", "NS-H-07").owesName());
@@ -498,7 +498,7 @@ class EscalationToBodyTest {
     org.candour.domain.journal.JournalEntry last = older.remove(older.size() - 1);
     older.add(
         new org.candour.domain.journal.JournalEntry(
-            last.subject(), last.place(), last.stamp(), settles("review"), last.verdict()));
+            last.subject(), last.place(), last.metadata(), settles("review"), last.verdict()));
     CaseFile caseFile =
         new CaseFile(
             before.caseFile().subject(),

@@ -54,7 +54,7 @@ class EveryAgencyTest {
   private static Set<String> owing(CaseScenario story) {
     return story.step("returns").due().stream()
         .filter(StepDeadline::isOpen)
-        .map(StepDeadline::owes)
+        .map(StepDeadline::responsibleParty)
         .collect(Collectors.toSet());
   }
 

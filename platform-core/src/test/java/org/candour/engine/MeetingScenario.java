@@ -93,14 +93,14 @@ public record MeetingScenario(BodyFile bodyFile, AtInstant now) {
     return new AgendaEvent.ItemListed("m1", caseId, caseId, "r1", "what-next");
   }
 
-  static AttendanceEvent.Arrived arrives(PersonId person, AttendanceClass as) {
+  static AttendanceEvent.Arrived arrives(PersonId person, AttendanceClass attendanceClass) {
     Optional<String> agency =
         PeopleFixtures.APPOINTMENTS.all().stream()
             .filter(a -> a.person().equals(person))
             .map(a -> a.agency())
             .findFirst();
     return new AttendanceEvent.Arrived(
-        "m1", person, agency, Optional.empty(), as, MeetingMode.IN_ROOM);
+        "m1", person, agency, Optional.empty(), attendanceClass, MeetingMode.IN_ROOM);
   }
 
   static JournalEvent leaves(PersonId person) {

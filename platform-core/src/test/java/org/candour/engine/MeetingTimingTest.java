@@ -195,8 +195,8 @@ class MeetingTimingTest {
 
     @Test
     void it_stays_readable_and_accepts_no_more_entries() {
-      assertTrue(not.status().calledOff());
-      assertFalse(ahead.status().calledOff());
+      assertTrue(not.status().cancelled());
+      assertFalse(ahead.status().cancelled());
       for (JournalEvent more :
           List.of(
               listed("school"), moved("Thu 12 Mar 2026 10:00"), cancelled("Again."), CONCLUDED)) {

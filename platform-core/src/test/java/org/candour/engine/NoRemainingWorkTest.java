@@ -123,19 +123,20 @@ class NoRemainingWorkTest {
     void reports_the_vacancy() {
       assertEquals(
           Optional.of("This role is vacant"),
-          CaseScenario.due(without(PeopleFixtures.DIRECTOR), "notice", "NS-H-01").nobody());
+          CaseScenario.due(without(PeopleFixtures.DIRECTOR), "notice", "NS-H-01")
+              .unassignedReason());
       assertEquals(
           Optional.empty(),
-          CaseScenario.due(without(PeopleFixtures.NURSE), "notice", "NS-H-01").nobody());
+          CaseScenario.due(without(PeopleFixtures.NURSE), "notice", "NS-H-01").unassignedReason());
     }
   }
 
   @Nested
   class Lateness {
     private static Optional<String> late(String done, String step, String rule) {
-      Assessment now = CaseScenario.referred().about(done);
-      StepDeadline due = CaseScenario.due(now, step, rule);
-      return due.late(now.about());
+      Assessment assessment = CaseScenario.referred().about(done);
+      StepDeadline due = CaseScenario.due(assessment, step, rule);
+      return due.late(assessment.about());
     }
 
     @Test

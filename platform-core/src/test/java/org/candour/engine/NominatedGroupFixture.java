@@ -63,7 +63,7 @@ public final class NominatedGroupFixture {
         bodies,
         plain.facts(),
         plain.reviews(),
-        plain.ladders(),
+        plain.escalationPaths(),
         plain.rules(),
         Map.of(INTEREST, field(INTEREST, "Has an interest in the matter", FieldKind.YES_NO)),
         Map.of(),

@@ -155,8 +155,8 @@ public final class Northshire {
   }
 
   /** A variant in which the panel's disagreements follow this escalation path. */
-  static Framework withEscalationPath(EscalationPath ladder) {
-    return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.rapidReview(10), CHAIR, ladder);
+  static Framework withEscalationPath(EscalationPath path) {
+    return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.rapidReview(10), CHAIR, path);
   }
 
   public static Framework version(int number, LocalDate from, ReviewType rapidReview) {
@@ -168,7 +168,7 @@ public final class Northshire {
   }
 
   private static Framework version(
-      int number, LocalDate from, ReviewType rapidReview, Rule chair, EscalationPath ladder) {
+      int number, LocalDate from, ReviewType rapidReview, Rule chair, EscalationPath path) {
     return FrameworkFixture.of(
         new PartnershipId("northshire"),
         "Northshire",
@@ -184,7 +184,7 @@ public final class Northshire {
         byId(List.of(panel(chair), forum(), executive(), board()), c -> c.body().id()),
         byId(facts(), Field::id),
         byId(List.of(rapidReview, PathwayFixtures.forumReview()), ReviewType::id),
-        Map.of("up", ladder),
+        Map.of("up", path),
         Map.of());
   }
 
@@ -206,7 +206,7 @@ public final class Northshire {
         plain.bodies(),
         plain.facts(),
         plain.reviews(),
-        plain.ladders(),
+        plain.escalationPaths(),
         plain.rules());
   }
 
@@ -263,14 +263,14 @@ public final class Northshire {
         framework.bodies(),
         facts,
         reviews,
-        framework.ladders(),
+        framework.escalationPaths(),
         framework.rules(),
         framework.appointmentAsks(),
         framework.duties(),
         framework.occasions(),
         framework.papers(),
         framework.tags(),
-        framework.beside(),
+        framework.additionalRules(),
         framework.ofCase(),
         framework.access(),
         framework.approving(),
@@ -295,14 +295,14 @@ public final class Northshire {
         framework.bodies(),
         framework.facts(),
         framework.reviews(),
-        framework.ladders(),
+        framework.escalationPaths(),
         framework.rules(),
         framework.appointmentAsks(),
         duties,
         framework.occasions(),
         framework.papers(),
         framework.tags(),
-        framework.beside(),
+        framework.additionalRules(),
         ofCase,
         framework.access());
   }
@@ -380,14 +380,14 @@ public final class Northshire {
         bodies,
         f.facts(),
         f.reviews(),
-        f.ladders(),
+        f.escalationPaths(),
         f.rules(),
         f.appointmentAsks(),
         f.duties(),
         f.occasions(),
         papers,
         f.tags(),
-        f.beside(),
+        f.additionalRules(),
         f.ofCase(),
         access);
   }

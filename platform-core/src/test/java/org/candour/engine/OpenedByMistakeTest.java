@@ -49,14 +49,14 @@ class OpenedByMistakeTest {
   class Is_closed {
     @Test
     void and_owes_nothing_more() {
-      Assessment now = closed.about("Wed 1 Apr 2026 9:00");
+      Assessment assessment = closed.about("Wed 1 Apr 2026 9:00");
       assertFalse(story.assessment().open().isEmpty());
-      assertEquals(List.of(), now.open());
-      assertEquals(List.of(), now.reviews().get(0).offers());
+      assertEquals(List.of(), assessment.open());
+      assertEquals(List.of(), assessment.reviews().get(0).offers());
       assertEquals(StepStatus.State.NOT_ASKED, closed.step("request").state());
       assertEquals(
           Optional.of(new OpenedByMistake(4, at("Tue 3 Mar 2026 9:00"), Optional.of("NS-7"))),
-          now.mistake());
+          assessment.mistake());
     }
 
     @Test

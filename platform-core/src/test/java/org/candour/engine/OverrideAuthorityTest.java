@@ -31,9 +31,9 @@ class OverrideAuthorityTest {
           Optional.of(new OverrideAuthority(Map.of("chair", "Independent Chair"))));
 
   private static ValidationResult judgement() {
-    ValidationResult judgement = new ValidationResult();
-    judgement.addViolation(Reason.of(RULE, "29 December is over Christmas."));
-    return judgement;
+    ValidationResult result = new ValidationResult();
+    result.addViolation(Reason.of(RULE, "29 December is over Christmas."));
+    return result;
   }
 
   private static OverrideContext asking(EntryBasis basis, String why, String... posts) {
@@ -42,8 +42,8 @@ class OverrideAuthorityTest {
         basis, Optional.of(why), Set.of(posts), runs && basis == EntryBasis.REPORT);
   }
 
-  private static List<EntryFlag.Kind> flags(OverrideContext asking) {
-    return judgement().verdict(asking).marks().stream().map(EntryFlag::kind).toList();
+  private static List<EntryFlag.Kind> flags(OverrideContext override) {
+    return judgement().verdict(override).marks().stream().map(EntryFlag::kind).toList();
   }
 
   @Test

@@ -47,7 +47,8 @@ class PartnershipAppointmentsTest {
     @Test
     void and_become_the_business_unit() {
       assertTrue(begun().hasRole(ANN, MANAGER, "Mon 5 Jan 2026 9:01"));
-      assertEquals("operator", begun().peopleFile().journal().get(1).stamp().by().person().value());
+      assertEquals(
+          "operator", begun().peopleFile().journal().get(1).metadata().by().person().value());
     }
 
     @Test

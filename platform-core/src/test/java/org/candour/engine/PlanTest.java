@@ -122,7 +122,7 @@ class PlanTest {
             decides.owner(),
             decides.asks(),
             decides.options(),
-            decides.ladder(),
+            decides.escalationPath(),
             false);
     return Northshire.version(
         1, TestDates.day("Thu 1 Jan 2026"), PathwayFixtures.with(rapid, List.of(only)));

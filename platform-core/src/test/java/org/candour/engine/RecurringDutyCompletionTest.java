@@ -271,8 +271,8 @@ public class RecurringDutyCompletionTest {
     assertEquals(List.of("2026-02-01", "2026-03-01"), missed(monthly, DutyHistory.none()));
   }
 
-  private static List<String> missed(Framework framework, DutyHistory practice) {
-    return Engine.duties(framework, practice, day("Mon 9 Mar 2026"), TestDates.CALENDAR).stream()
+  private static List<String> missed(Framework framework, DutyHistory history) {
+    return Engine.duties(framework, history, day("Mon 9 Mar 2026"), TestDates.CALENDAR).stream()
         .map(RecurringObligation::expected)
         .filter(e -> e.state() == ExpectedOccurrence.State.MISSED)
         .map(e -> e.by().toString())

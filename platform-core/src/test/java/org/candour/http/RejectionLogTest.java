@@ -10,32 +10,33 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A request rejected by a filter")
 class RejectionLogTest {
   private Instant now = Instant.parse("2026-03-02T09:00:00Z");
-  private final RejectionLog watch = new RejectionLog(() -> now);
+  private final RejectionLog rejections = new RejectionLog(() -> now);
 
   @Test
   void is_logged_immediately() {
-    assertEquals(Optional.of("An invalid token was rejected."), watch.line(Rejection.TOKEN));
+    assertEquals(Optional.of("An invalid token was rejected."), rejections.line(Rejection.TOKEN));
   }
 
   @Test
   void is_logged_once_a_minute_with_a_count() {
-    watch.line(Rejection.FORM);
+    rejections.line(Rejection.FORM);
     for (int i = 0; i < 9; i++) {
-      assertEquals(Optional.empty(), watch.line(Rejection.FORM));
+      assertEquals(Optional.empty(), rejections.line(Rejection.FORM));
     }
     now = now.plusSeconds(60);
     assertEquals(
         Optional.of(
             "A form with an invalid or expired security token was rejected: 10 times since"
                 + " this was last logged."),
-        watch.line(Rejection.FORM));
-    assertEquals(Optional.empty(), watch.line(Rejection.FORM));
+        rejections.line(Rejection.FORM));
+    assertEquals(Optional.empty(), rejections.line(Rejection.FORM));
   }
 
   @Test
   void is_logged_separately_for_each_kind() {
-    watch.line(Rejection.FORM);
+    rejections.line(Rejection.FORM);
     assertEquals(
-        Optional.of("A request over the rate limit was rejected."), watch.line(Rejection.FLOOD));
+        Optional.of("A request over the rate limit was rejected."),
+        rejections.line(Rejection.FLOOD));
   }
 }

@@ -52,8 +52,8 @@ class CaseListTest {
             TestStore.NOW,
             tag(),
             "one");
-    CaseAccessProjection openings = new CaseAccessProjection(List.of(), Set.of(), Map.of());
-    db.run(tx -> tx.cases().update(db.here(), closed, openings, List.of()));
+    CaseAccessProjection projection = new CaseAccessProjection(List.of(), Set.of(), Map.of());
+    db.run(tx -> tx.cases().update(db.here(), closed, projection, List.of()));
     db.openCase(db.here());
     assertEquals(List.of(closed), found(db, CaseFilter.status("closed")));
     assertEquals(List.of(closed), found(db, of("other", "R-1")));

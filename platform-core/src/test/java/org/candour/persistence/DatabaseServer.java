@@ -47,7 +47,7 @@ public record DatabaseServer(
   }
 
   void migrate() {
-    Schema.bringUp(database(), owner, password, RUNTIME, RUNTIME_PASSWORD);
+    Schema.migrate(database(), owner, password, RUNTIME, RUNTIME_PASSWORD);
   }
 
   String database() {

@@ -97,7 +97,7 @@ class DueDatesTest {
     assertEquals(25, first.size());
     assertEquals(10, third.size());
     assertEquals(NOW.plus(Duration.ofHours(29)), third.get(9).row().dueAt());
-    assertTrue(first.stream().noneMatch(r -> r.row().owes().equals("clerk")));
+    assertTrue(first.stream().noneMatch(r -> r.row().responsibleParty().equals("clerk")));
     long count = db.get(tx -> tx.dueDates().count(db.here(), TestStore.ALL, dueFilter));
     assertEquals(60, count);
   }
@@ -176,12 +176,12 @@ class DueDatesTest {
   private static final AccessScope MEMBER =
       TestStore.of("body:panel@1", "agency:police", "person:sam");
 
-  private static long rowsRead(TestStore db, AccessScope to, DueFilter filter) {
+  private static long rowsRead(TestStore db, AccessScope scope, DueFilter filter) {
     return db.get(
         tx -> {
           Sql sql = ((JpaTx) tx).sql();
           long before = handlerReads(sql);
-          assertEquals(DueItem.PAGE, tx.dueDates().list(db.here(), to, filter, 1).size());
+          assertEquals(DueItem.PAGE, tx.dueDates().list(db.here(), scope, filter, 1).size());
           return handlerReads(sql) - before;
         });
   }

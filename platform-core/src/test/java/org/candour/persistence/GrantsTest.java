@@ -97,8 +97,8 @@ class GrantsTest {
             List.of(TestStore.due("moved", TestStore.NOW.plusSeconds(1))))) {
       db.run(tx -> tx.dueDates().replace(db.here(), id, due));
     }
-    for (CaseAccessProjection openings : List.of(TenancyTest.openings(), NOBODY)) {
-      db.run(tx -> tx.parties().replace(db.here(), id, openings));
+    for (CaseAccessProjection projection : List.of(TenancyTest.openings(), NOBODY)) {
+      db.run(tx -> tx.parties().replace(db.here(), id, projection));
     }
     Map<String, List<Object>> questions = TenancyTest.fill(db);
     // A merge sends an update only if the row has changed.

@@ -82,7 +82,7 @@ class OutboxRepositoryTest {
     assertEquals(List.of(), take(db, NOW.plusSeconds(60)));
     OutboxRow again = take(db, LATER).get(0);
     assertEquals(taken.mail(), again.mail());
-    assertEquals(2, again.tries());
+    assertEquals(2, again.attempts());
     db.run(
         tx ->
             tx.repository(OutboxRepository.class)

@@ -61,7 +61,7 @@ class SchemaMigrationLockTest {
         FailoverDataSource.connect(server.url() + empty, server.owner(), server.password())) {
       Consumer<String> to =
           version ->
-              Schema.bringTo(server.url() + empty, server.owner(), server.password(), version);
+              Schema.migrateTo(server.url() + empty, server.owner(), server.password(), version);
       SchemaMigrationLock.prepare(() -> to.accept(Schema.NOTHING));
       SchemaMigrationLock.withLock(owner, () -> to.accept("1"));
     } finally {

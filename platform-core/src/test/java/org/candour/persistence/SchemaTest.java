@@ -154,7 +154,7 @@ class SchemaTest {
         assertThrows(
             RuntimeException.class,
             () ->
-                Schema.bringUp(
+                Schema.migrate(
                     db.server().database(),
                     "candour_test_owner",
                     "o",

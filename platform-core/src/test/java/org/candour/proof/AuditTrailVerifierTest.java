@@ -378,7 +378,7 @@ class AuditTrailVerifierTest {
 
     @Test
     void a_planted_key_when_the_keys_are_known_externally() {
-      ExternalHeadStore outside =
+      ExternalHeadStore headStore =
           ExternalHeadStore.of(List.of(), Optional.of(List.of(shire.key.publicKey())));
       SigningKey signingKey = SigningKey.generate();
       shire.keys.add(signingKey.publicKey());
@@ -396,7 +396,7 @@ class AuditTrailVerifierTest {
                   h.previous(),
                   signingKey.publicKey().id())));
       assertDetects(
-          shire.check(outside),
+          shire.check(headStore),
           IntegrityViolation.Kind.SIGNATURE,
           "Signed head 2: is not signed by a known key.");
     }
@@ -412,24 +412,24 @@ class AuditTrailVerifierTest {
 
     @Test
     void deleted_heads_that_remain_in_the_external_copy() {
-      ExternalHeadStore outside = shire.copy();
+      ExternalHeadStore headStore = shire.copy();
       shire.heads.remove(1);
       shire.leaves.removeIf(l -> l.counter() == 2);
       assertDetects(
-          shire.check(outside),
+          shire.check(headStore),
           IntegrityViolation.Kind.OUTSIDE,
           "Signed head 2: is missing in the database; outside it there are heads up to 2.");
     }
 
     @Test
     void heads_that_were_all_signed_again_over_a_tampered_audit_trail() {
-      ExternalHeadStore outside = shire.copy();
+      ExternalHeadStore headStore = shire.copy();
       shire.clearHeads();
       shire.rows.get("case-1").remove(3);
       shire.values.get("case-1").remove(2);
       shire.sign();
       assertDetects(
-          shire.check(outside),
+          shire.check(headStore),
           IntegrityViolation.Kind.OUTSIDE,
           "Signed head 1: differs from the copy outside the database.");
     }

@@ -203,9 +203,9 @@ final class InMemoryAuditTrail implements AuditTrailSnapshot {
     return check(ExternalHeadStore.none());
   }
 
-  VerificationReport check(ExternalHeadStore outside) {
+  VerificationReport check(ExternalHeadStore headStore) {
     reading = false;
-    return AuditTrailVerifier.of(this, outside);
+    return AuditTrailVerifier.of(this, headStore);
   }
 
   /** Returns what an external copy would contain now. */

@@ -156,7 +156,7 @@ public final class BundledFrameworks {
   }
 
   private static String errorText(FrameworkReadResult reading) {
-    return reading.defects().stream()
+    return reading.frameworkErrors().stream()
         .map(FrameworkError::describe)
         .collect(Collectors.joining("\n"));
   }

@@ -15,10 +15,10 @@ import org.candour.domain.framework.Framework;
 public record FrameworkReadResult(
     Optional<Framework> framework,
     ExampleSuite examples,
-    List<FrameworkError> defects,
+    List<FrameworkError> frameworkErrors,
     List<FrameworkError> warnings) {
   public FrameworkReadResult {
-    defects = List.copyOf(defects);
+    frameworkErrors = List.copyOf(frameworkErrors);
     warnings = List.copyOf(warnings);
   }
 }

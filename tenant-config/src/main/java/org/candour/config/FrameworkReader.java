@@ -24,14 +24,14 @@ public final class FrameworkReader {
   }
 
   /** Reads a document, checking it against the given partnership and date. */
-  public FrameworkReadResult read(byte[] yaml, UploadContext posted) {
-    return read(yaml, posted, new ErrorCollector());
+  public FrameworkReadResult read(byte[] yaml, UploadContext upload) {
+    return read(yaml, upload, new ErrorCollector());
   }
 
-  FrameworkReadResult read(byte[] yaml, UploadContext posted, ErrorCollector defects) {
-    return NormalisedDocument.of(yaml, defects)
-        .map(clean -> readWithExamples(clean.tree(), posted, defects))
-        .orElseGet(() -> failure(defects));
+  FrameworkReadResult read(byte[] yaml, UploadContext upload, ErrorCollector errors) {
+    return NormalisedDocument.of(yaml, errors)
+        .map(clean -> readWithExamples(clean.tree(), upload, errors))
+        .orElseGet(() -> failure(errors));
   }
 
   /** Reads a document that is already parsed to a tree. */
@@ -40,80 +40,80 @@ public final class FrameworkReader {
   }
 
   /** A framework checked for structure only, without semantic validation. */
-  public record UnvalidatedFramework(Framework framework, List<FrameworkError> defects) {}
+  public record UnvalidatedFramework(Framework framework, List<FrameworkError> frameworkErrors) {}
 
   /** Reads a tree without semantic validation, as is needed for deliberately mutated frameworks. */
   public UnvalidatedFramework readUnvalidated(YamlTree tree) {
-    ErrorCollector defects = new ErrorCollector();
+    ErrorCollector errors = new ErrorCollector();
     FrameworkRootParser part =
         new FrameworkRootParser(
-            new FrameworkParseContext(tree.root(), defects), UploadContext.unknown());
+            new FrameworkParseContext(tree.root(), errors), UploadContext.unknown());
     return new UnvalidatedFramework(
-        YamlSection.read(tree.root(), defects, part::framework), defects.all());
+        YamlSection.read(tree.root(), errors, part::framework), errors.all());
   }
 
   /** Reads a separate document of examples for a framework. */
   public FrameworkReadResult examples(Framework framework, byte[] yaml) {
-    ErrorCollector defects = new ErrorCollector();
-    Optional<YamlTree> tree = NormalisedDocument.of(yaml, defects).map(NormalisedDocument::tree);
+    ErrorCollector errors = new ErrorCollector();
+    Optional<YamlTree> tree = NormalisedDocument.of(yaml, errors).map(NormalisedDocument::tree);
     ExampleSuite examples =
-        tree.map(t -> examples(framework, t, defects)).orElse(ExampleSuite.none());
-    return defects.hasNoErrors() ? success(framework, examples, defects) : failure(defects);
+        tree.map(t -> examples(framework, t, errors)).orElse(ExampleSuite.none());
+    return errors.hasNoErrors() ? success(framework, examples, errors) : failure(errors);
   }
 
-  private static ExampleSuite examples(Framework framework, YamlTree tree, ErrorCollector defects) {
+  private static ExampleSuite examples(Framework framework, YamlTree tree, ErrorCollector errors) {
     YamlSection.read(
         tree.root(),
-        defects,
+        errors,
         root -> {
           root.required("examples");
           root.optionalText("partnership")
               .filter(id -> !id.text().equals(framework.partnership().value()))
               .ifPresent(
                   id ->
-                      defects.add(
+                      errors.add(
                           id.place(),
                           Kind.OTHER_PARTNERSHIP,
                           id.text(),
                           framework.partnership().value()));
           return root.text("partnership");
         });
-    return ExampleSuite.read(framework, tree.root(), defects);
+    return ExampleSuite.read(framework, tree.root(), errors);
   }
 
   private static FrameworkReadResult readWithExamples(
-      YamlTree tree, UploadContext posted, ErrorCollector defects) {
-    Framework framework = read(tree, posted, defects);
+      YamlTree tree, UploadContext upload, ErrorCollector errors) {
+    Framework framework = read(tree, upload, errors);
     ExampleSuite examples =
-        defects.hasNoErrors()
-            ? ExampleSuite.read(framework, tree.root(), defects)
+        errors.hasNoErrors()
+            ? ExampleSuite.read(framework, tree.root(), errors)
             : ExampleSuite.none();
-    return defects.hasNoErrors() ? success(framework, examples, defects) : failure(defects);
+    return errors.hasNoErrors() ? success(framework, examples, errors) : failure(errors);
   }
 
   private static FrameworkReadResult success(
-      Framework framework, ExampleSuite examples, ErrorCollector defects) {
+      Framework framework, ExampleSuite examples, ErrorCollector errors) {
     return new FrameworkReadResult(
-        Optional.of(framework), examples, defects.all(), defects.warnings());
+        Optional.of(framework), examples, errors.all(), errors.warnings());
   }
 
-  private static FrameworkReadResult failure(ErrorCollector defects) {
+  private static FrameworkReadResult failure(ErrorCollector errors) {
     return new FrameworkReadResult(
-        Optional.empty(), ExampleSuite.none(), defects.all(), defects.warnings());
+        Optional.empty(), ExampleSuite.none(), errors.all(), errors.warnings());
   }
 
-  private static Framework read(YamlTree tree, UploadContext posted, ErrorCollector defects) {
+  private static Framework read(YamlTree tree, UploadContext upload, ErrorCollector errors) {
     FrameworkRootParser part =
-        new FrameworkRootParser(new FrameworkParseContext(tree.root(), defects), posted);
-    Framework framework = YamlSection.read(tree.root(), defects, part::framework);
-    if (defects.hasNoErrors()) {
-      SemanticChecks.all(framework).forEach(found -> add(found, tree, defects));
+        new FrameworkRootParser(new FrameworkParseContext(tree.root(), errors), upload);
+    Framework framework = YamlSection.read(tree.root(), errors, part::framework);
+    if (errors.hasNoErrors()) {
+      SemanticChecks.all(framework).forEach(found -> add(found, tree, errors));
     }
     return framework;
   }
 
-  private static void add(SemanticChecks.Violation found, YamlTree tree, ErrorCollector defects) {
-    defects.add(
+  private static void add(SemanticChecks.Violation found, YamlTree tree, ErrorCollector errors) {
+    errors.add(
         tree.place(found.paths().toArray(String[]::new)),
         found.kind(),
         found.arguments().toArray(String[]::new));

@@ -37,11 +37,11 @@ final class FrameworkRootParser {
   private static final String NOT_KNOWN = "not-known";
 
   private final FrameworkParseContext context;
-  private final UploadContext posted;
+  private final UploadContext upload;
 
-  FrameworkRootParser(FrameworkParseContext context, UploadContext posted) {
+  FrameworkRootParser(FrameworkParseContext context, UploadContext upload) {
     this.context = context;
-    this.posted = posted;
+    this.upload = upload;
   }
 
   Framework framework(YamlSection root) {
@@ -54,7 +54,7 @@ final class FrameworkRootParser {
     root.has("examples");
     context.duties().read(root);
     root.items("rules")
-        .forEach(node -> YamlSection.read(node, context.defects(), context.rules()::of));
+        .forEach(node -> YamlSection.read(node, context.frameworkErrors(), context.rules()::of));
     return new Framework(
         partnership(root),
         root.text("name"),
@@ -95,7 +95,7 @@ final class FrameworkRootParser {
     Optional<YamlNode.Text> id = root.required("partnership").flatMap(root::text);
     if (id.isPresent() && !id.get().text().matches("[a-z][a-z0-9-]{1,39}")) {
       context
-          .defects()
+          .frameworkErrors()
           .add(
               id.get().place(),
               Kind.BAD_VALUE,
@@ -108,13 +108,13 @@ final class FrameworkRootParser {
   }
 
   private void checkPartnershipMatches(YamlNode.Text id) {
-    posted
+    upload
         .partnership()
         .filter(partnership -> !partnership.value().equals(id.text()))
         .ifPresent(
             partnership ->
                 context
-                    .defects()
+                    .frameworkErrors()
                     .add(id.place(), Kind.OTHER_PARTNERSHIP, id.text(), partnership.value()));
   }
 
@@ -122,8 +122,10 @@ final class FrameworkRootParser {
   private void checkReviewDate(YamlSection root) {
     Optional<YamlNode.Text> by = root.optionalText("to be reviewed by");
     Optional<LocalDate> day = by.map(this::day).filter(d -> !d.equals(LocalDate.EPOCH));
-    if (day.isPresent() && posted.today().map(day.get()::isBefore).orElse(false)) {
-      context.defects().add(by.get().place(), Kind.REVIEW_DAY_PASSED, LondonTime.format(day.get()));
+    if (day.isPresent() && upload.today().map(day.get()::isBefore).orElse(false)) {
+      context
+          .frameworkErrors()
+          .add(by.get().place(), Kind.REVIEW_DAY_PASSED, LondonTime.format(day.get()));
     }
   }
 
@@ -131,7 +133,7 @@ final class FrameworkRootParser {
     Optional<YamlNode.Text> version = root.required("version").flatMap(root::text);
     if (version.isPresent() && !version.get().text().matches("[1-9][0-9]{0,5}")) {
       context
-          .defects()
+          .frameworkErrors()
           .add(
               version.get().place(), Kind.BAD_VALUE, version.get().text(), "a whole number from 1");
       return 1;
@@ -140,7 +142,7 @@ final class FrameworkRootParser {
   }
 
   private LocalDate day(YamlNode.Text text) {
-    return FrameworkDateParser.parse(text, context.defects());
+    return FrameworkDateParser.parse(text, context.frameworkErrors());
   }
 
   private record Calendar(
@@ -149,7 +151,7 @@ final class FrameworkRootParser {
   private Calendar calendar(YamlSection root) {
     Calendar read =
         root.required("calendar")
-            .map(node -> YamlSection.read(node, context.defects(), this::calendarIn))
+            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::calendarIn))
             .orElse(new Calendar(CountingConvention.RECEIPT_IS_DAY_0, Optional.empty(), ""));
     context.counting(read.counting());
     return read;
@@ -158,10 +160,10 @@ final class FrameworkRootParser {
   private Calendar calendarIn(YamlSection section) {
     return new Calendar(
         KeywordSet.COUNTING.of(
-            section.required("day of receipt").flatMap(section::text), context.defects()),
+            section.required("day of receipt").flatMap(section::text), context.frameworkErrors()),
         section.optionalText("assumed").map(YamlNode.Text::text),
         KeywordSet.HOLIDAYS.of(
-            section.required("bank holidays").flatMap(section::text), context.defects()));
+            section.required("bank holidays").flatMap(section::text), context.frameworkErrors()));
   }
 
   private static Map<String, String> texts(YamlSection root, String key) {

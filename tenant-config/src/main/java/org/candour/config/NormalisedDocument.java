@@ -27,35 +27,35 @@ public record NormalisedDocument(String text, YamlTree tree) {
    * Normalises a document, or returns empty and records the validation errors. Warnings report any
    * assumptions made.
    */
-  public static Optional<NormalisedDocument> of(byte[] saved, ErrorCollector defects) {
+  public static Optional<NormalisedDocument> of(byte[] saved, ErrorCollector errors) {
     if (saved.length > BoundedYamlParser.MAX_BYTES
         && SavedTextCleaner.detectNonTextFormat(saved).isEmpty()) {
-      defects.add(
+      errors.add(
           new SourceLocation("", 1, 1),
           Kind.TOO_LARGE,
           Integer.toString(saved.length),
           Integer.toString(BoundedYamlParser.MAX_BYTES));
       return Optional.empty();
     }
-    return SavedTextCleaner.of(saved, defects).flatMap(text -> read(text, defects));
+    return SavedTextCleaner.of(saved, errors).flatMap(text -> read(text, errors));
   }
 
-  private static Optional<NormalisedDocument> read(String saved, ErrorCollector defects) {
+  private static Optional<NormalisedDocument> read(String saved, ErrorCollector errors) {
     String text = saved;
     for (int times = 1; ; times++) {
       ErrorCollector found = new ErrorCollector();
       Optional<YamlTree> tree = BoundedYamlParser.parse(text, found);
       String now = text;
-      if (!found.hasNoErrors() && SavedTextCleaner.hasLostIndentation(now, defects)) {
+      if (!found.hasNoErrors() && SavedTextCleaner.hasLostIndentation(now, errors)) {
         return Optional.empty();
       }
       Optional<String> better =
           times > MAX_FIXED_LINES || (long) times * text.length() > MAX_REPARSED_CHARACTERS
               ? Optional.empty()
               : tree.map(t -> SpellingNormaliser.published().normalise(now, t))
-                  .orElseGet(() -> fixSyntax(now, found, defects));
+                  .orElseGet(() -> fixSyntax(now, found, errors));
       if (better.isEmpty()) {
-        defects.addAll(found);
+        errors.addAll(found);
         return tree.map(t -> new NormalisedDocument(now, t));
       }
       text = better.get();
@@ -64,21 +64,21 @@ public record NormalisedDocument(String text, YamlTree tree) {
 
   /** Fixes syntax errors where the intention is unambiguous. */
   private static Optional<String> fixSyntax(
-      String text, ErrorCollector found, ErrorCollector defects) {
-    Optional<String> whole = SavedTextCleaner.rejoinWrappedLines(text, defects);
-    return whole.isPresent() ? whole : fixColons(text, found, defects);
+      String text, ErrorCollector found, ErrorCollector errors) {
+    Optional<String> whole = SavedTextCleaner.rejoinWrappedLines(text, errors);
+    return whole.isPresent() ? whole : fixColons(text, found, errors);
   }
 
   /** Adds a missing space after a colon, or quotes around a value containing one. */
   private static Optional<String> fixColons(
-      String text, ErrorCollector found, ErrorCollector defects) {
-    if (found.all().stream().anyMatch(defect -> defect.is(SyntaxErrorKind.NO_BLANK))) {
+      String text, ErrorCollector found, ErrorCollector errors) {
+    if (found.all().stream().anyMatch(error -> error.is(SyntaxErrorKind.NO_BLANK))) {
       return SavedTextCleaner.addMissingSpaces(text);
     }
     return found.all().stream()
-        .filter(defect -> defect.is(SyntaxErrorKind.TWO_COLONS))
+        .filter(error -> error.is(SyntaxErrorKind.TWO_COLONS))
         .findFirst()
         .map(FrameworkError::place)
-        .flatMap(place -> SavedTextCleaner.quoteValue(text, place.line(), defects));
+        .flatMap(location -> SavedTextCleaner.quoteValue(text, location.line(), errors));
   }
 }

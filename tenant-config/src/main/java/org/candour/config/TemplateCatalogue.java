@@ -82,7 +82,7 @@ public final class TemplateCatalogue {
         .orElseThrow(
             () ->
                 new IllegalStateException(
-                    reading.defects().stream()
+                    reading.frameworkErrors().stream()
                         .map(FrameworkError::describe)
                         .collect(Collectors.joining("\n"))));
   }

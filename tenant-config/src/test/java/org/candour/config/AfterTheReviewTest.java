@@ -33,7 +33,8 @@ class AfterTheReviewTest {
 
   @Test
   void and_has_no_validation_errors() {
-    assertEquals(List.of(), read().defects().stream().map(FrameworkError::describe).toList());
+    assertEquals(
+        List.of(), read().frameworkErrors().stream().map(FrameworkError::describe).toList());
   }
 
   static Stream<ExampleResult> examples() {

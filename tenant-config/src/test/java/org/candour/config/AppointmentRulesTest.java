@@ -56,8 +56,8 @@ class AppointmentRulesTest {
     return appoint(proposed, declared).refused().stream().map(Reason::says).toList();
   }
 
-  private static String rule(AppointmentValidationResult ruling) {
-    return ruling.refused().get(0).rule().orElseThrow().id().value();
+  private static String rule(AppointmentValidationResult result) {
+    return result.refused().get(0).rule().orElseThrow().id().value();
   }
 
   @Nested
@@ -73,11 +73,11 @@ class AppointmentRulesTest {
     void and_a_third_is_refused_by_the_rule_of_the_seat() {
       held.add(of("ann", "health", ICB));
       held.add(of("bob", "health", ICB));
-      AppointmentValidationResult ruling = appoint(of("cat", "health", ICB), CLEAR);
+      AppointmentValidationResult result = appoint(of("cat", "health", ICB), CLEAR);
       assertEquals(
           List.of("The place “Integrated care board” on Forum is full: all 2 places are taken."),
-          ruling.refused().stream().map(Reason::says).toList());
-      assertEquals("SS-A-06", rule(ruling));
+          result.refused().stream().map(Reason::says).toList());
+      assertEquals("SS-A-06", rule(result));
     }
 
     @Test
@@ -107,23 +107,23 @@ class AppointmentRulesTest {
   class Excluded {
     @Test
     void so_they_are_refused_by_that_rule() {
-      AppointmentValidationResult ruling =
+      AppointmentValidationResult result =
           appoint(of("ann", "health", ICB), declared("chairs-scrutiny", true));
       assertEquals(
           List.of(
               "This person is not eligible for the place “Integrated care board” on Forum:"
                   + " Chairs a scrutiny committee."),
-          ruling.refused().stream().map(Reason::says).toList());
-      assertEquals("SS-A-25", rule(ruling));
+          result.refused().stream().map(Reason::says).toList());
+      assertEquals("SS-A-25", rule(result));
     }
 
     @Test
     void and_no_appointment_is_made_before_the_question_is_answered() {
-      AppointmentValidationResult ruling = appoint(of("ann", "health", ICB), Facts.none());
+      AppointmentValidationResult result = appoint(of("ann", "health", ICB), Facts.none());
       assertEquals(
           List.of("“Chairs a scrutiny committee” must be answered first."),
-          ruling.refused().stream().map(Reason::says).toList());
-      assertEquals(Reason.Kind.INPUT, ruling.refused().get(0).kind());
+          result.refused().stream().map(Reason::says).toList());
+      assertEquals(Reason.Kind.INPUT, result.refused().get(0).kind());
     }
 
     @Test
@@ -142,7 +142,7 @@ class AppointmentRulesTest {
               .read()
               .framework()
               .orElseThrow();
-      AppointmentValidationResult ruling =
+      AppointmentValidationResult result =
           Engine.validateAppointment(
               new Nomination(
                   warns,
@@ -150,8 +150,8 @@ class AppointmentRulesTest {
                   of("ann", "health", ICB),
                   declared("chairs-scrutiny", true),
                   Optional.empty()));
-      assertTrue(ruling.isAccepted());
-      assertEquals(Optional.of("SS-A-25"), ruling.marks().get(0).rule());
+      assertTrue(result.isAccepted());
+      assertEquals(Optional.of("SS-A-25"), result.marks().get(0).rule());
     }
   }
 
@@ -198,13 +198,13 @@ class AppointmentRulesTest {
     @Test
     void so_a_person_who_works_for_one_is_refused() {
       held.add(of("rae", "health", new WorksFor("health")));
-      AppointmentValidationResult ruling = appoint(reviewer, declared("conflict", false));
+      AppointmentValidationResult result = appoint(reviewer, declared("conflict", false));
       assertEquals(
           List.of(
               "This person is not eligible for the role of Independent Reviewer: they have"
                   + " a role with the statutory partners."),
-          ruling.refused().stream().map(Reason::says).toList());
-      assertEquals("SS-B-09", rule(ruling));
+          result.refused().stream().map(Reason::says).toList());
+      assertEquals("SS-B-09", rule(result));
     }
 
     @Test

@@ -119,6 +119,6 @@ class BadCharactersTest {
   /** Reads the input within two seconds of work, with a margin for a busy machine. */
   private static List<FrameworkError> readWithinBudget(byte[] yaml) {
     return assertTimeoutPreemptively(
-        Duration.ofSeconds(10), () -> new FrameworkReader().read(yaml).defects());
+        Duration.ofSeconds(10), () -> new FrameworkReader().read(yaml).frameworkErrors());
   }
 }

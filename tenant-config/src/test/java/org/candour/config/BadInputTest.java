@@ -39,9 +39,9 @@ class BadInputTest {
       bomb.append("a").append(i).append(": &a").append(i).append(" [");
       bomb.append(String.join(", ", java.util.Collections.nCopies(10, alias))).append("]\n");
     }
-    FrameworkError defect = only(bomb.toString());
-    assertEquals(Kind.ALIAS, defect.kind());
-    assertEquals(2, defect.place().line());
+    FrameworkError error = only(bomb.toString());
+    assertEquals(Kind.ALIAS, error.kind());
+    assertEquals(2, error.place().line());
   }
 
   @ParameterizedTest
@@ -78,14 +78,14 @@ class BadInputTest {
 
   @Test
   void a_second_document_is_refused_where_it_begins() {
-    FrameworkError defect = only(SmallFramework.SOUND + "---\nname: Another\n");
-    assertEquals(Kind.SEVERAL_DOCUMENTS, defect.kind());
+    FrameworkError error = only(SmallFramework.SOUND + "---\nname: Another\n");
+    assertEquals(Kind.SEVERAL_DOCUMENTS, error.kind());
   }
 
   @Test
   void a_tag_is_refused_before_anything_is_made_of_it() {
     assertTrue(
-        read("name: !!javax.script.ScriptEngineManager [x]\n").defects().stream()
+        read("name: !!javax.script.ScriptEngineManager [x]\n").frameworkErrors().stream()
             .anyMatch(d -> d.kind() == Kind.TAG && d.place().column() == 7));
   }
 
@@ -96,9 +96,9 @@ class BadInputTest {
 
   @Test
   void bad_syntax_has_a_line_and_a_column() {
-    FrameworkError defect = only("name: Northshire\nversion: [1, 2\ncalendar: x\n");
-    assertEquals(Kind.NOT_YAML, defect.kind());
-    assertTrue(defect.place().line() > 1, defect.describe());
+    FrameworkError error = only("name: Northshire\nversion: [1, 2\ncalendar: x\n");
+    assertEquals(Kind.NOT_YAML, error.kind());
+    assertTrue(error.place().line() > 1, error.describe());
   }
 
   @Test
@@ -117,9 +117,9 @@ class BadInputTest {
     for (int i = 0; i < 400; i++) {
       many.append("unknown-key-number-").append(i).append(": x\n");
     }
-    List<FrameworkError> defects = read(many.toString()).defects();
-    assertEquals(ErrorCollector.MOST + 1, defects.size());
-    assertEquals(Kind.AND_MORE, defects.get(ErrorCollector.MOST).kind());
+    List<FrameworkError> errors = read(many.toString()).frameworkErrors();
+    assertEquals(ErrorCollector.MOST + 1, errors.size());
+    assertEquals(Kind.AND_MORE, errors.get(ErrorCollector.MOST).kind());
   }
 
   @Test
@@ -132,7 +132,7 @@ class BadInputTest {
           .append(": { duty: D, who: manager, rule: NS-G-01, tells: [");
       many.append(references).append("] }\n");
     }
-    assertEquals(ErrorCollector.MOST + 1, read(many.toString()).defects().size());
+    assertEquals(ErrorCollector.MOST + 1, read(many.toString()).frameworkErrors().size());
   }
 
   @Test
@@ -187,8 +187,10 @@ class BadInputTest {
 
   private static void assertAnswered(byte[] yaml) {
     FrameworkReadResult reading = new FrameworkReader().read(yaml);
-    assertEquals(reading.framework().isEmpty(), !reading.defects().isEmpty());
-    reading.defects().forEach(d -> assertFalse(d.describe().contains("Exception"), d.describe()));
+    assertEquals(reading.framework().isEmpty(), !reading.frameworkErrors().isEmpty());
+    reading
+        .frameworkErrors()
+        .forEach(d -> assertFalse(d.describe().contains("Exception"), d.describe()));
   }
 
   private static FrameworkError only(String yaml) {
@@ -196,12 +198,10 @@ class BadInputTest {
   }
 
   private static FrameworkError only(byte[] yaml) {
-    List<FrameworkError> defects = assertWithinBudget(yaml).defects();
+    List<FrameworkError> errors = assertWithinBudget(yaml).frameworkErrors();
     assertEquals(
-        1,
-        defects.size(),
-        () -> defects.stream().map(FrameworkError::describe).toList().toString());
-    return defects.get(0);
+        1, errors.size(), () -> errors.stream().map(FrameworkError::describe).toList().toString());
+    return errors.get(0);
   }
 
   private static FrameworkReadResult read(String yaml) {

@@ -37,7 +37,8 @@ class BundledFrameworkContentTest {
   @MethodSource("shipped")
   void has_no_validation_errors(PartnershipId partnership) {
     FrameworkReadResult reading = new FrameworkReader().read(BundledFrameworks.text(partnership));
-    assertEquals(List.of(), reading.defects().stream().map(FrameworkError::describe).toList());
+    assertEquals(
+        List.of(), reading.frameworkErrors().stream().map(FrameworkError::describe).toList());
     assertEquals(partnership, reading.framework().orElseThrow().partnership());
   }
 
@@ -54,7 +55,7 @@ class BundledFrameworkContentTest {
     assertEquals(
         fields[2], HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text)));
     assertEquals(version, BundledFrameworks.framework(partnership, version).version());
-    assertEquals(List.of(), new FrameworkReader().read(text).defects());
+    assertEquals(List.of(), new FrameworkReader().read(text).frameworkErrors());
   }
 
   @ParameterizedTest
@@ -125,7 +126,7 @@ class BundledFrameworkContentTest {
   @ParameterizedTest
   @MethodSource("shipped")
   void has_a_business_unit_that_runs_its_reviews(PartnershipId partnership) {
-    assertFalse(BundledFrameworks.framework(partnership).running().isEmpty());
+    assertFalse(BundledFrameworks.framework(partnership).businessUnitPosts().isEmpty());
   }
 
   @Test

@@ -25,7 +25,7 @@ final class ColdReadBenchmark {
     FrameworkReadResult reading = new FrameworkReader().read(text);
     long taken = System.nanoTime() - begin;
     if (reading.framework().isEmpty()) {
-      throw new IllegalStateException(reading.defects().toString());
+      throw new IllegalStateException(reading.frameworkErrors().toString());
     }
     return taken / 1_000;
   }

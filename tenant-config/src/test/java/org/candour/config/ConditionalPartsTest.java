@@ -67,8 +67,8 @@ class ConditionalPartsTest {
             "after: [{ meet: review }], rule: NS-G-01, within: 2 weeks, of: meet",
             "after: [{ meet: review }], rule: NS-G-01, limits: [{ within: 2 weeks, of: meet, when:"
                 + " { all of: [{ fact: place, is: here }, { fact: place, is: away }] } }]");
-    FrameworkError defect = never.onlyErrorAt("when: { all of:");
-    assertEquals(Kind.NEVER_HOLDS, defect.kind());
-    assertTrue(defect.message().contains("“Review begun”"), defect.message());
+    FrameworkError error = never.onlyErrorAt("when: { all of:");
+    assertEquals(Kind.NEVER_HOLDS, error.kind());
+    assertTrue(error.message().contains("“Review begun”"), error.message());
   }
 }

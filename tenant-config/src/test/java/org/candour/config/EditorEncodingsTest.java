@@ -74,7 +74,7 @@ class EditorEncodingsTest {
     for (PartnershipId partnership : BundledFrameworks.partnerships()) {
       String text = new String(BundledFrameworks.text(partnership), StandardCharsets.UTF_8);
       String saved = text.replaceAll("(?<=[a-z])-(?=[a-z])", "\u2011");
-      assertEquals(List.of(), read(saved).defects());
+      assertEquals(List.of(), read(saved).frameworkErrors());
     }
   }
 
@@ -159,10 +159,11 @@ class EditorEncodingsTest {
   @MethodSource("refused")
   void suggests_a_fix(String plain, String saved, String told) {
     assertTrue(PLAIN.contains(plain), plain);
-    List<FrameworkError> defects = read(PLAIN.replaceFirst(Pattern.quote(plain), saved)).defects();
+    List<FrameworkError> errors =
+        read(PLAIN.replaceFirst(Pattern.quote(plain), saved)).frameworkErrors();
     assertTrue(
-        !defects.isEmpty() && defects.get(0).describe().contains(told),
-        () -> defects.stream().map(FrameworkError::describe).toList().toString());
+        !errors.isEmpty() && errors.get(0).describe().contains(told),
+        () -> errors.stream().map(FrameworkError::describe).toList().toString());
   }
 
   @Test
@@ -178,24 +179,27 @@ class EditorEncodingsTest {
   void leaves_canonical_text_unchanged() {
     for (var partnership : BundledFrameworks.partnerships()) {
       byte[] text = BundledFrameworks.text(partnership);
-      ErrorCollector defects = new ErrorCollector();
-      NormalisedDocument clean = NormalisedDocument.of(text, defects).orElseThrow();
+      ErrorCollector errors = new ErrorCollector();
+      NormalisedDocument clean = NormalisedDocument.of(text, errors).orElseThrow();
       assertEquals(new String(text, StandardCharsets.UTF_8), clean.text());
-      assertEquals(List.of(), defects.warnings());
+      assertEquals(List.of(), errors.warnings());
     }
   }
 
   @Test
   void names_the_character_that_cannot_be_stored() {
-    assertEquals(List.of(Kind.LOST_SIGN), kinds(read(PLAIN.replace("Man", "M\uFFFDn")).defects()));
+    assertEquals(
+        List.of(Kind.LOST_SIGN), kinds(read(PLAIN.replace("Man", "M\uFFFDn")).frameworkErrors()));
     assertEquals(
         List.of(Kind.CUT_BY_COMMA),
-        kinds(read(PLAIN.replace("{ name: Nothing,", "{ name: Nothing, or so,")).defects()));
+        kinds(
+            read(PLAIN.replace("{ name: Nothing,", "{ name: Nothing, or so,")).frameworkErrors()));
   }
 
   private static void assertSame(byte[] saved) {
     FrameworkReadResult reading = read(saved);
-    assertEquals(List.of(), reading.defects().stream().map(FrameworkError::describe).toList());
+    assertEquals(
+        List.of(), reading.frameworkErrors().stream().map(FrameworkError::describe).toList());
     assertEquals(List.of(), reading.warnings().stream().map(FrameworkError::describe).toList());
     assertEquals(read(PLAIN).framework(), reading.framework());
   }
@@ -215,8 +219,8 @@ class EditorEncodingsTest {
     return Arguments.of(plain, saved, told);
   }
 
-  private static List<Kind> kinds(List<FrameworkError> defects) {
-    return defects.stream().map(FrameworkError::kind).distinct().toList();
+  private static List<Kind> kinds(List<FrameworkError> errors) {
+    return errors.stream().map(FrameworkError::kind).distinct().toList();
   }
 
   private static FrameworkReadResult read(String text) {

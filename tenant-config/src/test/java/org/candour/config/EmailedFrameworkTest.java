@@ -36,8 +36,8 @@ class EmailedFrameworkTest {
     return new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static List<Kind> kinds(List<FrameworkError> defects) {
-    return defects.stream().map(FrameworkError::kind).distinct().toList();
+  private static List<Kind> kinds(List<FrameworkError> errors) {
+    return errors.stream().map(FrameworkError::kind).distinct().toList();
   }
 
   @ParameterizedTest
@@ -46,7 +46,7 @@ class EmailedFrameworkTest {
     String sent = wrapped(with(LONG), width);
     assertTrue(sent.lines().count() > with(LONG).lines().count(), sent);
     FrameworkReadResult read = read(sent);
-    assertEquals(List.of(), read.defects().stream().map(FrameworkError::describe).toList());
+    assertEquals(List.of(), read.frameworkErrors().stream().map(FrameworkError::describe).toList());
     assertEquals(read(with(LONG)).framework(), read.framework());
     assertTrue(kinds(read.warnings()).contains(Kind.BROKEN_LINES));
   }
@@ -57,7 +57,7 @@ class EmailedFrameworkTest {
     String quoted = "'" + colon.replace("'", "''") + "'";
     String note = "# " + LONG + "\n";
     FrameworkReadResult read = read(wrapped(note + with(colon), 76));
-    assertEquals(List.of(), read.defects().stream().map(FrameworkError::describe).toList());
+    assertEquals(List.of(), read.frameworkErrors().stream().map(FrameworkError::describe).toList());
     assertEquals(read(with(quoted)).framework(), read.framework());
   }
 
@@ -75,7 +75,8 @@ class EmailedFrameworkTest {
     for (var partnership : BundledFrameworks.partnerships()) {
       String text = new String(BundledFrameworks.text(partnership), StandardCharsets.UTF_8);
       FrameworkReadResult read = read(wrapped(text, 76));
-      assertEquals(List.of(), read.defects().stream().map(FrameworkError::describe).toList());
+      assertEquals(
+          List.of(), read.frameworkErrors().stream().map(FrameworkError::describe).toList());
       assertEquals(read(text).framework(), read.framework());
     }
   }
@@ -84,27 +85,26 @@ class EmailedFrameworkTest {
   void names_the_cause_where_it_cannot_be_sure() {
     String sent = with(LONG).replace("of them what they", "of them\nwhat they");
     assertTrue(sent.lines().anyMatch(line -> line.startsWith("what they")), sent);
-    FrameworkError defect = read(sent).defects().get(0);
-    assertTrue(
-        defect.describe().contains("An email program may have wrapped it"), defect.describe());
-    assertTrue(sent.lines().toList().get(defect.place().line() - 1).startsWith("what they"));
+    FrameworkError error = read(sent).frameworkErrors().get(0);
+    assertTrue(error.describe().contains("An email program may have wrapped it"), error.describe());
+    assertTrue(sent.lines().toList().get(error.place().line() - 1).startsWith("what they"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", " "})
   void names_the_cause_where_the_lines_have_lost_their_indentation(String left) {
     String lines = EditorEncodingsTest.plain().replaceAll("(?m)^ +", left);
-    List<FrameworkError> defects = read(lines).defects();
-    assertEquals(1, defects.size());
+    List<FrameworkError> errors = read(lines).frameworkErrors();
+    assertEquals(1, errors.size());
     assertTrue(
-        defects.get(0).describe().contains("lines have lost their indentation"),
-        defects.get(0).describe());
+        errors.get(0).describe().contains("lines have lost their indentation"),
+        errors.get(0).describe());
   }
 
   @Test
   void is_not_assumed_for_a_duplicate_key() {
-    FrameworkError defect =
+    FrameworkError error =
         SmallFramework.with("version: 4\n", "version: 4\nname: North\n").errors().get(0);
-    assertEquals(Kind.KEY_TWICE, defect.kind());
+    assertEquals(Kind.KEY_TWICE, error.kind());
   }
 }

@@ -123,7 +123,7 @@ record ForumFrameworkFixture(String text) {
     FrameworkReadResult reading = new ForumFrameworkFixture(SOUND).read();
     assertTrue(
         reading.framework().isPresent(),
-        () -> reading.defects().stream().map(FrameworkError::describe).toList().toString());
+        () -> reading.frameworkErrors().stream().map(FrameworkError::describe).toList().toString());
     return reading.framework().orElseThrow();
   }
 
@@ -137,6 +137,6 @@ record ForumFrameworkFixture(String text) {
 
   /** Returns the kind and location of every validation error. */
   List<String> errors() {
-    return read().defects().stream().map(d -> d.kind() + " " + d.place().path()).toList();
+    return read().frameworkErrors().stream().map(d -> d.kind() + " " + d.place().path()).toList();
   }
 }

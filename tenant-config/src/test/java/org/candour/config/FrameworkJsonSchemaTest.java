@@ -62,7 +62,7 @@ class FrameworkJsonSchemaTest {
   @ParameterizedTest
   @MethodSource("sound")
   void every_valid_framework_passes_the_schema(byte[] yaml) {
-    assertEquals(List.of(), describe(new FrameworkReader().read(yaml).defects()));
+    assertEquals(List.of(), describe(new FrameworkReader().read(yaml).frameworkErrors()));
     assertEquals(List.of(), messages(MutatedFramework.json(yaml)));
   }
 
@@ -191,7 +191,7 @@ class FrameworkJsonSchemaTest {
   private static List<String> structural(MutatedFramework bent) {
     return describe(
         new FrameworkReader()
-            .read(bent.bytes()).defects().stream()
+            .read(bent.bytes()).frameworkErrors().stream()
                 .filter(d -> d.kind().sort() == Category.STRUCTURE)
                 .toList());
   }
@@ -200,8 +200,8 @@ class FrameworkJsonSchemaTest {
     return VALIDATOR.validate(json).stream().map(ValidationMessage::toString).limit(5).toList();
   }
 
-  private static List<String> describe(List<FrameworkError> defects) {
-    return defects.stream().map(FrameworkError::describe).toList();
+  private static List<String> describe(List<FrameworkError> errors) {
+    return errors.stream().map(FrameworkError::describe).toList();
   }
 
   /**
@@ -218,10 +218,10 @@ class FrameworkJsonSchemaTest {
                         yaml,
                         UploadContext.unknown(),
                         new ErrorCollector(
-                            (place, keys) ->
+                            (location, keys) ->
                                 asked
                                     .computeIfAbsent(
-                                        part(place.path()), definition -> new TreeSet<>())
+                                        part(location.path()), definition -> new TreeSet<>())
                                     .addAll(keys))));
     return asked;
   }

@@ -21,7 +21,7 @@ class FrameworkReaderTest {
   @Test
   void reads_a_valid_framework() {
     FrameworkReadResult reading = new SmallFramework(SmallFramework.SOUND).read();
-    assertEquals(List.of(), reading.defects());
+    assertEquals(List.of(), reading.frameworkErrors());
     Framework framework = reading.framework().orElseThrow();
     assertEquals("northshire", framework.partnership().value());
     assertEquals(3, framework.rules().size());
@@ -55,27 +55,27 @@ class FrameworkReaderTest {
   class AKey {
     @Test
     void that_is_unknown_suggests_the_nearest_known_key() {
-      FrameworkError defect = SmallFramework.with("rungs:", "rung:").errors().get(0);
-      assertEquals(Kind.UNKNOWN_KEY, defect.kind());
-      assertEquals(List.of("rung", "rungs"), defect.arguments());
-      assertEquals("ladders.up.rung", defect.place().path());
-      assertEquals("Did you mean “rungs”?", defect.suggestedFix());
+      FrameworkError error = SmallFramework.with("rungs:", "rung:").errors().get(0);
+      assertEquals(Kind.UNKNOWN_KEY, error.kind());
+      assertEquals(List.of("rung", "rungs"), error.arguments());
+      assertEquals("ladders.up.rung", error.place().path());
+      assertEquals("Did you mean “rungs”?", error.suggestedFix());
     }
 
     @Test
     void that_is_missing_is_reported_at_its_parent() {
-      FrameworkError defect =
+      FrameworkError error =
           SmallFramework.with("    cites: Handbook\n", "").onlyErrorAt("appraisal:");
-      assertEquals(Kind.MISSING, defect.kind());
-      assertEquals(List.of("cites"), defect.arguments());
+      assertEquals(Kind.MISSING, error.kind());
+      assertEquals(List.of("cites"), error.arguments());
     }
 
     @Test
     void that_is_duplicated_names_the_first_line() {
-      FrameworkError defect =
+      FrameworkError error =
           SmallFramework.with("version: 4\n", "version: 4\nversion: 5\n").onlyErrorAt("version: 5");
-      assertEquals(Kind.KEY_TWICE, defect.kind());
-      assertEquals(List.of("version", "3"), defect.arguments());
+      assertEquals(Kind.KEY_TWICE, error.kind());
+      assertEquals(List.of("version", "3"), error.arguments());
     }
   }
 
@@ -84,40 +84,40 @@ class FrameworkReaderTest {
   class AValue {
     @Test
     void of_the_wrong_shape_says_what_was_expected() {
-      FrameworkError defect =
+      FrameworkError error =
           SmallFramework.with("name: Northshire\n", "name: [North, shire]\n")
               .onlyErrorAt("name: [North");
-      assertEquals(List.of("a list", "text"), defect.arguments());
+      assertEquals(List.of("a list", "text"), error.arguments());
     }
 
     @Test
     void that_is_not_a_date_is_reported_with_an_example() {
-      FrameworkError defect =
+      FrameworkError error =
           SmallFramework.with("2026-04-01", "1 April 2026").onlyErrorAt("1 April 2026");
-      assertEquals("Enter “2026-04-01”.", defect.suggestedFix());
+      assertEquals("Enter “2026-04-01”.", error.suggestedFix());
     }
 
     @Test
     void that_is_an_impossible_date_is_reported_as_such() {
-      FrameworkError defect =
+      FrameworkError error =
           SmallFramework.with("2026-04-01", "2026-02-30").onlyErrorAt("2026-02-30");
-      assertEquals(Kind.NO_SUCH_DAY, defect.kind());
+      assertEquals(Kind.NO_SUCH_DAY, error.kind());
     }
 
     @Test
     void that_is_not_a_duration_is_reported_with_an_example() {
-      FrameworkError defect =
+      FrameworkError error =
           SmallFramework.with("within: 5 working days", "within: five days")
               .onlyErrorAt("five days");
-      assertEquals(Kind.BAD_VALUE, defect.kind());
+      assertEquals(Kind.BAD_VALUE, error.kind());
     }
 
     @Test
     void of_a_closed_set_lists_the_set_and_the_nearest() {
-      FrameworkError defect =
+      FrameworkError error =
           SmallFramework.with("strength: must meet", "strength: must met").onlyErrorAt("must met");
-      assertEquals(Kind.NOT_ONE_OF, defect.kind());
-      assertEquals("Did you mean “must meet”?", defect.suggestedFix());
+      assertEquals(Kind.NOT_ONE_OF, error.kind());
+      assertEquals("Did you mean “must meet”?", error.suggestedFix());
     }
 
     @Test
@@ -192,11 +192,11 @@ class FrameworkReaderTest {
     }
 
     private static void dangling(String original, String broken, String where, String nearest) {
-      FrameworkError defect = SmallFramework.with(original, broken).onlyErrorAt(where);
-      assertEquals(Kind.DANGLING, defect.kind());
-      assertEquals(where.strip(), defect.arguments().get(1));
+      FrameworkError error = SmallFramework.with(original, broken).onlyErrorAt(where);
+      assertEquals(Kind.DANGLING, error.kind());
+      assertEquals(where.strip(), error.arguments().get(1));
       if (!nearest.isEmpty()) {
-        assertEquals("Did you mean “" + nearest + "”?", defect.suggestedFix());
+        assertEquals("Did you mean “" + nearest + "”?", error.suggestedFix());
       }
     }
   }
@@ -216,19 +216,19 @@ class FrameworkReaderTest {
 
     @Test
     void stated_twice_with_different_text_is_an_error() {
-      FrameworkError defect =
+      FrameworkError error =
           SmallFramework.with(
                   "rungs: [",
                   "says: Three seats., cites: \"Handbook, Panel\", level: refuse, rungs: [")
               .errors()
               .get(0);
-      assertEquals(Kind.RULE_TWICE, defect.kind());
-      assertEquals("ladders.up.rule", defect.place().path());
+      assertEquals(Kind.RULE_TWICE, error.kind());
+      assertEquals("ladders.up.rule", error.place().path());
     }
 
     @Test
     void that_cannot_be_overridden_may_not_name_who_overrides_it() {
-      FrameworkError defect =
+      FrameworkError error =
           SmallFramework.with(
                   "rungs: [",
                   "says: Two seats., cites: \"Handbook, Panel\", level: refuse, set aside by:"
@@ -238,16 +238,16 @@ class FrameworkReaderTest {
               .filter(d -> d.kind() == Kind.SETS_NOTHING_ASIDE)
               .findFirst()
               .orElseThrow();
-      assertEquals("ladders.up.set aside by[0]", defect.place().path());
+      assertEquals("ladders.up.set aside by[0]", error.place().path());
     }
   }
 
   @Test
   void a_test_without_sub_conditions_is_an_error() {
-    FrameworkError defect =
+    FrameworkError error =
         SmallFramework.with("any of: [{ fact: harmed }, { fact: place, is: here }]", "any of: []")
             .onlyErrorAt("harm:");
-    assertEquals(Kind.NO_PARTS, defect.kind());
+    assertEquals(Kind.NO_PARTS, error.kind());
   }
 
   @Test
@@ -256,8 +256,8 @@ class FrameworkReaderTest {
         SmallFramework.SOUND.substring(
             SmallFramework.SOUND.indexOf("    quorum:"),
             SmallFramework.SOUND.indexOf("    decides by"));
-    FrameworkError defect = SmallFramework.with(quorum, "").onlyErrorAt("case-panel:");
-    assertEquals(Kind.QUORUM_NOT_SAID, defect.kind());
+    FrameworkError error = SmallFramework.with(quorum, "").onlyErrorAt("case-panel:");
+    assertEquals(Kind.QUORUM_NOT_SAID, error.kind());
   }
 
   @Test
@@ -278,46 +278,46 @@ class FrameworkReaderTest {
 
   @Test
   void one_id_for_a_post_and_a_tag_is_an_error() {
-    FrameworkError defect =
+    FrameworkError error =
         SmallFramework.with("  manager: {", "  police: { name: Constable }\n  manager: {")
             .onlyErrorAt("police: { name: Constable");
-    assertEquals(Kind.NAME_TWICE, defect.kind());
+    assertEquals(Kind.NAME_TWICE, error.kind());
   }
 
   @Test
   void an_inline_question_with_the_id_of_a_fact_is_an_error() {
-    FrameworkError defect =
+    FrameworkError error =
         SmallFramework.with(
                 "facts: [harmed, aware, place] }",
                 "facts: [aware, place], asks: { harmed: { name: Harmed, takes: yes or no } } }")
             .onlyErrorAt("harmed: { name: Harmed");
-    assertEquals(Kind.NAME_TWICE, defect.kind());
+    assertEquals(Kind.NAME_TWICE, error.kind());
   }
 
   @Test
   void a_post_of_one_agency_cannot_be_one_of_every_agency() {
-    FrameworkError defect =
+    FrameworkError error =
         SmallFramework.with(
                 "agency: council }\noutside", "agency: council, in every agency: yes }\noutside")
             .onlyErrorAt("director: {");
-    assertEquals(Kind.NOT_TOGETHER, defect.kind());
+    assertEquals(Kind.NOT_TOGETHER, error.kind());
   }
 
   @Test
   void an_answer_that_its_fact_does_not_have_is_an_error() {
-    FrameworkError defect =
+    FrameworkError error =
         SmallFramework.with("{ fact: place, is: here }", "{ fact: place, is: hear }")
             .onlyErrorAt("hear }");
-    assertEquals(Kind.NOT_AN_ANSWER, defect.kind());
-    assertTrue(defect.suggestedFix().contains("here"), defect.suggestedFix());
+    assertEquals(Kind.NOT_AN_ANSWER, error.kind());
+    assertTrue(error.suggestedFix().contains("here"), error.suggestedFix());
   }
 
   @Test
   void a_fact_with_answers_of_its_own_has_to_say_which_is_meant() {
-    FrameworkError defect =
+    FrameworkError error =
         SmallFramework.with("{ fact: place, is: here }", "{ fact: place }")
             .onlyErrorAt("{ fact: place }");
-    assertEquals(Kind.ANSWER_NOT_SAID, defect.kind());
+    assertEquals(Kind.ANSWER_NOT_SAID, error.kind());
   }
 
   /** An error kind that no test triggers could be wrong or unreachable without anyone noticing. */
@@ -339,13 +339,13 @@ class FrameworkReaderTest {
   @Test
   void every_error_kind_has_a_message() {
     for (Kind kind : Kind.values()) {
-      FrameworkError defect =
+      FrameworkError error =
           new FrameworkError(
               new org.candour.config.error.SourceLocation("a.b", 3, 5), kind, List.of());
-      assertTrue(defect.describe().startsWith("line 3, column 5: a.b: "), defect.describe());
+      assertTrue(error.describe().startsWith("line 3, column 5: a.b: "), error.describe());
       assertTrue(
-          defect.suggestedFix().endsWith(".") || defect.suggestedFix().endsWith("?"),
-          defect.suggestedFix());
+          error.suggestedFix().endsWith(".") || error.suggestedFix().endsWith("?"),
+          error.suggestedFix());
     }
   }
 }

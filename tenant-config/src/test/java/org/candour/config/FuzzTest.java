@@ -97,8 +97,10 @@ class FuzzTest {
     long began = THREADS.getCurrentThreadCpuTime();
     try {
       FrameworkReadResult reading = new FrameworkReader().read(document);
-      assertEquals(reading.framework().isEmpty(), !reading.defects().isEmpty());
-      reading.defects().forEach(d -> assertTrue(d.describe().length() < 5_000, d.kind().name()));
+      assertEquals(reading.framework().isEmpty(), !reading.frameworkErrors().isEmpty());
+      reading
+          .frameworkErrors()
+          .forEach(d -> assertTrue(d.describe().length() < 5_000, d.kind().name()));
       count(reading);
     } catch (RuntimeException | StackOverflowError e) {
       throw new AssertionError(
@@ -111,13 +113,15 @@ class FuzzTest {
 
   private void count(FrameworkReadResult reading) {
     Category worst =
-        reading.defects().stream()
+        reading.frameworkErrors().stream()
             .map(FrameworkError::kind)
             .map(FrameworkError.Kind::sort)
             .min(Category::compareTo)
             .orElse(Category.WARNING);
     counts.merge(
-        reading.defects().isEmpty() ? "sound" : worst.name().toLowerCase(java.util.Locale.UK),
+        reading.frameworkErrors().isEmpty()
+            ? "sound"
+            : worst.name().toLowerCase(java.util.Locale.UK),
         1,
         Integer::sum);
   }

@@ -54,18 +54,19 @@ class NonTextFileTest {
   @MethodSource("files")
   void whatever_it_is(NonTextFormat is, byte[] saved) {
     assertEquals(Optional.of(is), SavedTextCleaner.detectNonTextFormat(saved));
-    List<FrameworkError> defects = new FrameworkReader().read(saved).defects();
-    assertEquals(List.of(Kind.OTHER_FILE), defects.stream().map(FrameworkError::kind).toList());
-    assertEquals("This is " + is.displayName() + ", not plain text.", defects.get(0).message());
-    assertEquals(is.suggestedFix(), defects.get(0).suggestedFix());
+    List<FrameworkError> errors = new FrameworkReader().read(saved).frameworkErrors();
+    assertEquals(List.of(Kind.OTHER_FILE), errors.stream().map(FrameworkError::kind).toList());
+    assertEquals("This is " + is.displayName() + ", not plain text.", errors.get(0).message());
+    assertEquals(is.suggestedFix(), errors.get(0).suggestedFix());
   }
 
   @Test
   void even_if_it_is_oversized_or_of_an_unknown_format() {
     byte[] large = latin("%PDF-1.7\n" + "x".repeat(2_000_000));
-    assertEquals(Kind.OTHER_FILE, new FrameworkReader().read(large).defects().get(0).kind());
+    assertEquals(
+        Kind.OTHER_FILE, new FrameworkReader().read(large).frameworkErrors().get(0).kind());
     FrameworkError unknown =
-        new FrameworkReader().read(latin("MZ\u0090\0\3\0\u00ff\u00ff")).defects().get(0);
+        new FrameworkReader().read(latin("MZ\u0090\0\3\0\u00ff\u00ff")).frameworkErrors().get(0);
     assertTrue(
         unknown.message().startsWith("This is a file from another program"), unknown.describe());
   }

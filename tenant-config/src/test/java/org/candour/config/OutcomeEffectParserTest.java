@@ -65,13 +65,13 @@ class OutcomeEffectParserTest {
 
   @Test
   void a_time_limit_on_the_referral_belongs_on_a_duty_that_the_referral_fulfils() {
-    FrameworkError defect =
+    FrameworkError error =
         SmallFramework.with(
                 "referral: { rule: NS-G-01,",
                 "referral: { rule: NS-G-01, within: 5 days, of: aware,")
             .onlyErrorAt("within: 5 days");
-    assertEquals(Kind.UNKNOWN_KEY, defect.kind());
-    assertTrue(defect.suggestedFix().contains("“done by referral: yes”"), defect.suggestedFix());
+    assertEquals(Kind.UNKNOWN_KEY, error.kind());
+    assertTrue(error.suggestedFix().contains("“done by referral: yes”"), error.suggestedFix());
   }
 
   @Test
@@ -136,11 +136,10 @@ class OutcomeEffectParserTest {
             SmallFramework.with("ladders:\n", other)
                 .text()
                 .replace("within: 2 weeks, of: meet", limit));
-    FrameworkError defect =
+    FrameworkError error =
         never.onlyErrorKind() == Kind.ANCHOR_NEVER_GIVES ? never.errors().get(0) : null;
     assertTrue(
-        defect != null
-            && defect.message().contains("“next meeting in the calendar of other-panel”"),
+        error != null && error.message().contains("“next meeting in the calendar of other-panel”"),
         () -> never.errors().toString());
     assertEquals(
         List.of(),

@@ -127,7 +127,12 @@ class PolicyTest {
 
     private String settles(Map<String, Value> facts) {
       String code =
-          framework.ladders().get("threshold").settles(new Facts(facts)).orElseThrow().code();
+          framework
+              .escalationPaths()
+              .get("threshold")
+              .settles(new Facts(facts))
+              .orElseThrow()
+              .code();
       return code.substring(code.indexOf(':') + 1);
     }
 
@@ -160,7 +165,7 @@ class PolicyTest {
       Constitution panel = body(framework, "learning-and-improvement-panel");
       assertEquals(QuorumNotSet.silent(), panel.quorum());
       assertEquals(VotingNotSet.silent(), panel.voting());
-      assertTrue(framework.ladders().isEmpty());
+      assertTrue(framework.escalationPaths().isEmpty());
     }
 
     @Test

@@ -19,7 +19,7 @@ class ReportTemplateTest {
     assertThat(text).contains(from);
     return new FrameworkReader()
         .read(text.replace(from, to).getBytes(StandardCharsets.UTF_8))
-        .defects();
+        .frameworkErrors();
   }
 
   @Test

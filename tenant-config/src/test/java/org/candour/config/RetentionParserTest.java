@@ -74,7 +74,7 @@ class RetentionParserTest {
 
   @Test
   void can_be_added_by_a_form_where_the_policy_was_silent() {
-    EditablePolicy text = EditablePolicy.of(SILENT).orElseThrow();
+    EditablePolicy policy = EditablePolicy.of(SILENT).orElseThrow();
     Map<String, List<String>> answers =
         Map.of(
             "kept-for",
@@ -85,19 +85,21 @@ class RetentionParserTest {
             List.of("Compact"),
             RuleForm.LEVEL,
             List.of("refuse"));
-    PolicyFormSubmission sent = name -> answers.getOrDefault(name, List.of());
+    PolicyFormSubmission submission = name -> answers.getOrDefault(name, List.of());
     for (PolicySectionForm form :
         List.of(
-            PolicySectionForm.adding(text, "retention.cases", "cases kept"),
-            PolicySectionForm.of(text, "retention.meetings", "record kept"),
-            PolicySectionForm.of(text, "retention.people", "record kept"))) {
-      assertEquals(List.of(), form.validate(sent));
-      String words = PolicyMarkdownRenderer.of(plain(YamlEdits.apply(SILENT, form.edits(sent))));
+            PolicySectionForm.adding(policy, "retention.cases", "cases kept"),
+            PolicySectionForm.of(policy, "retention.meetings", "record kept"),
+            PolicySectionForm.of(policy, "retention.people", "record kept"))) {
+      assertEquals(List.of(), form.validate(submission));
+      String words =
+          PolicyMarkdownRenderer.of(plain(YamlEdits.apply(SILENT, form.edits(submission))));
       assertTrue(words.contains("is kept for 7 years"), form.at());
     }
-    PolicySectionForm untouched = PolicySectionForm.of(text, "retention", "retention");
+    PolicySectionForm untouched = PolicySectionForm.of(policy, "retention", "retention");
     assertEquals(
-        List.of(), read(YamlEdits.apply(SILENT, untouched.edits(name -> List.of()))).defects());
+        List.of(),
+        read(YamlEdits.apply(SILENT, untouched.edits(name -> List.of()))).frameworkErrors());
   }
 
   @Test
@@ -107,7 +109,7 @@ class RetentionParserTest {
             .replace("- reviews: [joint-review]\n      kept", "- reviews: [joint]\n      kept");
     assertEquals(
         List.of("retention.cases[0].reviews[0]", "retention.meetings.kept for"),
-        read(wrong).defects().stream()
+        read(wrong).frameworkErrors().stream()
             .map(frameworkError -> frameworkError.place().path())
             .sorted()
             .toList());

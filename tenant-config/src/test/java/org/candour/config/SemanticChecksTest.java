@@ -16,28 +16,28 @@ class SemanticChecksTest {
   class NeverBegins {
     @Test
     void when_it_waits_for_itself() {
-      FrameworkError defect =
+      FrameworkError error =
           SmallFramework.with("tells: ministry", "after: [notify]").errors().get(0);
-      assertEquals(Kind.UNREACHABLE, defect.kind());
-      assertEquals("reviews.appraisal.steps.notify.after", defect.place().path());
+      assertEquals(Kind.UNREACHABLE, error.kind());
+      assertEquals("reviews.appraisal.steps.notify.after", error.place().path());
     }
 
     @Test
     void when_two_steps_wait_for_each_other() {
-      List<FrameworkError> defects =
+      List<FrameworkError> errors =
           SmallFramework.with("tells: ministry", "after: [meet]").errors();
       assertEquals(
           List.of(Kind.UNREACHABLE, Kind.UNREACHABLE, Kind.UNREACHABLE, Kind.UNREACHABLE),
-          defects.stream().map(FrameworkError::kind).toList());
+          errors.stream().map(FrameworkError::kind).toList());
     }
 
     @Test
     void when_it_needs_two_answers_that_cannot_both_be() {
-      FrameworkError defect =
+      FrameworkError error =
           SmallFramework.with(
                   "after: [{ meet: review }]", "after: [{ meet: review }, { meet: none }]")
               .onlyErrorAt("after: [{ meet: review }, {");
-      assertEquals(Kind.UNREACHABLE, defect.kind());
+      assertEquals(Kind.UNREACHABLE, error.kind());
     }
   }
 
@@ -46,11 +46,11 @@ class SemanticChecksTest {
   class QuorumOutOfReach {
     @Test
     void when_no_seat_is_for_one_of_those_it_asks_for() {
-      FrameworkError defect =
+      FrameworkError error =
           SmallFramework.with("      police: { name: Police, agency: force }\n", "")
               .onlyErrorAt("quorum:");
-      assertEquals(Kind.QUORUM_OUT_OF_REACH, defect.kind());
-      assertEquals(List.of("Case Panel", "no member represents the police"), defect.arguments());
+      assertEquals(Kind.QUORUM_OUT_OF_REACH, error.kind());
+      assertEquals(List.of("Case Panel", "no member represents the police"), error.arguments());
     }
 
     @Test
@@ -77,14 +77,14 @@ class SemanticChecksTest {
   class NoOwner {
     @Test
     void when_it_does_not_say_who() {
-      FrameworkError defect =
+      FrameworkError error =
           SmallFramework.with("        who: local-authority\n", "").onlyErrorAt("notify:");
-      assertEquals(Kind.OWNER_NOT_SAID, defect.kind());
+      assertEquals(Kind.OWNER_NOT_SAID, error.kind());
     }
 
     @Test
     void when_no_agency_carries_its_tag() {
-      FrameworkError defect =
+      FrameworkError error =
           SmallFramework.with(
                   "name: Northshire Council, is: local-authority", "name: Northshire Council")
               .errors()
@@ -92,7 +92,7 @@ class SemanticChecksTest {
               .filter(d -> d.kind() == Kind.NOBODY_OWNS)
               .findFirst()
               .orElseThrow();
-      assertEquals("reviews.appraisal.steps.notify.who", defect.place().path());
+      assertEquals("reviews.appraisal.steps.notify.who", error.place().path());
     }
 
     @Test
@@ -110,9 +110,9 @@ class SemanticChecksTest {
   class NeverCounted {
     @Test
     void from_a_fact_that_is_no_date() {
-      FrameworkError defect =
+      FrameworkError error =
           SmallFramework.with("of: aware\n", "of: harmed\n").onlyErrorAt("of: harmed");
-      assertEquals(Kind.ANCHOR_NEVER_GIVES, defect.kind());
+      assertEquals(Kind.ANCHOR_NEVER_GIVES, error.kind());
     }
 
     @Test
@@ -271,9 +271,9 @@ class SemanticChecksTest {
 
   @Test
   void a_window_that_closes_before_it_opens_is_empty() {
-    FrameworkError defect =
+    FrameworkError error =
         SmallFramework.with("7 and 13 working days", "13 and 7 working days")
             .onlyErrorAt("13 and 7");
-    assertEquals(Kind.EMPTY_WINDOW, defect.kind());
+    assertEquals(Kind.EMPTY_WINDOW, error.kind());
   }
 }

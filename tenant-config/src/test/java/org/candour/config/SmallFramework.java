@@ -127,7 +127,8 @@ record SmallFramework(String text) {
     }
     Stream.of(lines).forEach(line -> example.append("    ").append(line).append('\n'));
     FrameworkReadResult reading = new SmallFramework(text + example).read();
-    assertEquals(List.of(), reading.defects().stream().map(FrameworkError::describe).toList());
+    assertEquals(
+        List.of(), reading.frameworkErrors().stream().map(FrameworkError::describe).toList());
     return reading
         .examples()
         .run(reading.framework().orElseThrow(), BankHolidays.of("england-and-wales"))
@@ -139,7 +140,7 @@ record SmallFramework(String text) {
   }
 
   List<FrameworkError> errors() {
-    return read().defects();
+    return read().frameworkErrors();
   }
 
   /** Asserts that there is exactly one error and returns its kind. */

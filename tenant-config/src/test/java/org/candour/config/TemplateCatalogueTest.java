@@ -54,13 +54,14 @@ class TemplateCatalogueTest {
   @MethodSource("templates")
   void becomes_the_partnerships_own_without_an_error_or_a_warning(PolicyTemplate template) {
     FrameworkReadResult reading = read(template);
-    assertEquals(List.of(), reading.defects().stream().map(FrameworkError::describe).toList());
+    assertEquals(
+        List.of(), reading.frameworkErrors().stream().map(FrameworkError::describe).toList());
     assertEquals(List.of(), reading.warnings().stream().map(FrameworkError::describe).toList());
     Framework framework = reading.framework().orElseThrow();
     assertEquals(NEW.name(), framework.name());
     assertEquals(NEW.partnership(), framework.partnership());
     assertEquals(NEW.from(), framework.inForceFrom());
-    assertFalse(framework.running().isEmpty());
+    assertFalse(framework.businessUnitPosts().isEmpty());
   }
 
   static Stream<Arguments> templatesInRegions() {
@@ -84,7 +85,8 @@ class TemplateCatalogueTest {
                 framework,
                 TemplateCatalogue.examples(template.id(), templateParameters)
                     .getBytes(StandardCharsets.UTF_8));
-    assertEquals(List.of(), examples.defects().stream().map(FrameworkError::describe).toList());
+    assertEquals(
+        List.of(), examples.frameworkErrors().stream().map(FrameworkError::describe).toList());
     List<ExampleResult> played = examples.examples().run(framework, BankHolidays.of(region));
     assertTrue(played.size() > 10);
     assertEquals(

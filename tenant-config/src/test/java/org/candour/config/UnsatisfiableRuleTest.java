@@ -58,10 +58,10 @@ class UnsatisfiableRuleTest {
   class StepOutcome {
     @Test
     void must_name_an_existing_step_and_outcome() {
-      FrameworkError defect =
+      FrameworkError error =
           SmallFramework.with(BEGIN, BEGIN + ", when: { step: meet, came to: reviewed }")
               .onlyErrorAt("reviewed }");
-      assertEquals("Did you mean “review”?", defect.suggestedFix());
+      assertEquals("Did you mean “review”?", error.suggestedFix());
     }
 
     @Test
@@ -143,7 +143,7 @@ class UnsatisfiableRuleTest {
 
   @Test
   void a_quorum_that_mixes_up_agencies_and_seats_names_the_other_key() {
-    FrameworkError defect =
+    FrameworkError error =
         new SmallFramework(
                 SmallFramework.with(
                         "police: the police,", "police: the police, expert: the experts,")
@@ -153,8 +153,8 @@ class UnsatisfiableRuleTest {
                     .replace("each of: [local-authority, police]", "at least: 1\n      of: expert"))
             .errors()
             .get(0);
-    assertEquals(Kind.QUORUM_OUT_OF_REACH, defect.kind());
-    assertTrue(defect.message().contains("“of seats: expert”"), defect.message());
+    assertEquals(Kind.QUORUM_OUT_OF_REACH, error.kind());
+    assertTrue(error.message().contains("“of seats: expert”"), error.message());
   }
 
   @Test

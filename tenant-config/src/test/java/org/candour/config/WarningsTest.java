@@ -207,8 +207,8 @@ class WarningsTest {
         read(
             new SmallFramework(SmallFramework.SOUND),
             UploadContext.to(new PartnershipId("southshire"), TODAY));
-    assertEquals(Kind.OTHER_PARTNERSHIP, reading.defects().get(0).kind());
-    assertEquals("partnership", reading.defects().get(0).place().path());
+    assertEquals(Kind.OTHER_PARTNERSHIP, reading.frameworkErrors().get(0).kind());
+    assertEquals("partnership", reading.frameworkErrors().get(0).place().path());
     assertTrue(reading.framework().isEmpty());
   }
 
@@ -305,16 +305,17 @@ class WarningsTest {
 
   private static List<FrameworkError> warnings(SmallFramework small) {
     FrameworkReadResult reading = read(small, UploadContext.unknown());
-    assertEquals(List.of(), reading.defects().stream().map(FrameworkError::describe).toList());
+    assertEquals(
+        List.of(), reading.frameworkErrors().stream().map(FrameworkError::describe).toList());
     return reading.warnings();
   }
 
   /** Reads the small framework after fixing its one warning, a dead-end option. */
-  private static FrameworkReadResult read(SmallFramework small, UploadContext posted) {
+  private static FrameworkReadResult read(SmallFramework small, UploadContext upload) {
     String text =
         small
             .text()
             .replace("none: Nothing }", "none: { name: Nothing, counts as: no-further-action } }");
-    return new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8), posted);
+    return new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8), upload);
   }
 }

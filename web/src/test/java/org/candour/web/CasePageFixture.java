@@ -319,7 +319,7 @@ public final class CasePageFixture {
     for (int i = 0; i < seats.size(); i += 2) {
       arrive(body, seats.get(i));
     }
-    MeetingStatus standing = Engine.assess(bodyFile(body), "m1", NOW).orElseThrow();
+    MeetingStatus status = Engine.assess(bodyFile(body), "m1", NOW).orElseThrow();
     List<MeetingView.Candidate> candidates =
         seats.stream()
             .map(
@@ -334,7 +334,7 @@ public final class CasePageFixture {
     return MeetingViewFixture.of(
         caller(),
         framework,
-        standing,
+        status,
         seats,
         candidates,
         Map.of(
@@ -350,7 +350,7 @@ public final class CasePageFixture {
         Map.of(),
         bodies.get(body),
         "tag",
-        Engine.agenda(framework, body, standing.startsAt().day()),
+        Engine.agenda(framework, body, status.startsAt().day()),
         Optional.empty(),
         false,
         Map.of());

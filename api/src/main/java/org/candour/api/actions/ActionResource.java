@@ -57,21 +57,21 @@ public class ActionResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(NARRATIVE)
-  public Response report(JsonRequest form, @Context HttpHeaders headers) {
-    TenantUser who = callers.tenantUser(partnership);
-    requireAction(who);
+  public Response report(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = callers.tenantUser(partnership);
+    requireAction(user);
     ActionReportCommand.ReportAction command =
         new ActionReportCommand.ReportAction(
-            action, form.oneOf("progress", PROGRESS, Progress.UNDER_WAY), form.narrative("text"));
-    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
-    form.validate();
+            action, json.oneOf("progress", PROGRESS, Progress.UNDER_WAY), json.narrative("text"));
+    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    json.validate();
     return OutcomeResponses.withoutETag(
-        casework.actions().report(who, reference, command, terms),
+        casework.actions().report(user, reference, command, options),
         Response.Status.OK,
         ActionResponse::of);
   }
 
-  private ActionView requireAction(TenantUser who) {
-    return casework.actions().view(who, reference, action).orElseThrow(ProblemException::notFound);
+  private ActionView requireAction(TenantUser user) {
+    return casework.actions().view(user, reference, action).orElseThrow(ProblemException::notFound);
   }
 }

@@ -54,17 +54,17 @@ public class OperatorResource {
   /** Creates a partnership, which is open immediately. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response open(JsonRequest form) {
-    NewPartnership wanted =
+  public Response open(JsonRequest json) {
+    NewPartnership details =
         new NewPartnership(
-            form.text("name"),
-            form.text("region"),
-            form.text("template"),
+            json.text("name"),
+            json.text("region"),
+            json.text("template"),
             new NewPartnership.FirstAdministrator(
-                form.text("person"), form.text("agency"), form.text("post")));
-    form.validate();
+                json.text("person"), json.text("agency"), json.text("post")));
+    json.validate();
     return OutcomeResponses.withoutETag(
-        adminService().open(wanted), Response.Status.CREATED, LinkResponse::of);
+        adminService().open(details), Response.Status.CREATED, LinkResponse::of);
   }
 
   /** Issues a new invitation link for the first administrator, invalidating the previous one. */
@@ -79,9 +79,9 @@ public class OperatorResource {
   @POST
   @Path("{opened}/closing")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response close(@PathParam("opened") String opened, JsonRequest form) {
-    boolean closed = form.flag("closed");
-    form.validate();
+  public Response close(@PathParam("opened") String opened, JsonRequest json) {
+    boolean closed = json.flag("closed");
+    json.validate();
     return OutcomeResponses.withoutETag(
         adminService().close(id(opened), closed),
         Response.Status.OK,
@@ -112,11 +112,11 @@ public class OperatorResource {
   /** The invitation link for a partnership's first administrator. */
   public record LinkResponse(String partnership, String link, Instant until)
       implements JsonResponse {
-    static LinkResponse of(IssuedInvitationLink made) {
+    static LinkResponse of(IssuedInvitationLink issued) {
       return new LinkResponse(
-          made.partnership().value(),
-          PublicUrl.fromConfig().resolve(made.path()).map(URI::toString).orElse(made.path()),
-          made.until());
+          issued.partnership().value(),
+          PublicUrl.fromConfig().resolve(issued.path()).map(URI::toString).orElse(issued.path()),
+          issued.until());
     }
   }
 }

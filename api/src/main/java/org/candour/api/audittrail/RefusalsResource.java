@@ -31,7 +31,7 @@ public class RefusalsResource {
       @PathParam("partnership") String partnership, @QueryParam("page") @Nullable String page) {
     int number = QueryParams.page(page);
     return casework
-        .record()
+        .auditTrail()
         .refusals(callers.tenantUser(partnership), number)
         .map(RefusalsResponse::of)
         .orElseThrow(ProblemException::notFound);

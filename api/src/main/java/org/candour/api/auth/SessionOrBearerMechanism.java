@@ -49,7 +49,7 @@ public class SessionOrBearerMechanism implements HttpAuthenticationMechanism {
   private @Nullable BeanManager beans;
   private @Nullable SessionService sessions;
   private InstantSource clock = InstantSource.system();
-  private @Nullable RejectionLog watch;
+  private @Nullable RejectionLog rejections;
   private volatile @Nullable HttpAuthenticationMechanism verifying;
 
   /** Required for the CDI proxy. */
@@ -57,11 +57,11 @@ public class SessionOrBearerMechanism implements HttpAuthenticationMechanism {
 
   @Inject
   SessionOrBearerMechanism(
-      BeanManager beans, SessionService sessions, InstantSource clock, RejectionLog watch) {
+      BeanManager beans, SessionService sessions, InstantSource clock, RejectionLog rejections) {
     this.beans = beans;
     this.sessions = sessions;
     this.clock = clock;
-    this.watch = watch;
+    this.rejections = rejections;
   }
 
   @Override
@@ -92,7 +92,7 @@ public class SessionOrBearerMechanism implements HttpAuthenticationMechanism {
   }
 
   private void recordRejectedToken() {
-    java.util.Objects.requireNonNull(watch).recordRejection(Rejection.TOKEN);
+    java.util.Objects.requireNonNull(rejections).recordRejection(Rejection.TOKEN);
   }
 
   /**

@@ -53,9 +53,9 @@ public class ClosuresResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response close(
       @PathParam("partnership") String partnership,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers) {
-    return execute(partnership, readCloseCommand(form), form, headers);
+    return execute(partnership, readCloseCommand(json), json, headers);
   }
 
   /** Previews the deadlines that closing these days would move. Nothing is stored. */
@@ -63,9 +63,9 @@ public class ClosuresResource {
   @Path("preview")
   @Consumes(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.COMPARISON)
-  public Response preview(@PathParam("partnership") String partnership, JsonRequest form) {
-    CalendarCommand.CloseDays command = readCloseCommand(form);
-    form.validate();
+  public Response preview(@PathParam("partnership") String partnership, JsonRequest json) {
+    CalendarCommand.CloseDays command = readCloseCommand(json);
+    json.validate();
     return OutcomeResponses.withoutETag(
         casework.closures().forecastImpact(callers.tenantUser(partnership), command),
         Response.Status.OK,
@@ -97,10 +97,10 @@ public class ClosuresResource {
   public Response withdraw(
       @PathParam("partnership") String partnership,
       @PathParam("place") long place,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers) {
     return execute(
-        partnership, new CalendarCommand.OpenDays(place, form.narrative("reason")), form, headers);
+        partnership, new CalendarCommand.OpenDays(place, json.narrative("reason")), json, headers);
   }
 
   /**
@@ -114,28 +114,28 @@ public class ClosuresResource {
   public Response answerPending(
       @PathParam("partnership") String partnership,
       @PathParam("place") long place,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers) {
     return execute(
         partnership,
         new CalendarCommand.AnswerDays(
-            place, form.flag("agrees"), form.optionalNarrative("reason")),
-        form,
+            place, json.flag("agrees"), json.optionalNarrative("reason")),
+        json,
         headers);
   }
 
-  private static CalendarCommand.CloseDays readCloseCommand(JsonRequest form) {
-    LocalDate from = form.day("from");
+  private static CalendarCommand.CloseDays readCloseCommand(JsonRequest json) {
+    LocalDate from = json.day("from");
     return new CalendarCommand.CloseDays(
-        from, form.optionalDay("until").orElse(from), form.text("name"));
+        from, json.optionalDay("until").orElse(from), json.text("name"));
   }
 
   private Response execute(
-      String partnership, CalendarCommand command, JsonRequest form, HttpHeaders headers) {
-    CommandOptions terms = new CommandOptionsParser(headers).idempotencyKeyOnly();
-    form.validate();
+      String partnership, CalendarCommand command, JsonRequest json, HttpHeaders headers) {
+    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    json.validate();
     return OutcomeResponses.withoutETag(
-        casework.closures().execute(callers.tenantUser(partnership), command, terms),
+        casework.closures().execute(callers.tenantUser(partnership), command, options),
         Response.Status.OK,
         ClosuresResponse::of);
   }

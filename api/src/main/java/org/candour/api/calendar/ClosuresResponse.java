@@ -43,7 +43,7 @@ public record ClosuresResponse(
           closure.until(),
           closure.name(),
           closure.state(),
-          closure.entry().stamp().recorded(),
+          closure.entry().metadata().recorded(),
           closure.asked().map(entry -> entry.place()));
     }
   }

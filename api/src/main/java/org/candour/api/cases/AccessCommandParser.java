@@ -19,24 +19,24 @@ public final class AccessCommandParser {
               "agree-access",
               AccessCommandParser::agree,
               "give-access",
-              form -> new AccessCommand.GiveAccess(form.person("person"), form.day("until")),
+              json -> new AccessCommand.GiveAccess(json.person("person"), json.day("until")),
               "refuse-access",
-              form -> new AccessCommand.RefuseAccess(form.person("person"), reason(form)),
+              json -> new AccessCommand.RefuseAccess(json.person("person"), reason(json)),
               "end-access",
-              form -> new AccessCommand.EndAccess(form.person("person"), reason(form)),
+              json -> new AccessCommand.EndAccess(json.person("person"), reason(json)),
               "take-part",
-              form ->
+              json ->
                   new AccessCommand.TakePart(
-                      form.person("person"), form.text("agency"), form.flag("contact")),
+                      json.person("person"), json.text("agency"), json.flag("contact")),
               "end-part",
-              form -> new AccessCommand.EndPart(form.person("person"), form.text("agency")),
+              json -> new AccessCommand.EndPart(json.person("person"), json.text("agency")),
               "declare-conflict",
-              form -> new AccessCommand.DeclareConflict(form.person("person"), reason(form)),
+              json -> new AccessCommand.DeclareConflict(json.person("person"), reason(json)),
               "end-conflict",
-              form -> new AccessCommand.EndConflict(form.person("person"), reason(form)),
+              json -> new AccessCommand.EndConflict(json.person("person"), reason(json)),
               "declare",
-              form ->
-                  new AccessCommand.Declare(form.person("person"), form.texts("declarations"))));
+              json ->
+                  new AccessCommand.Declare(json.person("person"), json.texts("declarations"))));
 
   private static final Map<String, AnswerAgreed.Reply> ACTS =
       WireCodes.all(AnswerAgreed.Reply.class);
@@ -49,29 +49,29 @@ public final class AccessCommandParser {
   }
 
   /** Parses a request for access to a case. Validation errors are collected in the form. */
-  public static AccessRequestCommand.AskAccess request(JsonRequest form) {
-    return new AccessRequestCommand.AskAccess(form.text("reference"), form.narrative("reason"));
+  public static AccessRequestCommand.AskAccess request(JsonRequest json) {
+    return new AccessRequestCommand.AskAccess(json.text("reference"), json.narrative("reason"));
   }
 
   /** Parses the command. Validation errors are collected in the form. */
-  public static AccessCommand read(JsonRequest form) {
-    return form.oneOf("do", PARSERS, AccessCommandParser::placeholder).apply(form);
+  public static AccessCommand read(JsonRequest json) {
+    return json.oneOf("do", PARSERS, AccessCommandParser::placeholder).apply(json);
   }
 
-  private static AccessCommand agree(JsonRequest form) {
+  private static AccessCommand agree(JsonRequest json) {
     return new AccessCommand.AgreeOnAccess(
-        form.person("person"),
-        form.oneOf("answer", ACTS, AnswerAgreed.Reply.REFUSE),
-        form.optionalDay("until"),
-        reason(form));
+        json.person("person"),
+        json.oneOf("answer", ACTS, AnswerAgreed.Reply.REFUSE),
+        json.optionalDay("until"),
+        reason(json));
   }
 
-  private static AccessCommand placeholder(JsonRequest form) {
-    form.ignoreUnknownFields();
+  private static AccessCommand placeholder(JsonRequest json) {
+    json.ignoreUnknownFields();
     return new AccessCommand.EndAccess(new PersonId("nobody"), "");
   }
 
-  private static String reason(JsonRequest form) {
-    return form.optionalNarrative("reason").orElse("");
+  private static String reason(JsonRequest json) {
+    return json.optionalNarrative("reason").orElse("");
   }
 }

@@ -44,14 +44,14 @@ public class AccessRequestsResource {
   @MaxBodySize(MAX_BODY_BYTES)
   public Response requestAccess(
       @PathParam("partnership") String partnership,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers) {
-    TenantUser who = callers.caller(partnership).who();
-    AccessRequestCommand.AskAccess asks = AccessCommandParser.request(form);
-    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
-    form.validate();
+    TenantUser user = callers.caller(partnership).who();
+    AccessRequestCommand.AskAccess asks = AccessCommandParser.request(json);
+    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    json.validate();
     return OutcomeResponses.withoutETag(
-        casework.access().requestAccess(who, asks.reference(), asks.reason(), terms),
+        casework.access().requestAccess(user, asks.reference(), asks.reason(), options),
         Response.Status.ACCEPTED,
         asked -> new Asked(ACKNOWLEDGEMENT));
   }

@@ -11,14 +11,14 @@ import org.candour.domain.framework.Framework;
 final class ActionCommandParser {
   private ActionCommandParser() {}
 
-  static CaseCommand agree(JsonRequest form, Framework framework) {
+  static CaseCommand agree(JsonRequest json, Framework framework) {
     return new ActionCommand.AgreeActions(
-        form.text("review"),
-        form.optionalText("step"),
-        form.optionalText("recommendation"),
-        form.optionalNarrative("recommends"),
+        json.text("review"),
+        json.optionalText("step"),
+        json.optionalText("recommendation"),
+        json.optionalNarrative("recommends"),
         List.copyOf(
-            form.objects(
+            json.objects(
                 "actions",
                 jsonRequest ->
                     new Agreed(
@@ -28,21 +28,21 @@ final class ActionCommandParser {
                         jsonRequest.day("by")))));
   }
 
-  static CaseCommand change(JsonRequest form, Framework framework) {
+  static CaseCommand change(JsonRequest json, Framework framework) {
     return new ActionCommand.ChangeAction(
-        form.text("action"),
-        form.text("agency"),
-        form.optionalPerson("person"),
-        form.day("by"),
-        form.narrative("reason"));
+        json.text("action"),
+        json.text("agency"),
+        json.optionalPerson("person"),
+        json.day("by"),
+        json.narrative("reason"));
   }
 
-  static CaseCommand answer(JsonRequest form, Framework framework) {
+  static CaseCommand answer(JsonRequest json, Framework framework) {
     return new ActionCommand.AnswerAction(
-        form.text("action"), form.flag("accepts"), form.optionalNarrative("text"));
+        json.text("action"), json.flag("accepts"), json.optionalNarrative("text"));
   }
 
-  static CaseCommand remind(JsonRequest form, Framework framework) {
-    return new ActionCommand.RemindActions(form.texts("actions"));
+  static CaseCommand remind(JsonRequest json, Framework framework) {
+    return new ActionCommand.RemindActions(json.texts("actions"));
   }
 }

@@ -33,7 +33,7 @@ public class CaseAccessLogResource {
       @QueryParam("page") @Nullable String page) {
     int number = QueryParams.page(page);
     return casework
-        .record()
+        .auditTrail()
         .accessLog(callers.tenantUser(partnership), reference, number)
         .map(AccessLogResponse::of)
         .orElseThrow(ProblemException::notFound);

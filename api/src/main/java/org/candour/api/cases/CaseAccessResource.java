@@ -41,10 +41,10 @@ public class CaseAccessResource {
   @GET
   public CaseAccessResponse read(
       @PathParam("partnership") String partnership, @PathParam("reference") String reference) {
-    TenantUser who = callers.caller(partnership).who();
+    TenantUser user = callers.caller(partnership).who();
     return casework
         .access()
-        .view(who, reference)
+        .view(user, reference)
         .map(CaseAccessResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -57,14 +57,14 @@ public class CaseAccessResource {
   public Response record(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers) {
-    TenantUser who = callers.caller(partnership).who();
-    AccessCommand command = AccessCommandParser.read(form);
-    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
-    form.validate();
+    TenantUser user = callers.caller(partnership).who();
+    AccessCommand command = AccessCommandParser.read(json);
+    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    json.validate();
     return OutcomeResponses.withoutETag(
-        casework.access().execute(who, reference, command, terms),
+        casework.access().execute(user, reference, command, options),
         Response.Status.OK,
         accessResult -> new AccessRecorded(accessResult.reference(), accessResult.open()));
   }

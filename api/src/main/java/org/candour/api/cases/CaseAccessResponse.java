@@ -69,7 +69,7 @@ public record CaseAccessResponse(
                         r.person(),
                         r.name(),
                         r.capacity(),
-                        r.grounds().stream().map(AccessDecision.AccessReason::says).toList(),
+                        r.accessReasons().stream().map(AccessDecision.AccessReason::says).toList(),
                         r.onRequest()))
             .toList(),
         view.waiting().stream()
@@ -79,7 +79,7 @@ public record CaseAccessResponse(
         view.answers(),
         view.declares(),
         view.agencies().stream()
-            .map(a -> new AgencyPart(a.agency(), a.name(), named(a.named()), named(a.standIns())))
+            .map(a -> new AgencyPart(a.agency(), a.name(), named(a.named()), named(a.deputies())))
             .toList());
   }
 

@@ -51,17 +51,17 @@ public final class CaseCommandParser {
               Map.entry("raise-disagreement", CaseCommandParser::raise),
               Map.entry("escalate-disagreement", CaseCommandParser::escalate),
               Map.entry("settle-disagreement", CaseCommandParser::settle),
-              Map.entry("add-relative", (form, framework) -> FamilyCommandParser.add(form)),
+              Map.entry("add-relative", (json, framework) -> FamilyCommandParser.add(json)),
               Map.entry(
-                  "change-family-member", (form, framework) -> FamilyCommandParser.change(form)),
-              Map.entry("remove-relative", (form, framework) -> FamilyCommandParser.remove(form)),
+                  "change-family-member", (json, framework) -> FamilyCommandParser.change(json)),
+              Map.entry("remove-relative", (json, framework) -> FamilyCommandParser.remove(json)),
               Map.entry("note-scrutiny", CaseCommandParser::note),
               Map.entry("answer-challenge", CaseCommandParser::answerChallenge),
               Map.entry("agree", CaseCommandParser::agree),
               Map.entry("answer-record", CaseCommandParser::answerRecord),
               Map.entry("set-aside", CaseCommandParser::setAside),
               Map.entry("correct", CaseCommandParser::correct),
-              Map.entry("erase", (form, framework) -> ErasureCommandParser.read(form))));
+              Map.entry("erase", (json, framework) -> ErasureCommandParser.read(json))));
 
   private static final Map<String, Note> NOTES = WireCodes.all(Note.class);
   private static final Map<String, Agreed.Act> ACTS = WireCodes.all(Agreed.Act.class);
@@ -76,81 +76,81 @@ public final class CaseCommandParser {
   }
 
   /** Parses the command. Validation errors are collected in the form. */
-  public static CaseCommand read(JsonRequest form, Framework framework) {
-    return form.oneOf("do", PARSERS, CaseCommandParser::placeholder).apply(form, framework);
+  public static CaseCommand read(JsonRequest json, Framework framework) {
+    return json.oneOf("do", PARSERS, CaseCommandParser::placeholder).apply(json, framework);
   }
 
   /** Parses the referral that opens a case. */
-  public static ReferralCommand.Refer referral(JsonRequest form, Framework framework) {
+  public static ReferralCommand.Refer referral(JsonRequest json, Framework framework) {
     return new ReferralCommand.Refer(
-        form.text("type"),
-        form.text("agency"),
-        FrameworkAnswerParsers.facts(framework).parseAll(form, "facts"),
-        answers(form, framework),
-        FamilyCommandParser.referred(form));
+        json.text("type"),
+        json.text("agency"),
+        FrameworkAnswerParsers.facts(framework).parseAll(json, "facts"),
+        answers(json, framework),
+        FamilyCommandParser.referred(json));
   }
 
-  private static CaseCommand placeholder(JsonRequest form, Framework framework) {
-    form.ignoreUnknownFields();
+  private static CaseCommand placeholder(JsonRequest json, Framework framework) {
+    json.ignoreUnknownFields();
     return new ReviewCommand.RecordFacts(Map.of());
   }
 
-  private static CaseCommand openReview(JsonRequest form, Framework framework) {
+  private static CaseCommand openReview(JsonRequest json, Framework framework) {
     return new ReviewCommand.OpenReview(
-        form.text("type"),
-        form.text("agency"),
-        FrameworkAnswerParsers.facts(framework).parseAll(form, "facts"),
-        answers(form, framework));
+        json.text("type"),
+        json.text("agency"),
+        FrameworkAnswerParsers.facts(framework).parseAll(json, "facts"),
+        answers(json, framework));
   }
 
-  private static CaseCommand recordFacts(JsonRequest form, Framework framework) {
-    Map<String, Value> facts = FrameworkAnswerParsers.facts(framework).parseAll(form, "facts");
+  private static CaseCommand recordFacts(JsonRequest json, Framework framework) {
+    Map<String, Value> facts = FrameworkAnswerParsers.facts(framework).parseAll(json, "facts");
     if (facts.isEmpty()) {
-      form.addError("facts", "is missing or empty.", "Send at least one fact.");
+      json.addError("facts", "is missing or empty.", "Send at least one fact.");
     }
     return new ReviewCommand.RecordFacts(facts);
   }
 
-  private static CaseCommand nameAgencies(JsonRequest form, Framework framework) {
-    Set<String> agencies = form.texts("agencies");
+  private static CaseCommand nameAgencies(JsonRequest json, Framework framework) {
+    Set<String> agencies = json.texts("agencies");
     if (agencies.isEmpty()) {
-      form.addError("agencies", "is missing or empty.", "Send at least one agency.");
+      json.addError("agencies", "is missing or empty.", "Send at least one agency.");
     }
-    return new AgencyCommand.NameAgencies(form.text("review"), agencies);
+    return new AgencyCommand.NameAgencies(json.text("review"), agencies);
   }
 
-  private static CaseCommand askAgencies(JsonRequest form, Framework framework) {
+  private static CaseCommand askAgencies(JsonRequest json, Framework framework) {
     Map<String, PersonId> contacts = new TreeMap<>();
-    form.objects(
+    json.objects(
             "contacts",
             jsonRequest -> Map.entry(jsonRequest.text("agency"), jsonRequest.person("person")))
         .forEach(contact -> contacts.put(contact.getKey(), contact.getValue()));
     Map<String, LocalDate> days = new TreeMap<>();
-    form.objects(
+    json.objects(
             "days", jsonRequest -> Map.entry(jsonRequest.text("agency"), jsonRequest.day("until")))
         .forEach(deadline -> days.put(deadline.getKey(), deadline.getValue()));
     return new AgencyCommand.AskAgencies(
-        form.text("review"),
-        form.text("step"),
-        form.texts("agencies"),
+        json.text("review"),
+        json.text("step"),
+        json.texts("agencies"),
         contacts,
-        form.optionalNarrative("words"),
+        json.optionalNarrative("words"),
         days);
   }
 
-  private static CaseCommand remindAgencies(JsonRequest form, Framework framework) {
+  private static CaseCommand remindAgencies(JsonRequest json, Framework framework) {
     return new AgencyCommand.RemindAgencies(
-        form.text("review"), form.text("step"), form.texts("agencies"));
+        json.text("review"), json.text("step"), json.texts("agencies"));
   }
 
-  private static CaseCommand doStep(JsonRequest form, Framework framework) {
-    String step = form.text("step");
+  private static CaseCommand doStep(JsonRequest json, Framework framework) {
+    String step = json.text("step");
     return new ProgressCommand.DoStep(
-        reviewOrCase(form, framework, step),
+        reviewOrCase(json, framework, step),
         step,
-        form.optionalText("agency"),
-        form.optionalText("answer"),
-        answers(form, framework));
+        json.optionalText("agency"),
+        json.optionalText("answer"),
+        answers(json, framework));
   }
 
   /**
@@ -158,108 +158,108 @@ public final class CaseCommandParser {
    * a step of a review in an earlier version. That is unambiguous, because no step of a review may
    * share its id with a duty of the case.
    */
-  private static String reviewOrCase(JsonRequest form, Framework framework, String step) {
+  private static String reviewOrCase(JsonRequest json, Framework framework, String step) {
     boolean caseDuty = framework.ofCase().flatMap(duties -> duties.step(step)).isPresent();
-    return form.optionalText("review").filter(review -> !caseDuty).orElse(ReviewType.OF_CASE);
+    return json.optionalText("review").filter(review -> !caseDuty).orElse(ReviewType.OF_CASE);
   }
 
-  private static CaseCommand sendNotice(JsonRequest form, Framework framework) {
-    String step = form.text("step");
-    return new ProgressCommand.SendNotice(reviewOrCase(form, framework, step), step);
+  private static CaseCommand sendNotice(JsonRequest json, Framework framework) {
+    String step = json.text("step");
+    return new ProgressCommand.SendNotice(reviewOrCase(json, framework, step), step);
   }
 
-  private static CaseCommand planDay(JsonRequest form, Framework framework) {
-    String step = form.text("step");
-    return new ProgressCommand.PlanDay(reviewOrCase(form, framework, step), step, form.when("on"));
+  private static CaseCommand planDay(JsonRequest json, Framework framework) {
+    String step = json.text("step");
+    return new ProgressCommand.PlanDay(reviewOrCase(json, framework, step), step, json.when("on"));
   }
 
-  private static CaseCommand decide(JsonRequest form, Framework framework) {
+  private static CaseCommand decide(JsonRequest json, Framework framework) {
     return new DecisionCommand.Decide(
-        form.text("review"), form.text("step"), form.text("option"), answers(form, framework));
+        json.text("review"), json.text("step"), json.text("option"), answers(json, framework));
   }
 
-  private static CaseCommand endorse(JsonRequest form, Framework framework) {
+  private static CaseCommand endorse(JsonRequest json, Framework framework) {
     return new DecisionCommand.Endorse(
-        form.text("review"), form.text("step"), form.text("outcome"), answers(form, framework));
+        json.text("review"), json.text("step"), json.text("outcome"), answers(json, framework));
   }
 
-  private static CaseCommand extend(JsonRequest form, Framework framework) {
-    String step = form.text("step");
+  private static CaseCommand extend(JsonRequest json, Framework framework) {
+    String step = json.text("step");
     return new ProgressCommand.Extend(
-        reviewOrCase(form, framework, step),
+        reviewOrCase(json, framework, step),
         step,
-        form.text("rule"),
-        form.day("until"),
-        form.narrative("reason"));
+        json.text("rule"),
+        json.day("until"),
+        json.narrative("reason"));
   }
 
-  private static CaseCommand raise(JsonRequest form, Framework framework) {
+  private static CaseCommand raise(JsonRequest json, Framework framework) {
     return new DecisionCommand.RaiseDisagreement(
-        form.text("review"), form.text("step"), form.narrative("reason"));
+        json.text("review"), json.text("step"), json.narrative("reason"));
   }
 
-  private static CaseCommand escalate(JsonRequest form, Framework framework) {
+  private static CaseCommand escalate(JsonRequest json, Framework framework) {
     return new DecisionCommand.EscalateDisagreement(
-        form.text("review"), form.text("step"), form.number("rung"), form.narrative("reason"));
+        json.text("review"), json.text("step"), json.number("rung"), json.narrative("reason"));
   }
 
-  private static CaseCommand settle(JsonRequest form, Framework framework) {
+  private static CaseCommand settle(JsonRequest json, Framework framework) {
     return new DecisionCommand.SettleDisagreement(
-        form.text("review"), form.text("step"), form.text("option"), answers(form, framework));
+        json.text("review"), json.text("step"), json.text("option"), answers(json, framework));
   }
 
-  private static CaseCommand note(JsonRequest form, Framework framework) {
+  private static CaseCommand note(JsonRequest json, Framework framework) {
     return new ScrutinyCommand.NoteScrutiny(
-        form.oneOf("note", NOTES, Note.OBSERVATION), form.narrative("text"));
+        json.oneOf("note", NOTES, Note.OBSERVATION), json.narrative("text"));
   }
 
-  private static CaseCommand answerChallenge(JsonRequest form, Framework framework) {
+  private static CaseCommand answerChallenge(JsonRequest json, Framework framework) {
     return new ScrutinyCommand.AnswerChallenge(
-        form.sequenceNumber("place"), form.narrative("text"));
+        json.sequenceNumber("place"), json.narrative("text"));
   }
 
-  private static CaseCommand agree(JsonRequest form, Framework framework) {
-    String step = form.text("step");
+  private static CaseCommand agree(JsonRequest json, Framework framework) {
+    String step = json.text("step");
     return new DecisionCommand.Agree(
-        reviewOrCase(form, framework, step),
+        reviewOrCase(json, framework, step),
         step,
-        form.oneOf("act", ACTS, Agreed.Act.ENDORSE),
-        form.text("to"),
-        form.optionalDay("until"),
-        form.optionalNarrative("reason"),
-        answers(form, framework));
+        json.oneOf("act", ACTS, Agreed.Act.ENDORSE),
+        json.text("to"),
+        json.optionalDay("until"),
+        json.optionalNarrative("reason"),
+        answers(json, framework));
   }
 
-  private static CaseCommand answerRecord(JsonRequest form, Framework framework) {
+  private static CaseCommand answerRecord(JsonRequest json, Framework framework) {
     return new CorrectionCommand.AnswerRecord(
-        form.sequenceNumber("place"),
-        form.oneOf("answer", RECORD_ANSWERS, RecordAnswered.Answer.RIGHT),
-        form.optionalNarrative("text"));
+        json.sequenceNumber("place"),
+        json.oneOf("answer", RECORD_ANSWERS, RecordAnswered.Answer.RIGHT),
+        json.optionalNarrative("text"));
   }
 
-  private static CaseCommand setAside(JsonRequest form, Framework framework) {
-    return new ReviewCommand.SetAside(form.optionalText("instead"), form.narrative("reason"));
+  private static CaseCommand setAside(JsonRequest json, Framework framework) {
+    return new ReviewCommand.SetAside(json.optionalText("instead"), json.narrative("reason"));
   }
 
-  private static CaseCommand correct(JsonRequest form, Framework framework) {
-    long place = form.sequenceNumber("place");
-    String field = form.text("field");
-    return new CorrectionCommand.Correct(place, field, replacement(form, field, framework));
+  private static CaseCommand correct(JsonRequest json, Framework framework) {
+    long place = json.sequenceNumber("place");
+    String field = json.text("field");
+    return new CorrectionCommand.Correct(place, field, replacement(json, field, framework));
   }
 
-  private static Value replacement(JsonRequest form, String field, Framework framework) {
+  private static Value replacement(JsonRequest json, String field, Framework framework) {
     if (field.equals(CorrectionEvent.Corrected.WITHDRAWN)) {
       return new Value.YesNo(true);
     }
     if (field.equals(CorrectionEvent.Corrected.HAPPENED)) {
-      return new Value.Moment(form.when("value"));
+      return new Value.Moment(json.when("value"));
     }
-    JsonNode sent = form.answer("value");
+    JsonNode sent = json.answer("value");
     JsonAnswerParser known = FrameworkAnswerParsers.all(framework);
-    return known.parseOne(form, known.fields().containsKey(field) ? "value" : "field", field, sent);
+    return known.parseOne(json, known.fields().containsKey(field) ? "value" : "field", field, sent);
   }
 
-  private static Map<String, Value> answers(JsonRequest form, Framework framework) {
-    return FrameworkAnswerParsers.asks(framework).parseAll(form, "answers");
+  private static Map<String, Value> answers(JsonRequest json, Framework framework) {
+    return FrameworkAnswerParsers.asks(framework).parseAll(json, "answers");
   }
 }

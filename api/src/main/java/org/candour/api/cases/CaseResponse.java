@@ -132,18 +132,18 @@ public record CaseResponse(
   }
 
   public static CaseResponse of(CaseView view) {
-    Assessment now = view.assessment();
+    Assessment assessment = view.assessment();
     return new CaseResponse(
         view.reference(),
         view.title(),
         view.tag(),
-        now.knownAt(),
-        now.about(),
-        FactResponse.all(view.framework(), now.facts()),
-        now.reviews().stream().map(review -> ReviewResponse.of(review, view)).toList(),
-        now.itself().map(ItselfResponse::of),
-        DueResponse.all(now.open()),
-        now.findings().stream()
+        assessment.knownAt(),
+        assessment.about(),
+        FactResponse.all(view.framework(), assessment.facts()),
+        assessment.reviews().stream().map(review -> ReviewResponse.of(review, view)).toList(),
+        assessment.itself().map(ItselfResponse::of),
+        DueResponse.all(assessment.open()),
+        assessment.findings().stream()
             .map(f -> new FindingToSee(f.place(), ReasonResponse.of(f.reason())))
             .toList(),
         view.meetings().stream().map(MeetingLink::of).toList(),

@@ -27,11 +27,11 @@ public class CaseSearchResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.COMPARISON)
-  public CaseSearchResponse find(@PathParam("partnership") String partnership, JsonRequest form) {
-    TenantUser who = callers.caller(partnership).who();
-    String text = form.text("text");
-    int page = form.optionalNumber("page").orElse(1);
-    form.validate();
-    return CaseSearchResponse.of(casework.lists().search(who, text, page));
+  public CaseSearchResponse find(@PathParam("partnership") String partnership, JsonRequest json) {
+    TenantUser user = callers.caller(partnership).who();
+    String text = json.text("text");
+    int page = json.optionalNumber("page").orElse(1);
+    json.validate();
+    return CaseSearchResponse.of(casework.lists().search(user, text, page));
   }
 }

@@ -70,16 +70,16 @@ public class CasesResource {
       @QueryParam("outcome") @DefaultValue("") String outcome,
       @QueryParam("page") @Nullable String page,
       @QueryParam("since") @Nullable String since) {
-    TenantUser who = callers.caller(partnership).who();
+    TenantUser user = callers.caller(partnership).who();
     return QueryParams.cursor("since", since)
-        .map(mark -> CaseListResponse.changed(casework.lists().changed(who, mark)))
+        .map(mark -> CaseListResponse.changed(casework.lists().changed(user, mark)))
         .orElseGet(
             () ->
                 CaseListResponse.of(
                     casework
                         .lists()
                         .casesWithCursor(
-                            who,
+                            user,
                             text,
                             new CaseListFilter(status, new ReviewFilter(type, stage, outcome)),
                             QueryParams.page(page))));
@@ -92,15 +92,15 @@ public class CasesResource {
   @RateLimited(RateLimit.REFERRAL)
   public Response refer(
       @PathParam("partnership") String partnership,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers,
       @Context UriInfo here) {
     Framework framework = callers.caller(partnership).framework();
-    ReferralCommand.Refer referral = CaseCommandParser.referral(form, framework);
-    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
-    form.validate();
+    ReferralCommand.Refer referral = CaseCommandParser.referral(json, framework);
+    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    json.validate();
     return RESPONSES.created(
-        casework.cases().refer(callers.tenantUser(partnership), referral, terms),
+        casework.cases().refer(callers.tenantUser(partnership), referral, options),
         here,
         CaseView::reference);
   }
@@ -138,10 +138,10 @@ public class CasesResource {
 
   /** Loads the case. Access is checked and logged however little of it is returned. */
   private CaseView read(String partnership, String reference, @Nullable String knownAt) {
-    TenantUser who = callers.tenantUser(partnership);
+    TenantUser user = callers.tenantUser(partnership);
     Optional<Instant> at = QueryParams.past("knownAt", knownAt, clock.instant());
-    return at.flatMap(instant -> casework.cases().view(who, reference, instant))
-        .or(() -> at.isPresent() ? Optional.empty() : casework.cases().view(who, reference))
+    return at.flatMap(instant -> casework.cases().view(user, reference, instant))
+        .or(() -> at.isPresent() ? Optional.empty() : casework.cases().view(user, reference))
         .filter(view -> !view.reference().isBlank()) // the case did not exist at that instant
         .orElseThrow(ProblemException::notFound);
   }
@@ -154,17 +154,20 @@ public class CasesResource {
   public Response record(
       @PathParam("partnership") String partnership,
       @PathParam("reference") String reference,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers) {
-    TenantUser who = callers.tenantUser(partnership);
-    CaseView view = casework.cases().view(who, reference).orElseThrow(ProblemException::notFound);
-    CaseCommand command = CaseCommandParser.read(form, view.framework());
-    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
-    form.validate();
+    TenantUser user = callers.tenantUser(partnership);
+    CaseView view = casework.cases().view(user, reference).orElseThrow(ProblemException::notFound);
+    CaseCommand command = CaseCommandParser.read(json, view.framework());
+    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    json.validate();
     return RESPONSES.toResponse(
         casework
             .cases()
             .execute(
-                who, reference, command, CommandOptionsParser.checkIfMatchPresent(command, terms)));
+                user,
+                reference,
+                command,
+                CommandOptionsParser.checkIfMatchPresent(command, options)));
   }
 }

@@ -23,31 +23,31 @@ final class FamilyCommandParser {
 
   private FamilyCommandParser() {}
 
-  static CaseCommand add(JsonRequest form) {
-    return new FamilyCommand.AddRelative(relative(form));
+  static CaseCommand add(JsonRequest json) {
+    return new FamilyCommand.AddRelative(relative(json));
   }
 
-  static CaseCommand change(JsonRequest form) {
-    return new FamilyCommand.ChangeFamilyMember(form.text("member"), relative(form));
+  static CaseCommand change(JsonRequest json) {
+    return new FamilyCommand.ChangeFamilyMember(json.text("member"), relative(json));
   }
 
-  static CaseCommand remove(JsonRequest form) {
-    return new FamilyCommand.RemoveRelative(form.text("member"));
+  static CaseCommand remove(JsonRequest json) {
+    return new FamilyCommand.RemoveRelative(json.text("member"));
   }
 
-  static Optional<ReferralCommand.ReferredFamily> referred(JsonRequest form) {
-    List<Map<String, Value>> relatives = form.objects("relatives", FamilyCommandParser::relative);
+  static Optional<ReferralCommand.ReferredFamily> referred(JsonRequest json) {
+    List<Map<String, Value>> relatives = json.objects("relatives", FamilyCommandParser::relative);
     if (relatives.size() > Family.MAX_RELATIVES) {
-      form.addError(
+      json.addError(
           "relatives", "has too many people.", "Send at most " + Family.MAX_RELATIVES + ".");
     }
     return ReferralCommand.ReferredFamily.of(
-        parser(FamilyFields.ofSubject()).parseAll(form, "subject"), relatives);
+        parser(FamilyFields.ofSubject()).parseAll(json, "subject"), relatives);
   }
 
   /** Accepts any member id. The engine checks that the person is in the family. */
-  private static Map<String, Value> relative(JsonRequest form) {
-    Map<String, JsonNode> sent = form.map(DETAILS);
+  private static Map<String, Value> relative(JsonRequest json) {
+    Map<String, JsonNode> sent = json.map(DETAILS);
     Stream<String> named =
         Stream.of(FamilyFields.RELATED_TO, FamilyFields.SECOND_RELATED_TO)
             .flatMap(id -> Stream.ofNullable(sent.get(id)))
@@ -58,7 +58,7 @@ final class FamilyCommandParser {
             .distinct()
             .map(id -> new Option(id, id))
             .toList();
-    return parser(FamilyFields.ofRelative(people)).parseAll(form, DETAILS);
+    return parser(FamilyFields.ofRelative(people)).parseAll(json, DETAILS);
   }
 
   private static JsonAnswerParser parser(List<Field> fields) {

@@ -50,14 +50,14 @@ public class JournalResource {
       @PathParam("reference") String reference,
       @QueryParam("since") @Nullable String since) {
     long after = QueryParams.nonNegative("since", since);
-    TenantUser who = callers.tenantUser(partnership);
+    TenantUser user = callers.tenantUser(partnership);
     CaseView view =
         casework
             .cases()
-            .view(who, reference, ReadKind.JOURNAL)
+            .view(user, reference, ReadKind.JOURNAL)
             .orElseThrow(ProblemException::notFound);
-    List<StoredEntry> stored = casework.record().entries(who, reference);
-    boolean intact = JournalReader.isIntact(who.partnership(), stored);
+    List<StoredEntry> stored = casework.auditTrail().entries(user, reference);
+    boolean intact = JournalReader.isIntact(user.partnership(), stored);
     return new Journal(reference, HashChainCheckResponse.of(intact), entries(view, stored, after));
   }
 

@@ -26,7 +26,7 @@ public record OpenTaskResponse(
         ReviewProgressResponse.present(task.review()),
         task.step(),
         task.name(),
-        task.owes(),
+        task.responsibleParty(),
         task.dueAt());
   }
 

@@ -31,7 +31,7 @@ public class PartnershipAccessLogResource {
       @PathParam("partnership") String partnership, @QueryParam("page") @Nullable String page) {
     int number = QueryParams.page(page);
     return casework
-        .record()
+        .auditTrail()
         .accessLog(callers.tenantUser(partnership), number)
         .map(AccessLogResponse::of)
         .orElseThrow(ProblemException::notFound);

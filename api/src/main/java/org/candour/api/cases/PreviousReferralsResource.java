@@ -41,15 +41,15 @@ public class PreviousReferralsResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   @RateLimited(RateLimit.COMPARISON)
-  public CaseSearchResponse find(@PathParam("partnership") String partnership, JsonRequest form) {
+  public CaseSearchResponse find(@PathParam("partnership") String partnership, JsonRequest json) {
     Caller caller = callers.caller(partnership);
     Facts facts =
-        new Facts(FrameworkAnswerParsers.facts(caller.framework()).parseAll(form, "facts"));
+        new Facts(FrameworkAnswerParsers.facts(caller.framework()).parseAll(json, "facts"));
     List<Map<String, Value>> relatives =
-        FamilyCommandParser.referred(form)
+        FamilyCommandParser.referred(json)
             .map(ReferralCommand.ReferredFamily::relatives)
             .orElse(List.of());
-    form.validate();
+    json.validate();
     return CaseSearchResponse.of(casework.lists().referredBefore(caller.who(), facts, relatives));
   }
 }

@@ -67,8 +67,8 @@ public record QuestionResponse(
     return field.options().stream().map(o -> new OptionResponse(o.id(), o.label())).toList();
   }
 
-  public static QuestionResponse of(PathwayQuestion ask) {
-    return of(ask.field(), ask.onlyFor(), ask.rule().map(RuleResponse::of));
+  public static QuestionResponse of(PathwayQuestion question) {
+    return of(question.field(), question.onlyFor(), question.rule().map(RuleResponse::of));
   }
 
   /** Describes the question for a case fact. */

@@ -67,7 +67,7 @@ public record ReferralFormsResponse(
     return new ReferralFormsResponse(
         framework.version(),
         framework.agencies().values().stream()
-            .filter(agency -> caller.runs() || caller.agencies().contains(agency.id()))
+            .filter(agency -> caller.inBusinessUnit() || caller.agencies().contains(agency.id()))
             .map(agency -> new QuestionResponse.OptionResponse(agency.id(), agency.name()))
             .toList(),
         framework.reviews().values().stream().map(type -> form(type, framework)).toList());
@@ -86,11 +86,11 @@ public record ReferralFormsResponse(
             .toList(),
         type.referral().asks().stream()
             .map(
-                ask ->
+                question ->
                     new AskedResponse(
-                        QuestionResponse.of(ask),
-                        ask.rule().isPresent(),
-                        ask.onlyWhen().map(ConditionResponse::of)))
+                        QuestionResponse.of(question),
+                        question.rule().isPresent(),
+                        question.onlyWhen().map(ConditionResponse::of)))
             .toList());
   }
 

@@ -44,8 +44,8 @@ public record StepResponse(
   /** The ID and label of an option, outcome or answer. */
   public record OutcomeResponse(String id, String label) {}
 
-  public static StepResponse of(StepStatus standing) {
-    Step step = standing.step();
+  public static StepResponse of(StepStatus status) {
+    Step step = status.step();
     return new StepResponse(
         step.id(),
         step.name(),
@@ -54,15 +54,15 @@ public record StepResponse(
         step.getClass(),
         RuleResponse.of(step.rule()),
         new DueResponse.Owes(step.owner().code(), step.owner().name()),
-        standing.state(),
-        standing.overtaken(),
-        ReasonResponse.all(standing.waitsFor()),
-        DueResponse.all(standing.due()),
-        standing.outcome().map(id -> new OutcomeResponse(id, standing.outcomeLabel().orElse(id))),
-        standing.place(),
-        standing.met(),
-        standing.planned(),
-        standing.answering().silence().map(silent -> ReasonResponse.of(silent.why())),
-        standing.byAgency());
+        status.state(),
+        status.overtaken(),
+        ReasonResponse.all(status.waitsFor()),
+        DueResponse.all(status.due()),
+        status.outcome().map(id -> new OutcomeResponse(id, status.outcomeLabel().orElse(id))),
+        status.place(),
+        status.met(),
+        status.planned(),
+        status.history().silence().map(silent -> ReasonResponse.of(silent.why())),
+        status.byAgency());
   }
 }

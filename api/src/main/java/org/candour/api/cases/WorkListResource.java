@@ -35,12 +35,12 @@ public class WorkListResource {
       @QueryParam("page") @Nullable String page) {
     boolean mineOnly = QueryParams.flag("mine", mineParam);
     boolean isCapped = QueryParams.flag("capped", capped);
-    TenantUser who = callers.caller(partnership).who();
+    TenantUser user = callers.caller(partnership).who();
     int number = QueryParams.page(page);
     List<ListRows.OpenTask> undated =
-        number == 1 ? casework.lists().undatedTasks(who, mineOnly) : List.of();
+        number == 1 ? casework.lists().undatedTasks(user, mineOnly) : List.of();
     return isCapped
-        ? WorkListResponse.capped(casework.lists().workCapped(who, mineOnly, number), undated)
-        : WorkListResponse.of(casework.lists().work(who, mineOnly, number), undated);
+        ? WorkListResponse.capped(casework.lists().workCapped(user, mineOnly, number), undated)
+        : WorkListResponse.of(casework.lists().work(user, mineOnly, number), undated);
   }
 }

@@ -67,7 +67,7 @@ public record WorkListResponse(
           row.mine(),
           row.outside().map(ListRows.Outside::body),
           row.outside().flatMap(ListRows.Outside::duty),
-          row.nobody());
+          row.unassignedReason());
     }
   }
 

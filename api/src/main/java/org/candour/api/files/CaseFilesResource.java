@@ -48,9 +48,9 @@ public class CaseFilesResource extends AbstractFilesResource {
       @Context HttpHeaders headers,
       @Context UriInfo here)
       throws IOException {
-    AttachmentTarget where =
+    AttachmentTarget target =
         new AttachmentTarget.InCase(reference, stepKey(review, step), Optional.ofNullable(agency));
-    return upload(where, name, replaces, content, headers, here);
+    return upload(target, name, replaces, content, headers, here);
   }
 
   private static Optional<ReviewStepKey> stepKey(@Nullable String review, @Nullable String step) {

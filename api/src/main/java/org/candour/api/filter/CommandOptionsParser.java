@@ -36,8 +36,8 @@ public record CommandOptionsParser(HttpHeaders headers) {
       Set.of(ProgressCommand.Extend.class, DecisionCommand.RaiseDisagreement.class);
 
   /** Parses the options from both body and headers. */
-  public CommandOptions parse(JsonRequest form) {
-    CommandOptions body = of(form);
+  public CommandOptions parse(JsonRequest json) {
+    CommandOptions body = of(json);
     return new CommandOptions(
         body.basis(), body.happened(), body.why(), ifMatch(), idempotencyKey());
   }
@@ -49,21 +49,21 @@ public record CommandOptionsParser(HttpHeaders headers) {
   }
 
   /** Parses the options from the body alone, with no ETag or idempotency key. */
-  public static CommandOptions of(JsonRequest form) {
-    EntryBasis basis = form.optionalOneOf("basis", BASES).orElse(EntryBasis.ACT);
-    Optional<EventTime> happened = form.optionalWhen("happened");
-    Optional<String> why = form.optionalNarrative("why");
+  public static CommandOptions of(JsonRequest json) {
+    EntryBasis basis = json.optionalOneOf("basis", BASES).orElse(EntryBasis.ACT);
+    Optional<EventTime> happened = json.optionalWhen("happened");
+    Optional<String> why = json.optionalNarrative("why");
     return new CommandOptions(basis, happened, why, Optional.empty(), Optional.empty());
   }
 
   /** Rejects a command that needs optimistic locking if no {@code If-Match} was sent. */
-  public static CommandOptions checkIfMatchPresent(Command command, CommandOptions terms) {
+  public static CommandOptions checkIfMatchPresent(Command command, CommandOptions options) {
     if (command.requiresVersionCheck()
         && !IF_MATCH_OPTIONAL.contains(command.getClass())
-        && terms.seen().isEmpty()) {
+        && options.seen().isEmpty()) {
       throw tagNeeded();
     }
-    return terms;
+    return options;
   }
 
   /** Returns the ETag in {@code If-Match}, rejecting the request if there is none. */

@@ -32,7 +32,7 @@ public record OutcomeResponses<T>(Function<T, Object> body, Function<T, String> 
     return outcome instanceof Outcome.Done<T> done
         ? answer
             .status(Response.Status.CREATED)
-            .location(childLocation(uriInfo, name.apply(done.now())))
+            .location(childLocation(uriInfo, name.apply(done.result())))
             .build()
         : answer.build();
   }
@@ -47,13 +47,13 @@ public record OutcomeResponses<T>(Function<T, Object> body, Function<T, String> 
 
   private Response.ResponseBuilder responseBuilder(Outcome<T> outcome) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return ok(done.now());
+      return ok(done.result());
     }
     if (outcome instanceof Outcome.Refused<T> refused) {
       return Problems.toResponse(Problems.refused(refused.reasons()));
     }
     if (outcome instanceof Outcome.Changed<T> changed) {
-      throw changed(changed.now());
+      throw changed(changed.current());
     }
     throw outcome instanceof Outcome.KeyReused<T> ? keyReused() : ProblemException.notFound();
   }
@@ -62,7 +62,7 @@ public record OutcomeResponses<T>(Function<T, Object> body, Function<T, String> 
   public static <T> Response withoutETag(
       Outcome<T> outcome, Response.Status status, Function<T, Object> body) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return Response.status(status).entity(body.apply(done.now())).build();
+      return Response.status(status).entity(body.apply(done.result())).build();
     }
     if (outcome instanceof Outcome.Refused<T> refused) {
       return Problems.toResponse(Problems.refused(refused.reasons())).build();
@@ -76,7 +76,7 @@ public record OutcomeResponses<T>(Function<T, Object> body, Function<T, String> 
     Response answer = withoutETag(outcome, Response.Status.CREATED, body);
     return outcome instanceof Outcome.Done<T> done
         ? Response.fromResponse(answer)
-            .location(childLocation(uriInfo, name.apply(done.now())))
+            .location(childLocation(uriInfo, name.apply(done.result())))
             .build()
         : answer;
   }

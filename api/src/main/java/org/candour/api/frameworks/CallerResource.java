@@ -34,7 +34,7 @@ public class CallerResource {
         caller.name(),
         caller.capacities(),
         caller.agencies(),
-        caller.runs(),
+        caller.inBusinessUnit(),
         caller.framework().version());
   }
 

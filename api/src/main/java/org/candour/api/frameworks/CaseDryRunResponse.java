@@ -53,7 +53,7 @@ public record CaseDryRunResponse(
           changeView.review(),
           changeView.step(),
           changeView.rule(),
-          nonEmpty(changeView.owes()),
+          nonEmpty(changeView.responsibleParty()),
           nonEmpty(changeView.by()),
           changeView.overdue(),
           changeView.cases().stream()

@@ -108,13 +108,13 @@ public class CaseMigrationResource {
   @Path("{version}/moves")
   @Consumes(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.TRIAL)
-  public Response startMigration(JsonRequest form, @Context HttpHeaders headers) {
+  public Response startMigration(JsonRequest json, @Context HttpHeaders headers) {
     CaseMigrationCommand.MoveCases command =
-        new CaseMigrationCommand.MoveCases(versionNumber(), List.copyOf(form.texts("cases")));
-    CommandOptions terms = new CommandOptionsParser(headers).idempotencyKeyOnly();
-    form.validate();
+        new CaseMigrationCommand.MoveCases(versionNumber(), List.copyOf(json.texts("cases")));
+    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    json.validate();
     return OutcomeResponses.withoutETag(
-        casework.moves().begin(tenantUser(), command, terms),
+        casework.moves().begin(tenantUser(), command, options),
         Response.Status.ACCEPTED,
         CaseMigrationResponse::of);
   }
@@ -128,7 +128,7 @@ public class CaseMigrationResource {
     boolean published =
         casework.partnerships().frameworks(caller.who()).stream()
             .anyMatch(storedFramework -> storedFramework.version() == asked);
-    if (!published || !(caller.runs() || caller.scrutinises())) {
+    if (!published || !(caller.inBusinessUnit() || caller.scrutineer())) {
       throw ProblemException.notFound();
     }
     return casework

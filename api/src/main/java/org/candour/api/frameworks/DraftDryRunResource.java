@@ -32,18 +32,18 @@ public class DraftDryRunResource {
   @RateLimited(RateLimit.TRIAL)
   public Response begin(
       @PathParam("partnership") String partnership, @PathParam("draft") String draft) {
-    TenantUser who = callers.tenantUser(partnership);
+    TenantUser user = callers.tenantUser(partnership);
     ByteString text =
         casework
             .drafts()
-            .draft(who, draft)
+            .draft(user, draft)
             .map(draftView -> ByteString.utf8(draftView.policy().text()))
             .orElseThrow(ProblemException::notFound);
     return Response.accepted(
             CaseDryRunResponse.of(
                 casework
                     .trials()
-                    .begin(who, DryRunService.draft(draft), text)
+                    .begin(user, DryRunService.draft(draft), text)
                     .orElseThrow(ProblemException::notFound)))
         .build();
   }

@@ -82,8 +82,8 @@ public class FrameworkCheckResource {
                         .toList())
             .orElse(List.of());
     return new Trial(
-        reading.defects().isEmpty() && examples.stream().allMatch(ExampleResponse::holds),
-        reading.defects().stream().map(DefectResponse::of).toList(),
+        reading.frameworkErrors().isEmpty() && examples.stream().allMatch(ExampleResponse::holds),
+        reading.frameworkErrors().stream().map(DefectResponse::of).toList(),
         reading.warnings().stream().map(DefectResponse::of).toList(),
         examples);
   }
@@ -96,20 +96,20 @@ public class FrameworkCheckResource {
    */
   public record Trial(
       boolean sound,
-      List<DefectResponse> defects,
+      List<DefectResponse> frameworkErrors,
       List<DefectResponse> warnings,
       List<ExampleResponse> examples)
       implements JsonResponse {}
 
   /** A validation error with its location and suggested fix. */
   public record DefectResponse(String path, int line, int column, String says, String mend) {
-    public static DefectResponse of(FrameworkError defect) {
+    public static DefectResponse of(FrameworkError error) {
       return new DefectResponse(
-          defect.place().path(),
-          defect.place().line(),
-          defect.place().column(),
-          defect.message(),
-          defect.suggestedFix());
+          error.place().path(),
+          error.place().line(),
+          error.place().column(),
+          error.message(),
+          error.suggestedFix());
     }
   }
 

@@ -62,7 +62,7 @@ public record PolicyResponse(
     static ClauseResponse of(PolicyClause clause) {
       return new ClauseResponse(
           RuleResponse.of(clause.rule()),
-          clause.beside().stream().map(RuleResponse::of).toList(),
+          clause.additionalRules().stream().map(RuleResponse::of).toList(),
           clause.statements().stream().map(StatementResponse::of).toList());
     }
   }
@@ -86,9 +86,9 @@ public record PolicyResponse(
 
   /** A line of text with its nested lines. */
   public record SayingResponse(String says, List<SayingResponse> parts) {
-    static SayingResponse of(RuleDescription saying) {
+    static SayingResponse of(RuleDescription description) {
       return new SayingResponse(
-          saying.says(), saying.parts().stream().map(SayingResponse::of).toList());
+          description.says(), description.parts().stream().map(SayingResponse::of).toList());
     }
   }
 

@@ -32,13 +32,13 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
    * Parses all answers in the named object, collecting validation errors in the form. Blank text
    * counts as omitted.
    */
-  public Map<String, Value> parseAll(JsonRequest form, String name) {
+  public Map<String, Value> parseAll(JsonRequest json, String name) {
     Map<String, Value> read = new LinkedHashMap<>();
-    form.map(name)
+    json.map(name)
         .forEach(
             (id, node) -> {
               if (!blank(id, node)) {
-                read.put(id, parseOne(form, name + "." + id, id, node));
+                read.put(id, parseOne(json, name + "." + id, id, node));
               }
             });
     return read;
@@ -52,10 +52,10 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
   }
 
   /** Parses one answer for the field with this ID. */
-  public Value parseOne(JsonRequest form, String path, String id, JsonNode node) {
+  public Value parseOne(JsonRequest json, String path, String id, JsonNode node) {
     List<Field> candidates = fields.getOrDefault(id, List.of());
     if (candidates.isEmpty()) {
-      form.addError(
+      json.addError(
           path,
           "is not a fact or question in this policy.",
           UnknownNameHint.of(id, fields.keySet()));
@@ -64,12 +64,12 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
     return candidates.stream()
         .flatMap(field -> read(field, node).stream())
         .findFirst()
-        .orElseGet(() -> reportInvalid(form, path, candidates.get(0)));
+        .orElseGet(() -> reportInvalid(json, path, candidates.get(0)));
   }
 
-  private static Value reportInvalid(JsonRequest form, String path, Field field) {
+  private static Value reportInvalid(JsonRequest json, String path, Field field) {
     String none = field.none().map(label -> " If there is none, send {\"none\": true}.").orElse("");
-    form.addError(
+    json.addError(
         path, expectedFormat(field), "If it is not known, send {\"notKnown\": true}." + none);
     return new Value.NotKnown();
   }

@@ -24,7 +24,7 @@ import java.time.LocalDate;
 public class JsonMessageBodyProvider
     implements MessageBodyReader<JsonRequest>, MessageBodyWriter<JsonResponse> {
   /** Not final, so that tests can substitute their own fallbacks. */
-  ApiVersionFallbacks later = ApiVersionFallbacks.TODAY;
+  ApiVersionFallbacks fallbacks = ApiVersionFallbacks.TODAY;
 
   @Override
   public boolean isReadable(
@@ -63,6 +63,6 @@ public class JsonMessageBodyProvider
     Object named = headers.getFirst(ApiVersionFallbacks.HEADER);
     LocalDate apiVersion =
         named == null ? ApiVersionFallbacks.FIRST : LocalDate.parse(named.toString());
-    to.write(JsonSerialisation.writerFor(later, apiVersion).writeValueAsBytes(answer));
+    to.write(JsonSerialisation.writerFor(fallbacks, apiVersion).writeValueAsBytes(answer));
   }
 }

@@ -201,9 +201,9 @@ public final class JsonRequest {
     List<T> read = new ArrayList<>();
     for (JsonNode node : list(name)) {
       if (node instanceof ObjectNode object) {
-        JsonRequest form = new JsonRequest(object, path + name + "[" + read.size() + "].", errors);
-        read.add(reading.apply(form));
-        form.reportUnknownFields();
+        JsonRequest json = new JsonRequest(object, path + name + "[" + read.size() + "].", errors);
+        read.add(reading.apply(json));
+        json.reportUnknownFields();
       } else {
         addError(name, "must contain only objects.", "Send a list of objects.");
       }
@@ -221,9 +221,9 @@ public final class JsonRequest {
       addError(name, "must be an object.", "Put its fields in curly brackets.");
       return Optional.empty();
     }
-    JsonRequest form = new JsonRequest(object, path + name + ".", errors);
-    T value = reader.apply(form);
-    form.reportUnknownFields();
+    JsonRequest json = new JsonRequest(object, path + name + ".", errors);
+    T value = reader.apply(json);
+    json.reportUnknownFields();
     return Optional.of(value);
   }
 

@@ -44,8 +44,10 @@ public final class JsonSerialisation {
   private JsonSerialisation() {}
 
   /** Returns a writer that uses only the codes of the given API version. */
-  static ObjectWriter writerFor(ApiVersionFallbacks codes, LocalDate apiVersion) {
-    return MAPPER.writer().withAttribute(ClientVersion.class, new ClientVersion(codes, apiVersion));
+  static ObjectWriter writerFor(ApiVersionFallbacks fallbacks, LocalDate apiVersion) {
+    return MAPPER
+        .writer()
+        .withAttribute(ClientVersion.class, new ClientVersion(fallbacks, apiVersion));
   }
 
   private static SimpleModule domainModule() {

@@ -71,13 +71,13 @@ public class SpreadsheetsResource {
       @QueryParam("type") @DefaultValue("") String type,
       @QueryParam("which") @DefaultValue("open") String which,
       @QueryParam("text") @DefaultValue("") String text) {
-    ActionSearchCriteria wanted =
+    ActionSearchCriteria criteria =
         new ActionSearchCriteria(
             agency,
             type,
             parseEnum("which", which, ActionSearchCriteria.ProgressFilter.class),
             text);
-    return DownloadResponses.workbook(casework.actions().file(tenantUser(), wanted));
+    return DownloadResponses.workbook(casework.actions().file(tenantUser(), criteria));
   }
 
   /**

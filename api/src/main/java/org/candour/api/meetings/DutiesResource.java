@@ -40,9 +40,9 @@ public class DutiesResource {
   /** Lists all such duties. */
   @GET
   public Duties list(@PathParam("partnership") String partnership) {
-    TenantUser who = callers.caller(partnership).who();
+    TenantUser user = callers.caller(partnership).who();
     return new Duties(
-        casework.duties().all(who).stream()
+        casework.duties().all(user).stream()
             .flatMap(view -> StandingDutyResponse.all(view).stream())
             .toList());
   }
@@ -54,19 +54,19 @@ public class DutiesResource {
   public Response record(
       @PathParam("partnership") String partnership,
       @PathParam("duty") String duty,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers) {
-    TenantUser who = callers.tenantUser(partnership);
-    Command command = MeetingCommandParser.duty(form, duty);
-    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
-    form.validate();
+    TenantUser user = callers.tenantUser(partnership);
+    Command command = MeetingCommandParser.duty(json, duty);
+    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    json.validate();
     if (command instanceof ErasureCommand.Erase erases) {
-      return RESPONSES.toResponse(casework.duties().erase(who, duty, erases, terms));
+      return RESPONSES.toResponse(casework.duties().erase(user, duty, erases, options));
     }
     return RESPONSES.toResponse(
         command instanceof DutyCommand.TakeBackDuty takesBack
-            ? casework.duties().withdraw(who, takesBack, terms)
-            : casework.duties().recordDone(who, (DutyCommand.DoDuty) command, terms));
+            ? casework.duties().withdraw(user, takesBack, options)
+            : casework.duties().recordDone(user, (DutyCommand.DoDuty) command, options));
   }
 
   /** The duties, ordered by the body they belong to. */

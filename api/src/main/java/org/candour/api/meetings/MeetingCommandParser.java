@@ -46,16 +46,16 @@ public final class MeetingCommandParser {
               Map.entry("decide-item", MeetingCommandParser::decideItem),
               Map.entry("disagree-on-item", MeetingCommandParser::disagreeOnItem),
               Map.entry("correct-attendance", MeetingCommandParser::correctAttendance),
-              Map.entry("erase", (form, framework) -> ErasureCommandParser.read(form))));
+              Map.entry("erase", (json, framework) -> ErasureCommandParser.read(json))));
 
   private static final Map<String, BiFunction<JsonRequest, String, Command>> DUTIES =
       new TreeMap<>(
           Map.of(
               "do-duty",
-                  (form, duty) -> new DutyCommand.DoDuty(duty, form.optionalNarrative("note")),
+                  (json, duty) -> new DutyCommand.DoDuty(duty, json.optionalNarrative("note")),
               "take-back-duty",
-                  (form, duty) -> new DutyCommand.TakeBackDuty(duty, form.sequenceNumber("place")),
-              "erase", (form, duty) -> ErasureCommandParser.read(form)));
+                  (json, duty) -> new DutyCommand.TakeBackDuty(duty, json.sequenceNumber("place")),
+              "erase", (json, duty) -> ErasureCommandParser.read(json)));
 
   private MeetingCommandParser() {}
 
@@ -67,103 +67,103 @@ public final class MeetingCommandParser {
   /**
    * Parses a command to call a meeting of the body. Validation errors are collected in the form.
    */
-  public static NewMeetingCommand.CallMeeting call(JsonRequest form, String body) {
+  public static NewMeetingCommand.CallMeeting call(JsonRequest json, String body) {
     return new NewMeetingCommand.CallMeeting(
-        body, form.when("startsAt"), form.oneOf("mode", MODES, MeetingMode.IN_ROOM));
+        body, json.when("startsAt"), json.oneOf("mode", MODES, MeetingMode.IN_ROOM));
   }
 
   /**
    * Parses a command about a duty outside any review. Validation errors are collected in the form.
    */
-  public static Command duty(JsonRequest form, String duty) {
-    return form.oneOf("do", DUTIES, MeetingCommandParser::placeholder).apply(form, duty);
+  public static Command duty(JsonRequest json, String duty) {
+    return json.oneOf("do", DUTIES, MeetingCommandParser::placeholder).apply(json, duty);
   }
 
   /** Parses a meeting command. Validation errors are collected in the form. */
-  public static MeetingCommand read(JsonRequest form, Framework framework) {
-    return form.oneOf("do", PARSERS, MeetingCommandParser::placeholder).apply(form, framework);
+  public static MeetingCommand read(JsonRequest json, Framework framework) {
+    return json.oneOf("do", PARSERS, MeetingCommandParser::placeholder).apply(json, framework);
   }
 
-  private static MeetingCommand placeholder(JsonRequest form, Framework framework) {
-    form.ignoreUnknownFields();
+  private static MeetingCommand placeholder(JsonRequest json, Framework framework) {
+    json.ignoreUnknownFields();
     return new AttendanceCommand.CorrectAttendance(0);
   }
 
-  private static Command placeholder(JsonRequest form, String duty) {
-    form.ignoreUnknownFields();
+  private static Command placeholder(JsonRequest json, String duty) {
+    json.ignoreUnknownFields();
     return new DutyCommand.TakeBackDuty(duty, 0);
   }
 
-  private static MeetingCommand listItem(JsonRequest form, Framework framework) {
+  private static MeetingCommand listItem(JsonRequest json, Framework framework) {
     return new AgendaCommand.ListItem(
-        form.text("reference"), form.text("review"), form.text("step"));
+        json.text("reference"), json.text("review"), json.text("step"));
   }
 
-  private static MeetingCommand move(JsonRequest form, Framework framework) {
-    return new ScheduleCommand.MoveMeeting(form.when("startsAt"));
+  private static MeetingCommand move(JsonRequest json, Framework framework) {
+    return new ScheduleCommand.MoveMeeting(json.when("startsAt"));
   }
 
-  private static MeetingCommand callOff(JsonRequest form, Framework framework) {
-    return new ScheduleCommand.CallOffMeeting(form.narrative("reason"));
+  private static MeetingCommand callOff(JsonRequest json, Framework framework) {
+    return new ScheduleCommand.CallOffMeeting(json.narrative("reason"));
   }
 
-  private static MeetingCommand link(JsonRequest form, Framework framework) {
-    return new ScheduleCommand.LinkMeeting(form.optionalNarrative("link").orElse(""));
+  private static MeetingCommand link(JsonRequest json, Framework framework) {
+    return new ScheduleCommand.LinkMeeting(json.optionalNarrative("link").orElse(""));
   }
 
-  private static MeetingCommand answerInvitation(JsonRequest form, Framework framework) {
+  private static MeetingCommand answerInvitation(JsonRequest json, Framework framework) {
     return new ScheduleCommand.AnswerInvitation(
-        form.person("person"), form.flag("comes"), form.optionalPerson("deputy"));
+        json.person("person"), json.flag("comes"), json.optionalPerson("deputy"));
   }
 
-  private static MeetingCommand arrive(JsonRequest form, Framework framework) {
+  private static MeetingCommand arrive(JsonRequest json, Framework framework) {
     return new AttendanceCommand.Arrive(
-        form.person("person"),
-        form.oneOf("as", CLASSES, AttendanceClass.INVITEE),
-        form.oneOf("mode", MODES, MeetingMode.IN_ROOM),
-        form.optionalText("seat"));
+        json.person("person"),
+        json.oneOf("as", CLASSES, AttendanceClass.INVITEE),
+        json.oneOf("mode", MODES, MeetingMode.IN_ROOM),
+        json.optionalText("seat"));
   }
 
-  private static MeetingCommand depart(JsonRequest form, Framework framework) {
-    return new AttendanceCommand.Depart(form.person("person"));
+  private static MeetingCommand depart(JsonRequest json, Framework framework) {
+    return new AttendanceCommand.Depart(json.person("person"));
   }
 
-  private static MeetingCommand takeChair(JsonRequest form, Framework framework) {
-    return new AttendanceCommand.TakeChair(form.person("person"));
+  private static MeetingCommand takeChair(JsonRequest json, Framework framework) {
+    return new AttendanceCommand.TakeChair(json.person("person"));
   }
 
-  private static MeetingCommand declareInterest(JsonRequest form, Framework framework) {
-    return new AgendaCommand.DeclareInterest(form.text("item"), form.person("person"));
+  private static MeetingCommand declareInterest(JsonRequest json, Framework framework) {
+    return new AgendaCommand.DeclareInterest(json.text("item"), json.person("person"));
   }
 
-  private static MeetingCommand invite(JsonRequest form, Framework framework) {
-    return new AgendaCommand.Invite(form.text("item"), form.person("person"));
+  private static MeetingCommand invite(JsonRequest json, Framework framework) {
+    return new AgendaCommand.Invite(json.text("item"), json.person("person"));
   }
 
-  private static MeetingCommand endInvitation(JsonRequest form, Framework framework) {
-    return new AgendaCommand.EndInvitation(form.text("item"), form.person("person"));
+  private static MeetingCommand endInvitation(JsonRequest json, Framework framework) {
+    return new AgendaCommand.EndInvitation(json.text("item"), json.person("person"));
   }
 
-  private static MeetingCommand decideItem(JsonRequest form, Framework framework) {
+  private static MeetingCommand decideItem(JsonRequest json, Framework framework) {
     return new AgendaCommand.DecideItem(
-        form.text("item"),
-        form.text("option"),
-        FrameworkAnswerParsers.asks(framework).parseAll(form, "answers"),
-        votes(form),
-        form.optionalSequenceNumber("adopts"));
+        json.text("item"),
+        json.text("option"),
+        FrameworkAnswerParsers.asks(framework).parseAll(json, "answers"),
+        votes(json),
+        json.optionalSequenceNumber("adopts"));
   }
 
-  private static MeetingCommand disagreeOnItem(JsonRequest form, Framework framework) {
+  private static MeetingCommand disagreeOnItem(JsonRequest json, Framework framework) {
     return new AgendaCommand.DisagreeOnItem(
-        form.text("item"), form.narrative("reason"), votes(form));
+        json.text("item"), json.narrative("reason"), votes(json));
   }
 
-  private static MeetingCommand correctAttendance(JsonRequest form, Framework framework) {
-    return new AttendanceCommand.CorrectAttendance(form.sequenceNumber("place"));
+  private static MeetingCommand correctAttendance(JsonRequest json, Framework framework) {
+    return new AttendanceCommand.CorrectAttendance(json.sequenceNumber("place"));
   }
 
-  private static List<Vote> votes(JsonRequest form) {
-    return form.objects(
+  private static List<Vote> votes(JsonRequest json) {
+    return json.objects(
         "votes",
         vote ->
             new Vote(

@@ -99,7 +99,7 @@ public record MeetingResponse(
       List<String> invited) {}
 
   public static MeetingResponse of(MeetingView view) {
-    MeetingStatus now = view.standing();
+    MeetingStatus now = view.status();
     return new MeetingResponse(
         now.body(),
         now.bodyName(),

@@ -53,9 +53,9 @@ public class MeetingsResource {
   @GET
   @Path("meetings")
   public Meetings list(@PathParam("partnership") String partnership) {
-    TenantUser who = callers.caller(partnership).who();
+    TenantUser user = callers.caller(partnership).who();
     return new Meetings(
-        casework.lists().meetings(who).stream().map(MeetingRowResponse::of).toList());
+        casework.lists().meetings(user).stream().map(MeetingRowResponse::of).toList());
   }
 
   /** Lists the bodies in the framework in force. */
@@ -99,17 +99,17 @@ public class MeetingsResource {
   public Response call(
       @PathParam("partnership") String partnership,
       @PathParam("body") String body,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers,
       @Context UriInfo here) {
-    TenantUser who = callers.tenantUser(partnership);
-    NewMeetingCommand.CallMeeting calls = MeetingCommandParser.call(form, body);
-    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
-    form.validate();
+    TenantUser user = callers.tenantUser(partnership);
+    NewMeetingCommand.CallMeeting calls = MeetingCommandParser.call(json, body);
+    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    json.validate();
     return MEETING_RESPONSES.created(
-        casework.meetings().call(who, body, calls.startsAt(), calls.mode(), terms),
+        casework.meetings().call(user, body, calls.startsAt(), calls.mode(), options),
         here,
-        view -> view.standing().meeting());
+        view -> view.status().meeting());
   }
 
   /** Returns a meeting with its items, its attendance and each item's quorum. */
@@ -135,23 +135,23 @@ public class MeetingsResource {
       @PathParam("partnership") String partnership,
       @PathParam("body") String body,
       @PathParam("meeting") String meeting,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers) {
-    TenantUser who = callers.tenantUser(partnership);
+    TenantUser user = callers.tenantUser(partnership);
     MeetingView view =
-        casework.meetings().view(who, body, meeting).orElseThrow(ProblemException::notFound);
-    MeetingCommand command = MeetingCommandParser.read(form, view.framework());
-    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
-    form.validate();
+        casework.meetings().view(user, body, meeting).orElseThrow(ProblemException::notFound);
+    MeetingCommand command = MeetingCommandParser.read(json, view.framework());
+    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    json.validate();
     return MEETING_RESPONSES.toResponse(
         casework
             .meetings()
             .execute(
-                who,
+                user,
                 body,
                 meeting,
                 command,
-                CommandOptionsParser.checkIfMatchPresent(command, terms)));
+                CommandOptionsParser.checkIfMatchPresent(command, options)));
   }
 
   /** Members' attendance over the last twelve months. */

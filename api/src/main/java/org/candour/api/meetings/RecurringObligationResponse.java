@@ -27,7 +27,8 @@ public record RecurringObligationResponse(
   private static RecurringObligationResponse of(RecurringObligation recurringObligation) {
     return new RecurringObligationResponse(
         RuleResponse.of(recurringObligation.rule()),
-        new DueResponse.Owes(recurringObligation.owes(), recurringObligation.owesName()),
+        new DueResponse.Owes(
+            recurringObligation.responsibleParty(), recurringObligation.owesName()),
         recurringObligation.expected().state(),
         recurringObligation.expected().by(),
         recurringObligation.expected().says());

@@ -42,8 +42,8 @@ public record StandingDutyResponse(
     static DoneResponse of(JournalEntry entry) {
       return new DoneResponse(
           entry.place(),
-          entry.stamp().happened(),
-          entry.stamp().by().person().value(),
+          entry.metadata().happened(),
+          entry.metadata().by().person().value(),
           Optional.ofNullable(entry.what().answers().get(DutyDone.NOTE))
               .map(Value::open)
               .map(Value::words));
@@ -64,7 +64,7 @@ public record StandingDutyResponse(
         new DueResponse.Owes(duty.owner().code(), duty.owner().name()),
         duty.frequencies().stream().map(Frequency::words).toList(),
         duty.tells(),
-        RecurringObligationResponse.all(view.standing(duty.id())),
+        RecurringObligationResponse.all(view.obligations(duty.id())),
         view.done().stream()
             .filter(e -> e.what() instanceof DutyDone dutyDone && dutyDone.duty().equals(duty.id()))
             .map(DoneResponse::of)

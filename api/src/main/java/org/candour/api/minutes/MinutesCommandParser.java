@@ -13,18 +13,18 @@ public final class MinutesCommandParser {
       new TreeMap<>(
           Map.of(
               "write-minutes",
-                  form ->
+                  json ->
                       new MinutesCommand.WriteMinutes(
-                          form.text("part"),
-                          form.optionalNarrative("text").orElse(""),
-                          form.text("seen")),
-              "send-minutes", form -> new MinutesCommand.SendMinutes(form.optionalPerson("chair")),
+                          json.text("part"),
+                          json.optionalNarrative("text").orElse(""),
+                          json.text("seen")),
+              "send-minutes", json -> new MinutesCommand.SendMinutes(json.optionalPerson("chair")),
               "confirm-minutes",
-                  form -> new MinutesCommand.AnswerMinutes(form.sequenceNumber("place"), true, ""),
+                  json -> new MinutesCommand.AnswerMinutes(json.sequenceNumber("place"), true, ""),
               "return-minutes",
-                  form ->
+                  json ->
                       new MinutesCommand.AnswerMinutes(
-                          form.sequenceNumber("place"), false, form.narrative("reason"))));
+                          json.sequenceNumber("place"), false, json.narrative("reason"))));
 
   private MinutesCommandParser() {}
 
@@ -34,12 +34,12 @@ public final class MinutesCommandParser {
   }
 
   /** Parses the command. Validation errors are collected in the form. */
-  static MinutesCommand read(JsonRequest form) {
-    return form.oneOf("do", PARSERS, MinutesCommandParser::placeholder).apply(form);
+  static MinutesCommand read(JsonRequest json) {
+    return json.oneOf("do", PARSERS, MinutesCommandParser::placeholder).apply(json);
   }
 
-  private static MinutesCommand placeholder(JsonRequest form) {
-    form.ignoreUnknownFields();
+  private static MinutesCommand placeholder(JsonRequest json) {
+    json.ignoreUnknownFields();
     return new MinutesCommand.AnswerMinutes(0, false, "");
   }
 }

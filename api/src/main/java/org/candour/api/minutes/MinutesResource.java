@@ -70,14 +70,14 @@ public class MinutesResource {
   public Response write(
       @PathParam("body") String body,
       @PathParam("meeting") String meeting,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers) {
-    TenantUser who = callers.tenantUser(partnership);
+    TenantUser user = callers.tenantUser(partnership);
     view(body, meeting, Optional.empty());
-    MinutesCommand command = MinutesCommandParser.read(form);
-    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
-    form.validate();
-    return RESPONSES.toResponse(casework.minutes().execute(who, body, meeting, command, terms));
+    MinutesCommand command = MinutesCommandParser.read(json);
+    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    json.validate();
+    return RESPONSES.toResponse(casework.minutes().execute(user, body, meeting, command, options));
   }
 
   /** Returns the given version. */

@@ -50,20 +50,20 @@ public class PrivateNotesResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public PrivateNotesResponse save(JsonRequest form) {
-    Optional<String> note = form.optionalText("note");
+  public PrivateNotesResponse save(JsonRequest json) {
+    Optional<String> note = json.optionalText("note");
     String text =
-        note.isPresent() ? form.optionalNarrative("text").orElse("") : form.narrative("text");
-    Optional<LocalDate> by = form.optionalDay("by");
-    boolean done = form.flag("done");
+        note.isPresent() ? json.optionalNarrative("text").orElse("") : json.narrative("text");
+    Optional<LocalDate> by = json.optionalDay("by");
+    boolean done = json.flag("done");
     if (!note.map(NoteService::isValidId).orElse(true)) {
-      form.addError("note", "is not a valid id.", "Use at most 40 letters, digits and hyphens.");
+      json.addError("note", "is not a valid id.", "Use at most 40 letters, digits and hyphens.");
     }
     if (TextInput.length(text) > NoteService.MAX_LENGTH) {
-      form.addError(
+      json.addError(
           "text", "is too long.", "Use at most " + NoteService.MAX_LENGTH + " characters.");
     }
-    form.validate();
+    json.validate();
     return casework
         .notes()
         .save(

@@ -54,13 +54,13 @@ public class SharedNotesResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response add(JsonRequest form, @Context HttpHeaders headers) {
-    TenantUser who = callers.caller(partnership).who();
-    NoteCommand.AddCaseNote command = new NoteCommand.AddCaseNote(form.narrative("text"));
+  public Response add(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = callers.caller(partnership).who();
+    NoteCommand.AddCaseNote command = new NoteCommand.AddCaseNote(json.narrative("text"));
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
-    form.validate();
+    json.validate();
     return OutcomeResponses.withoutETag(
-        casework.sharedNotes().add(who, reference, command, options),
+        casework.sharedNotes().add(user, reference, command, options),
         Response.Status.OK,
         SharedNotesResponse::of);
   }

@@ -9,21 +9,21 @@ import org.candour.application.command.OrganisationDetails;
 public final class OrganisationParser {
   private OrganisationParser() {}
 
-  public static OrganisationDetails details(JsonRequest form) {
+  public static OrganisationDetails details(JsonRequest json) {
     return new OrganisationDetails(
-        form.text("agency"),
-        form.text("name"),
-        form.optionalText("location").orElse(""),
-        form.optionalText("mailbox"),
-        form.optionalText("telephone"));
+        json.text("agency"),
+        json.text("name"),
+        json.optionalText("location").orElse(""),
+        json.optionalText("mailbox"),
+        json.optionalText("telephone"));
   }
 
-  public static NewContact contact(JsonRequest form) {
-    return new NewContact(form.text("name"), form.text("address"), form.optionalText("telephone"));
+  public static NewContact contact(JsonRequest json) {
+    return new NewContact(json.text("name"), json.text("address"), json.optionalText("telephone"));
   }
 
   /** Reads the optional {@code contact} object. */
-  public static Optional<NewContact> optionalContact(JsonRequest form) {
-    return form.optionalObject("contact", OrganisationParser::contact);
+  public static Optional<NewContact> optionalContact(JsonRequest json) {
+    return json.optionalObject("contact", OrganisationParser::contact);
   }
 }

@@ -68,30 +68,30 @@ public class OrganisationsResource {
   @POST
   @Path("entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response record(JsonRequest form, @Context HttpHeaders headers) {
-    TenantUser who = callers.tenantUser(partnership);
+  public Response record(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = callers.tenantUser(partnership);
     callers.caller(partnership);
-    OrganisationCommand command = read(form);
+    OrganisationCommand command = read(json);
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
-    form.validate();
+    json.validate();
     return OutcomeResponses.withoutETag(
-        casework.organisations().execute(who, command, options),
+        casework.organisations().execute(user, command, options),
         Response.Status.OK,
         this::toResponse);
   }
 
-  private OrganisationCommand read(JsonRequest form) {
+  private OrganisationCommand read(JsonRequest json) {
     boolean handOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
-    return switch (form.oneOf("do", ACTIONS, Action.ADD_ORGANISATION)) {
+    return switch (json.oneOf("do", ACTIONS, Action.ADD_ORGANISATION)) {
       case ADD_ORGANISATION ->
           new OrganisationCommand.AddOrganisation(
-              OrganisationParser.details(form), OrganisationParser.optionalContact(form), handOver);
+              OrganisationParser.details(json), OrganisationParser.optionalContact(json), handOver);
       case CHANGE_ORGANISATION ->
           new OrganisationCommand.ChangeOrganisation(
-              form.text("organisation"), OrganisationParser.details(form), form.flag("archived"));
+              json.text("organisation"), OrganisationParser.details(json), json.flag("archived"));
       case ADD_CONTACT ->
           new OrganisationCommand.AddContact(
-              form.text("organisation"), OrganisationParser.contact(form), handOver);
+              json.text("organisation"), OrganisationParser.contact(json), handOver);
     };
   }
 

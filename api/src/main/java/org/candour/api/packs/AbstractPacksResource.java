@@ -67,9 +67,9 @@ public abstract class AbstractPacksResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(PackNoteRequestHandler.MAX_BODY_BYTES)
   @Heavy
-  public PackResponse note(@PathParam("number") int number, JsonRequest form) {
+  public PackResponse note(@PathParam("number") int number, JsonRequest json) {
     return PackNoteRequestHandler.save(
-        packs, callers.tenantUser(partnership), target(), number, form);
+        packs, callers.tenantUser(partnership), target(), number, json);
   }
 
   /** Requests generation of the PDF. */

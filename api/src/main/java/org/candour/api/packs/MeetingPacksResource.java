@@ -55,13 +55,13 @@ public class MeetingPacksResource extends AbstractPacksResource {
   @Path("dispatch")
   @Consumes(MediaType.APPLICATION_JSON)
   @Heavy
-  public Response send(JsonRequest form, @Context HttpHeaders headers) {
+  public Response send(JsonRequest json, @Context HttpHeaders headers) {
     PackCommand.SendPack command =
         new PackCommand.SendPack(
             FrameworkAnswerParsers.asks(requireDispatch().meeting().framework())
-                .parseAll(form, "answers"));
+                .parseAll(json, "answers"));
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
-    form.validate();
+    json.validate();
     return OutcomeResponses.withoutETag(
         packs.send(callers.tenantUser(partnership), target(), command, options),
         Response.Status.OK,

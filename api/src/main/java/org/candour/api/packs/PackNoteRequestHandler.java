@@ -24,23 +24,23 @@ final class PackNoteRequestHandler {
    * must be logged.
    */
   static PackResponse save(
-      PackService desk, TenantUser who, PackTarget of, int number, JsonRequest form) {
-    int part = form.number("part");
-    String text = form.optionalLongText("text", PackService.MAX_NOTE_LENGTH).orElse("");
-    form.validate();
-    PackView pack = desk.view(who, of, number).orElseThrow(ProblemException::notFound);
+      PackService packs, TenantUser user, PackTarget target, int number, JsonRequest json) {
+    int part = json.number("part");
+    String text = json.optionalLongText("text", PackService.MAX_NOTE_LENGTH).orElse("");
+    json.validate();
+    PackView pack = packs.view(user, target, number).orElseThrow(ProblemException::notFound);
     Optional<String> key =
         pack.parts().stream().skip(part - 1L).findFirst().map(PackView.Part::key);
-    return key.flatMap(partKey -> desk.note(who, of, number, partKey, text))
+    return key.flatMap(partKey -> packs.note(user, target, number, partKey, text))
         .map(PackResponse::of)
         .orElseThrow(PackNoteRequestHandler::refused);
   }
 
   private static ProblemException refused() {
-    Reason why =
+    Reason reason =
         Reason.integrity("part", "You cannot add a note to this part of the pack.")
             .withRemedy("Choose a part that you can see and that is about a case.");
     return new ProblemException(
-        Problem.of(ProblemType.REFUSED, "The note was not saved.", List.of(why)));
+        Problem.of(ProblemType.REFUSED, "The note was not saved.", List.of(reason)));
   }
 }

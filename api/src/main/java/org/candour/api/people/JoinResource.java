@@ -30,7 +30,7 @@ import org.candour.http.RateLimited;
 public class JoinResource {
 
   @Inject ApiCallerResolver callers;
-  @Inject InvitationLinkService joining;
+  @Inject InvitationLinkService invitationLinks;
 
   /**
    * The link is sent as it was received. An account that has to wait gets 202, or 422 if the client
@@ -39,16 +39,17 @@ public class JoinResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.SIGN_IN)
-  public Response join(JsonRequest form, @Context HttpHeaders headers) {
-    String[] parts = form.text("link").split("/", -1);
-    form.validate();
+  public Response join(JsonRequest json, @Context HttpHeaders headers) {
+    String[] parts = json.text("link").split("/", -1);
+    json.validate();
     String partnership = parts.length < 2 ? "" : parts[parts.length - 2];
     InvitationDetails invited =
-        joining.join(partnership, parts[parts.length - 1], callers.person(), callers.profile());
-    if (invited.standing() == Standing.WAITING && knowsWaiting(headers)) {
+        invitationLinks.join(
+            partnership, parts[parts.length - 1], callers.person(), callers.profile());
+    if (invited.status() == Standing.WAITING && knowsWaiting(headers)) {
       return Response.accepted(new Joined(partnership, true)).build();
     }
-    boolean joined = invited.standing() == Standing.OPEN || invited.standing() == Standing.IN;
+    boolean joined = invited.status() == Standing.OPEN || invited.status() == Standing.IN;
     return OutcomeResponses.withoutETag(
         joined ? new Outcome.Done<>(partnership) : new Outcome.Refused<>(invited.reasons()),
         Response.Status.OK,

@@ -48,9 +48,9 @@ public class MailResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response choose(
       @PathParam("partnership") String partnership,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers) {
-    return execute(partnership, new MailCommand.ChooseMail(form.flag("daily")), form, headers);
+    return execute(partnership, new MailCommand.ChooseMail(json.flag("daily")), json, headers);
   }
 
   /** Retries an undelivered email. */
@@ -59,17 +59,17 @@ public class MailResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response resend(
       @PathParam("partnership") String partnership,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers) {
-    return execute(partnership, new MailCommand.SendAgain(form.text("mail")), form, headers);
+    return execute(partnership, new MailCommand.SendAgain(json.text("mail")), json, headers);
   }
 
   private Response execute(
-      String partnership, MailCommand command, JsonRequest form, HttpHeaders headers) {
-    CommandOptions terms = new CommandOptionsParser(headers).idempotencyKeyOnly();
-    form.validate();
+      String partnership, MailCommand command, JsonRequest json, HttpHeaders headers) {
+    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    json.validate();
     return OutcomeResponses.withoutETag(
-        casework.mail().execute(callers.tenantUser(partnership), command, terms),
+        casework.mail().execute(callers.tenantUser(partnership), command, options),
         Response.Status.OK,
         MailResponse::of);
   }

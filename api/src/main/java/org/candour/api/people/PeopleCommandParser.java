@@ -32,35 +32,35 @@ public final class PeopleCommandParser {
   private static final Map<String, CommandReader> PARSERS =
       new TreeMap<>(
           Map.<String, CommandReader>ofEntries(
-              Map.entry("name-person", (form, framework, handsOver) -> name(form)),
+              Map.entry("name-person", (json, framework, handsOver) -> name(json)),
               Map.entry("invite-person", PeopleCommandParser::invite),
               Map.entry(
                   "invite-again",
-                  (form, framework, handsOver) ->
-                      new InvitationCommand.InviteAgain(form.person("person"), handsOver)),
+                  (json, framework, handsOver) ->
+                      new InvitationCommand.InviteAgain(json.person("person"), handsOver)),
               Map.entry(
                   "withdraw-invitation",
-                  (form, framework, handsOver) ->
-                      new InvitationCommand.WithdrawInvitation(form.person("person"))),
+                  (json, framework, handsOver) ->
+                      new InvitationCommand.WithdrawInvitation(json.person("person"))),
               Map.entry(
                   "confirm-account",
-                  (form, framework, handsOver) ->
-                      new InvitationCommand.ConfirmAccount(form.sequenceNumber("request"))),
+                  (json, framework, handsOver) ->
+                      new InvitationCommand.ConfirmAccount(json.sequenceNumber("request"))),
               Map.entry(
                   "decline-account",
-                  (form, framework, handsOver) ->
+                  (json, framework, handsOver) ->
                       new InvitationCommand.DeclineAccount(
-                          form.sequenceNumber("request"), handsOver)),
-              Map.entry("say-how-to-reach", (form, framework, handsOver) -> contactDetails(form)),
-              Map.entry("appoint", (form, framework, handsOver) -> appoint(form, framework)),
-              Map.entry("end-appointment", (form, framework, handsOver) -> end(form)),
-              Map.entry("withdraw-appointment", (form, framework, handsOver) -> withdraw(form)),
-              Map.entry("erase", (form, framework, handsOver) -> ErasureCommandParser.read(form))));
+                          json.sequenceNumber("request"), handsOver)),
+              Map.entry("say-how-to-reach", (json, framework, handsOver) -> contactDetails(json)),
+              Map.entry("appoint", (json, framework, handsOver) -> appoint(json, framework)),
+              Map.entry("end-appointment", (json, framework, handsOver) -> end(json)),
+              Map.entry("withdraw-appointment", (json, framework, handsOver) -> withdraw(json)),
+              Map.entry("erase", (json, framework, handsOver) -> ErasureCommandParser.read(json))));
 
   /** Parses one kind of command. */
   @FunctionalInterface
   private interface CommandReader {
-    PeopleCommand of(JsonRequest form, Framework framework, boolean handsOver);
+    PeopleCommand of(JsonRequest json, Framework framework, boolean handsOver);
   }
 
   private PeopleCommandParser() {}
@@ -76,81 +76,81 @@ public final class PeopleCommandParser {
    * @param handsOver whether an invitation link is returned to the caller, because the service
    *     sends no email
    */
-  public static PeopleCommand read(JsonRequest form, Framework framework, boolean handsOver) {
-    return form.oneOf("do", PARSERS, PeopleCommandParser::placeholder)
-        .of(form, framework, handsOver);
+  public static PeopleCommand read(JsonRequest json, Framework framework, boolean handsOver) {
+    return json.oneOf("do", PARSERS, PeopleCommandParser::placeholder)
+        .of(json, framework, handsOver);
   }
 
   private static PeopleCommand placeholder(
-      JsonRequest form, Framework framework, boolean handsOver) {
-    form.ignoreUnknownFields();
+      JsonRequest json, Framework framework, boolean handsOver) {
+    json.ignoreUnknownFields();
     return new AppointmentCommand.WithdrawAppointment(0, "");
   }
 
-  private static PeopleCommand name(JsonRequest form) {
+  private static PeopleCommand name(JsonRequest json) {
     return new PersonCommand.NamePerson(
-        form.person("person"), form.text("name"), form.optionalText("address"));
+        json.person("person"), json.text("name"), json.optionalText("address"));
   }
 
-  private static PeopleCommand invite(JsonRequest form, Framework framework, boolean handsOver) {
-    String agency = form.text("agency");
+  private static PeopleCommand invite(JsonRequest json, Framework framework, boolean handsOver) {
+    String agency = json.text("agency");
     return new InvitationCommand.InvitePerson(
-        form.text("name"),
-        form.text("address"),
-        form.optionalText("telephone"),
+        json.text("name"),
+        json.text("address"),
+        json.optionalText("telephone"),
         agency,
-        holding(form, agency),
-        form.day("from"),
-        form.optionalDay("until"),
-        FrameworkAnswerParsers.appointments(framework).parseAll(form, "answers"),
+        holding(json, agency),
+        json.day("from"),
+        json.optionalDay("until"),
+        FrameworkAnswerParsers.appointments(framework).parseAll(json, "answers"),
         handsOver);
   }
 
-  private static PeopleCommand contactDetails(JsonRequest form) {
-    Optional<PersonId> by = form.optionalPerson("coveredBy");
-    Optional<LocalDate> from = by.isEmpty() ? form.optionalDay("from") : day(form, "from");
-    Optional<LocalDate> until = by.isEmpty() ? form.optionalDay("until") : day(form, "until");
+  private static PeopleCommand contactDetails(JsonRequest json) {
+    Optional<PersonId> by = json.optionalPerson("coveredBy");
+    Optional<LocalDate> from = by.isEmpty() ? json.optionalDay("from") : day(json, "from");
+    Optional<LocalDate> until = by.isEmpty() ? json.optionalDay("until") : day(json, "until");
     return new PersonCommand.SayHowToReach(
-        form.person("person"),
-        form.optionalText("telephone"),
+        json.person("person"),
+        json.optionalText("telephone"),
         by.map(person -> new CoverPeriod(person, from.orElseThrow(), until.orElseThrow())));
   }
 
-  private static Optional<LocalDate> day(JsonRequest form, String name) {
-    return Optional.of(form.day(name));
+  private static Optional<LocalDate> day(JsonRequest json, String name) {
+    return Optional.of(json.day(name));
   }
 
-  private static PeopleCommand appoint(JsonRequest form, Framework framework) {
-    String agency = form.text("agency");
+  private static PeopleCommand appoint(JsonRequest json, Framework framework) {
+    String agency = json.text("agency");
     return new AppointmentCommand.Appoint(
-        form.person("person"),
+        json.person("person"),
         agency,
-        holding(form, agency),
-        form.day("from"),
-        form.optionalDay("until"),
-        FrameworkAnswerParsers.appointments(framework).parseAll(form, "answers"));
+        holding(json, agency),
+        json.day("from"),
+        json.optionalDay("until"),
+        FrameworkAnswerParsers.appointments(framework).parseAll(json, "answers"));
   }
 
-  private static Holding holding(JsonRequest form, String agency) {
-    return switch (form.oneOf("kind", KINDS, Kind.AGENCY)) {
-      case POST -> new HoldsPost(form.text("post"));
-      case SEAT -> new HoldsSeat(form.text("body"), form.text("seat"));
-      case DEPUTY -> new Deputises(form.text("body"), form.text("seat"));
+  private static Holding holding(JsonRequest json, String agency) {
+    return switch (json.oneOf("kind", KINDS, Kind.AGENCY)) {
+      case POST -> new HoldsPost(json.text("post"));
+      case SEAT -> new HoldsSeat(json.text("body"), json.text("seat"));
+      case DEPUTY -> new Deputises(json.text("body"), json.text("seat"));
       case AGENCY -> new WorksFor(agency);
     };
   }
 
-  private static PeopleCommand end(JsonRequest form) {
+  private static PeopleCommand end(JsonRequest json) {
     return new AppointmentCommand.EndAppointment(
-        form.text("appointment"),
-        form.optionalDay("until"),
-        form.oneOf("because", REASONS, Because.OTHER),
-        form.optionalNarrative("reason"));
+        json.text("appointment"),
+        json.optionalDay("until"),
+        json.oneOf("because", REASONS, Because.OTHER),
+        json.optionalNarrative("reason"));
   }
 
-  private static PeopleCommand withdraw(JsonRequest form) {
-    Optional<String> reason = form.optionalNarrative("reason");
+  private static PeopleCommand withdraw(JsonRequest json) {
+    Optional<String> reason = json.optionalNarrative("reason");
     return new AppointmentCommand.WithdrawAppointment(
-        form.sequenceNumber("place"), reason.orElse(""));
+        json.sequenceNumber("place"), reason.orElse(""));
   }
 }

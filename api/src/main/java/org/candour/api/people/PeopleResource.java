@@ -60,11 +60,11 @@ public class PeopleResource {
   @GET
   public Response list(
       @PathParam("partnership") String partnership, @QueryParam("day") @Nullable String day) {
-    TenantUser who = callers.tenantUser(partnership);
+    TenantUser user = callers.tenantUser(partnership);
     return casework
         .people()
-        .view(who, QueryParams.day("day", day))
-        .map(view -> responses(who).ok(view).build())
+        .view(user, QueryParams.day("day", day))
+        .map(view -> responses(user).ok(view).build())
         .orElseThrow(ProblemException::notFound);
   }
 
@@ -72,9 +72,9 @@ public class PeopleResource {
    * Builds responses that look up unassigned tasks lazily, so that they reflect the entry just
    * recorded.
    */
-  private OutcomeResponses<PeopleView> responses(TenantUser who) {
+  private OutcomeResponses<PeopleView> responses(TenantUser user) {
     return new OutcomeResponses<>(
-        view -> PeopleResponse.of(view, who.person(), casework.lists().unassignedWork(who)),
+        view -> PeopleResponse.of(view, user.person(), casework.lists().unassignedWork(user)),
         PeopleView::tag);
   }
 
@@ -85,19 +85,20 @@ public class PeopleResource {
   @MaxBodySize(MAX_BODY_BYTES)
   public Response record(
       @PathParam("partnership") String partnership,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers) {
-    TenantUser who = callers.tenantUser(partnership);
+    TenantUser user = callers.tenantUser(partnership);
     boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
     PeopleCommand command =
-        PeopleCommandParser.read(form, callers.caller(partnership).framework(), handsOver);
-    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
-    form.validate();
-    return responses(who)
+        PeopleCommandParser.read(json, callers.caller(partnership).framework(), handsOver);
+    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    json.validate();
+    return responses(user)
         .toResponse(
             casework
                 .people()
-                .execute(who, command, CommandOptionsParser.checkIfMatchPresent(command, terms)));
+                .execute(
+                    user, command, CommandOptionsParser.checkIfMatchPresent(command, options)));
   }
 
   /** Returns the partnership's own journal in order, optionally only after a sequence number. */
@@ -108,7 +109,7 @@ public class PeopleResource {
     long after = QueryParams.nonNegative("since", since);
     PeopleHistory history =
         casework
-            .record()
+            .auditTrail()
             .ofPartnership(callers.tenantUser(partnership))
             .orElseThrow(ProblemException::notFound);
     Map<Long, StoredEntry> stored =

@@ -70,16 +70,16 @@ public record PeopleResponse(
           row.rule(),
           row.owesName(),
           row.dueBefore(),
-          row.nobody().orElse(""));
+          row.unassignedReason().orElse(""));
     }
   }
 
   /** An invitation link for the caller to pass on. It is returned only once. */
   public record InvitationLinkResponse(String address, Instant until) {
-    public static InvitationLinkResponse of(IssuedInvitationLink made) {
+    public static InvitationLinkResponse of(IssuedInvitationLink issued) {
       return new InvitationLinkResponse(
-          PublicUrl.fromConfig().resolve(made.path()).map(URI::toString).orElse(made.path()),
-          made.until());
+          PublicUrl.fromConfig().resolve(issued.path()).map(URI::toString).orElse(issued.path()),
+          issued.until());
     }
   }
 
@@ -245,13 +245,13 @@ public record PeopleResponse(
         view.link().map(InvitationLinkResponse::of));
   }
 
-  private static AppointmentResponse appointment(PeopleView view, AppointmentStatus held) {
-    Appointment appointment = held.appointment();
+  private static AppointmentResponse appointment(PeopleView view, AppointmentStatus status) {
+    Appointment appointment = status.appointment();
     boolean post = appointment.holding() instanceof HoldsPost;
     Optional<String> what = AppointmentRowMapper.postOrSeat(appointment.holding());
     return new AppointmentResponse(
-        held.id(),
-        held.place(),
+        status.id(),
+        status.place(),
         kind(appointment),
         appointment.agency(),
         what.filter(w -> post),
@@ -262,8 +262,8 @@ public record PeopleResponse(
         appointment.until(),
         appointment.left(),
         state(appointment, view),
-        held.ended().map(AppointmentStatus.Ended::because),
-        held.ended().map(AppointmentStatus.Ended::place));
+        status.ended().map(AppointmentStatus.Ended::because),
+        status.ended().map(AppointmentStatus.Ended::place));
   }
 
   private static Kind kind(Appointment appointment) {

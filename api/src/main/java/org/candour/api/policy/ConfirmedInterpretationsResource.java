@@ -30,10 +30,10 @@ public class ConfirmedInterpretationsResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response confirm(
       @PathParam("partnership") String partnership,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers) {
-    String rule = form.text("rule");
-    form.validate();
+    String rule = json.text("rule");
+    json.validate();
     return PolicyVersionResponse.execute(
         casework.versions(),
         callers.tenantUser(partnership),

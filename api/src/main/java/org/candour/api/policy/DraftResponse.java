@@ -84,7 +84,7 @@ public record DraftResponse(
         Optional.of(draft.draft().basedOn()).filter(baseVersion -> draft.keepsWithdrawn()),
         draft.policy().text(),
         draft.policy().examples(),
-        read.defects().stream().map(DefectResponse::of).toList(),
+        read.frameworkErrors().stream().map(DefectResponse::of).toList(),
         read.warnings().stream().map(DefectResponse::of).toList(),
         draft.revisions().stream().map(revisionRow -> SaveResponse.of(revisionRow, draft)).toList(),
         draft.clashes());

@@ -56,18 +56,18 @@ public class DraftsResource {
   private static final Map<String, BiFunction<JsonRequest, String, PolicyDraftCommand>> ACTS =
       Map.of(
           "undo", DraftsResource::undo,
-          "set-aside", (form, draft) -> new PolicyDraftCommand.SetDraftAside(draft),
+          "set-aside", (json, draft) -> new PolicyDraftCommand.SetDraftAside(draft),
           "throw-away",
-              (form, draft) ->
+              (json, draft) ->
                   new PolicyDraftCommand.ThrowAwayDrafts(
                       Map.of(
                           draft,
-                          form.optionalSequenceNumber("revision").map(Math::toIntExact).orElse(0))),
-          "take-up", (form, draft) -> new PolicyDraftCommand.TakeUpDraft(draft),
+                          json.optionalSequenceNumber("revision").map(Math::toIntExact).orElse(0))),
+          "take-up", (json, draft) -> new PolicyDraftCommand.TakeUpDraft(draft),
           "update",
-              (form, draft) ->
+              (json, draft) ->
                   new PolicyDraftCommand.UpdateDraft(
-                      draft, form.optionalOneOf("keeps", Map.of("ours", true, "theirs", false))));
+                      draft, json.optionalOneOf("keeps", Map.of("ours", true, "theirs", false))));
 
   @Inject ApiCallerResolver callers;
   @Inject Casework casework;
@@ -78,13 +78,13 @@ public class DraftsResource {
   /** Lists all drafts, newest first. */
   @GET
   public DraftList list() {
-    TenantUser who = callers.tenantUser(partnership);
+    TenantUser user = callers.tenantUser(partnership);
     callers.caller(partnership);
     Map<String, String> left =
-        casework.drafts().aside(who).stream()
+        casework.drafts().aside(user).stream()
             .collect(Collectors.toMap(view -> view.draft().id(), SetAsideDraftView::left));
     return new DraftList(
-        casework.drafts().all(who).stream()
+        casework.drafts().all(user).stream()
             .map(
                 draftRow ->
                     DraftResponse.DraftLine.of(draftRow, left.getOrDefault(draftRow.id(), "")))
@@ -94,20 +94,20 @@ public class DraftsResource {
   /** Begin one, with the version in force, another, a template or a bundled update. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response create(JsonRequest form, @Context HttpHeaders headers, @Context UriInfo here) {
-    TenantUser who = callers.tenantUser(partnership);
-    Optional<Integer> version = form.optionalSequenceNumber("version").map(Math::toIntExact);
-    Optional<String> template = form.optionalText("template");
+  public Response create(JsonRequest json, @Context HttpHeaders headers, @Context UriInfo here) {
+    TenantUser user = callers.tenantUser(partnership);
+    Optional<Integer> version = json.optionalSequenceNumber("version").map(Math::toIntExact);
+    Optional<String> template = json.optionalText("template");
     if (version.isPresent() && template.isPresent()) {
-      form.addError("template", "cannot be sent with “version”.", "Send only one.");
+      json.addError("template", "cannot be sent with “version”.", "Send only one.");
     }
     Optional<Integer> bundled =
-        form.optionalSequenceNumber("bundled")
+        json.optionalSequenceNumber("bundled")
             .map(number -> (int) Math.min(number, Integer.MAX_VALUE));
     if (bundled.isPresent() && (version.isPresent() || template.isPresent())) {
-      form.addError("bundled", "cannot be sent with “version” or “template”.", "Send only one.");
+      json.addError("bundled", "cannot be sent with “version” or “template”.", "Send only one.");
     }
-    form.validate();
+    json.validate();
     PolicyDraftCommand begin =
         template
             .<PolicyDraftCommand>map(PolicyDraftCommand.BeginWithTemplate::new)
@@ -116,7 +116,7 @@ public class DraftsResource {
     return RESPONSES.created(
         casework
             .drafts()
-            .execute(who, begin, new CommandOptionsParser(headers).idempotencyKeyOnly()),
+            .execute(user, begin, new CommandOptionsParser(headers).idempotencyKeyOnly()),
         here,
         draft -> draft.draft().id());
   }
@@ -134,23 +134,23 @@ public class DraftsResource {
   @Path("{draft}")
   @Consumes(MediaType.APPLICATION_JSON)
   public Response act(
-      @PathParam("draft") String draft, JsonRequest form, @Context HttpHeaders headers) {
-    TenantUser who = callers.tenantUser(partnership);
+      @PathParam("draft") String draft, JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = callers.tenantUser(partnership);
     requireDraft(draft); // a missing draft gives 404 before the body is validated
     PolicyDraftCommand command =
-        form.oneOf(
+        json.oneOf(
                 "do",
                 ACTS,
                 (rest, id) -> {
                   rest.ignoreUnknownFields();
                   return new PolicyDraftCommand.SetDraftAside(id);
                 })
-            .apply(form, draft);
-    form.validate();
+            .apply(json, draft);
+    json.validate();
     return RESPONSES.toResponse(
         casework
             .drafts()
-            .execute(who, command, new CommandOptionsParser(headers).idempotencyKeyOnly()));
+            .execute(user, command, new CommandOptionsParser(headers).idempotencyKeyOnly()));
   }
 
   /** Replaces the policy text, based on the revision in {@code If-Match}. */
@@ -181,11 +181,11 @@ public class DraftsResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.TRIAL)
   public Response send(
-      @PathParam("draft") String draft, JsonRequest form, @Context HttpHeaders headers) {
-    int revision = form.number("revision");
-    LocalDate from = form.day("inForceFrom");
-    String summary = form.narrative("summary");
-    form.validate();
+      @PathParam("draft") String draft, JsonRequest json, @Context HttpHeaders headers) {
+    int revision = json.number("revision");
+    LocalDate from = json.day("inForceFrom");
+    String summary = json.narrative("summary");
+    json.validate();
     return PolicyVersionResponse.execute(
         casework.versions(),
         callers.tenantUser(partnership),
@@ -193,26 +193,26 @@ public class DraftsResource {
         new CommandOptionsParser(headers).idempotencyKeyOnly());
   }
 
-  private static PolicyDraftCommand undo(JsonRequest form, String draft) {
-    int revision = form.number("revision");
-    return form.optionalSequenceNumber("upTo")
+  private static PolicyDraftCommand undo(JsonRequest json, String draft) {
+    int revision = json.number("revision");
+    return json.optionalSequenceNumber("upTo")
         .map(upTo -> (int) Math.min(upTo, Integer.MAX_VALUE))
         .<PolicyDraftCommand>map(upTo -> new PolicyDraftCommand.UndoUpTo(draft, revision, upTo))
         .orElseGet(() -> new PolicyDraftCommand.UndoRevision(draft, revision));
   }
 
   private Response write(String draft, HttpHeaders headers, UnaryOperator<PolicyText> change) {
-    TenantUser who = callers.tenantUser(partnership);
+    TenantUser user = callers.tenantUser(partnership);
     requireDraft(draft);
     int seen = revision(new CommandOptionsParser(headers).requireIfMatch());
     PolicyText old =
-        casework.drafts().text(who, draft, seen).orElseThrow(DraftsResource::invalidIfMatch);
+        casework.drafts().text(user, draft, seen).orElseThrow(DraftsResource::invalidIfMatch);
     PolicyText policyText = change.apply(old);
     return RESPONSES.toResponse(
         casework
             .drafts()
             .execute(
-                who,
+                user,
                 new PolicyDraftCommand.ReviseDraft(
                     draft, seen, policyText.text(), policyText.examples()),
                 new CommandOptionsParser(headers).idempotencyKeyOnly()));

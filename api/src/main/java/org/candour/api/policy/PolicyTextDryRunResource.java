@@ -46,17 +46,18 @@ public class PolicyTextDryRunResource {
   @MaxBodySize(MAX_BODY_BYTES)
   @RateLimited(RateLimit.TRIAL)
   public Response begin(byte[] yaml) {
-    TenantUser who = callers.tenantUser(partnership);
+    TenantUser user = callers.tenantUser(partnership);
     PolicyVersionCommand.ProposeText proposed =
         new PolicyVersionCommand.ProposeText(
             DraftsResource.decodeText(yaml), Optional.empty(), LocalDate.EPOCH, "", false);
     return Response.accepted(
             casework
                 .versions()
-                .mergeImport(who, proposed)
+                .mergeImport(user, proposed)
                 .map(text -> ByteString.utf8(text.policy().text()))
                 .flatMap(
-                    text -> casework.trials().begin(who, DryRunService.textOf(who.person()), text))
+                    text ->
+                        casework.trials().begin(user, DryRunService.textOf(user.person()), text))
                 .map(CaseDryRunResponse::of)
                 .orElseThrow(ProblemException::notFound))
         .build();
@@ -65,10 +66,10 @@ public class PolicyTextDryRunResource {
   /** Returns the dry run's progress and findings. */
   @GET
   public CaseDryRunResponse status() {
-    TenantUser who = callers.tenantUser(partnership);
+    TenantUser user = callers.tenantUser(partnership);
     return casework
         .trials()
-        .view(who, DryRunService.textOf(who.person()))
+        .view(user, DryRunService.textOf(user.person()))
         .map(CaseDryRunResponse::of)
         .orElseThrow(ProblemException::notFound);
   }

@@ -31,11 +31,11 @@ public class PolicyUpdateResource {
   @GET
   @RateLimited(RateLimit.POLICY)
   public UpdateResponse get(@PathParam("partnership") String partnership) {
-    TenantUser who = callers.caller(partnership).who();
-    if (!casework.drafts().maySeeDrafts(who)) {
+    TenantUser user = callers.caller(partnership).who();
+    if (!casework.drafts().maySeeDrafts(user)) {
       throw ProblemException.notFound();
     }
-    return new UpdateResponse(casework.policyUpdates().offer(who).map(OfferResponse::of));
+    return new UpdateResponse(casework.policyUpdates().offer(user).map(OfferResponse::of));
   }
 
   /** The offer, which is absent when the policy is up to date or has no bundled framework. */

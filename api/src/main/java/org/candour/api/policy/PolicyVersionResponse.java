@@ -64,7 +64,7 @@ public record PolicyVersionResponse(
     }
   }
 
-  static PolicyVersionResponse of(VersionView view, VersionService versions, TenantUser who) {
+  static PolicyVersionResponse of(VersionView view, VersionService versions, TenantUser user) {
     return new PolicyVersionResponse(
         view.version(),
         view.stands(),
@@ -76,22 +76,24 @@ public record PolicyVersionResponse(
             .sorted()
             .toList(),
         view.approves(),
-        versions.noApproverAdvice(who, view),
+        versions.noApproverAdvice(user, view),
         view.noted(),
-        versions.revertingVersions(who, view).stream().map(Undone::of).toList(),
-        versions.survivingChanges(who, view).stream()
+        versions.revertingVersions(user, view).stream().map(Undone::of).toList(),
+        versions.survivingChanges(user, view).stream()
             .map(inheritedChanges -> KeptChanges.of(inheritedChanges.version(), inheritedChanges))
             .toList(),
         versions
-            .inheritedChanges(who, view)
+            .inheritedChanges(user, view)
             .map(inheritedChanges -> KeptChanges.of(inheritedChanges.of(), inheritedChanges)));
   }
 
   /** Executes a command on a version and returns its new status or the refusal. */
   static Response execute(
-      VersionService versions, TenantUser who, PolicyVersionCommand what, CommandOptions terms) {
+      VersionService versions, TenantUser user, PolicyVersionCommand what, CommandOptions options) {
     return OutcomeResponses.withoutETag(
-        versions.execute(who, what, terms), Response.Status.OK, view -> of(view, versions, who));
+        versions.execute(user, what, options),
+        Response.Status.OK,
+        view -> of(view, versions, user));
   }
 
   /** Finds a version among those visible to the caller, or responds 404. */

@@ -49,15 +49,15 @@ public class ProposalsResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   @RateLimited(RateLimit.TRIAL)
-  public Response propose(JsonRequest form, @Context HttpHeaders headers) {
+  public Response propose(JsonRequest json, @Context HttpHeaders headers) {
     PolicyVersionCommand.ProposeText proposed =
         new PolicyVersionCommand.ProposeText(
-            form.longText("text", MAX_DOCUMENT_LENGTH),
-            form.optionalLongText("examples", MAX_DOCUMENT_LENGTH),
-            form.day("inForceFrom"),
-            form.narrative("summary"),
-            form.flag("undoes"));
-    form.validate();
+            json.longText("text", MAX_DOCUMENT_LENGTH),
+            json.optionalLongText("examples", MAX_DOCUMENT_LENGTH),
+            json.day("inForceFrom"),
+            json.narrative("summary"),
+            json.flag("undoes"));
+    json.validate();
     return PolicyVersionResponse.execute(
         casework.versions(),
         callers.tenantUser(partnership),
@@ -78,11 +78,11 @@ public class ProposalsResource {
   @Path("{version}/answer")
   @Consumes(MediaType.APPLICATION_JSON)
   public Response answer(
-      @PathParam("version") String version, JsonRequest form, @Context HttpHeaders headers) {
-    boolean approve = form.oneOf("answer", ANSWERS, false);
-    String text = form.text("sha256");
-    String reason = approve ? "" : form.narrative("reason");
-    form.validate();
+      @PathParam("version") String version, JsonRequest json, @Context HttpHeaders headers) {
+    boolean approve = json.oneOf("answer", ANSWERS, false);
+    String text = json.text("sha256");
+    String reason = approve ? "" : json.narrative("reason");
+    json.validate();
     int number = requireVersion(version).version();
     return PolicyVersionResponse.execute(
         casework.versions(),

@@ -45,9 +45,9 @@ public class VersionsResource {
   @Path("{version}/withdrawal")
   @Consumes(MediaType.APPLICATION_JSON)
   public Response withdraw(
-      @PathParam("version") String version, JsonRequest form, @Context HttpHeaders headers) {
-    String reason = form.narrative("reason");
-    form.validate();
+      @PathParam("version") String version, JsonRequest json, @Context HttpHeaders headers) {
+    String reason = json.narrative("reason");
+    json.validate();
     return PolicyVersionResponse.execute(
         casework.versions(),
         callers.tenantUser(partnership),

@@ -43,12 +43,13 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
     if (thrown instanceof ProblemException stopped) {
       return Optional.of(stopped.toResponse());
     }
-    if (thrown instanceof InvalidRequestException bad) {
+    if (thrown instanceof InvalidRequestException invalid) {
       return Optional.of(
-          respondWith(Problem.of(ProblemType.BAD_INPUT, summariseErrors(bad), bad.reasons())));
+          respondWith(
+              Problem.of(ProblemType.BAD_INPUT, summariseErrors(invalid), invalid.reasons())));
     }
-    if (thrown instanceof MalformedJsonException not) {
-      return Optional.of(respondWith(Problem.of(ProblemType.NOT_JSON, not.userMessage())));
+    if (thrown instanceof MalformedJsonException malformed) {
+      return Optional.of(respondWith(Problem.of(ProblemType.NOT_JSON, malformed.userMessage())));
     }
     if (thrown instanceof DatabaseUnavailableException
         || thrown instanceof WriteConflictException) {
@@ -58,8 +59,8 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
     return thrown instanceof WebApplicationException web ? routing(web) : Optional.empty();
   }
 
-  private static String summariseErrors(InvalidRequestException bad) {
-    int count = bad.reasons().size();
+  private static String summariseErrors(InvalidRequestException invalid) {
+    int count = invalid.reasons().size();
     if (count == InvalidRequestException.MAX_ERRORS) {
       return "These are the first "
           + count

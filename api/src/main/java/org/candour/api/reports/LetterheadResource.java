@@ -51,25 +51,25 @@ public class LetterheadResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   @Heavy
-  public Response save(JsonRequest form) {
-    TenantUser who = callers.caller(partnership).who();
+  public Response save(JsonRequest json) {
+    TenantUser user = callers.caller(partnership).who();
     LetterheadService.Update update =
         new LetterheadService.Update(
-            form.optionalNarrative("address").orElse(""),
-            form.optionalText("telephone").orElse(""),
-            form.optionalText("email").orElse(""),
-            form.optionalLongText("logo", MAX_BODY_BYTES).flatMap(logo -> decode(logo, form)),
-            form.flag("removeLogo"));
-    form.validate();
+            json.optionalNarrative("address").orElse(""),
+            json.optionalText("telephone").orElse(""),
+            json.optionalText("email").orElse(""),
+            json.optionalLongText("logo", MAX_BODY_BYTES).flatMap(logo -> decode(logo, json)),
+            json.flag("removeLogo"));
+    json.validate();
     return OutcomeResponses.withoutETag(
-        casework.letterhead().save(who, update), Response.Status.OK, LetterheadResponse::of);
+        casework.letterhead().save(user, update), Response.Status.OK, LetterheadResponse::of);
   }
 
-  private static Optional<ByteString> decode(String logo, JsonRequest form) {
+  private static Optional<ByteString> decode(String logo, JsonRequest json) {
     try {
       return Optional.of(ByteString.of(Base64.getDecoder().decode(logo)));
     } catch (IllegalArgumentException malformed) {
-      form.addError("logo", "is not Base64.", "Send the PNG or JPEG file in Base64.");
+      json.addError("logo", "is not Base64.", "Send the PNG or JPEG file in Base64.");
       return Optional.empty();
     }
   }

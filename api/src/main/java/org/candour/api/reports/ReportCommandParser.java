@@ -15,20 +15,20 @@ public final class ReportCommandParser {
       new TreeMap<>(
           Map.of(
               "save-section",
-              (form, review) ->
-                  section(form, review, Optional.of(form.optionalNarrative("text").orElse(""))),
+              (json, review) ->
+                  section(json, review, Optional.of(json.optionalNarrative("text").orElse(""))),
               "redraft-section",
-              (form, review) -> section(form, review, Optional.empty()),
+              (json, review) -> section(json, review, Optional.empty()),
               "submit-report",
-              (form, review) ->
-                  new ReportCommand.SubmitReport(review, form.optionalPerson("chair")),
+              (json, review) ->
+                  new ReportCommand.SubmitReport(review, json.optionalPerson("chair")),
               "sign-off-report",
-              (form, review) ->
-                  new ReportCommand.SignOffReport(review, form.sequenceNumber("submission")),
+              (json, review) ->
+                  new ReportCommand.SignOffReport(review, json.sequenceNumber("submission")),
               "return-report",
-              (form, review) ->
+              (json, review) ->
                   new ReportCommand.ReturnReport(
-                      review, form.sequenceNumber("submission"), form.narrative("reason"))));
+                      review, json.sequenceNumber("submission"), json.narrative("reason"))));
 
   private ReportCommandParser() {}
 
@@ -38,17 +38,17 @@ public final class ReportCommandParser {
   }
 
   /** Parses the command. Validation errors are collected in the form. */
-  static ReportCommand read(JsonRequest form, String review) {
-    return form.oneOf("do", PARSERS, ReportCommandParser::placeholder).apply(form, review);
+  static ReportCommand read(JsonRequest json, String review) {
+    return json.oneOf("do", PARSERS, ReportCommandParser::placeholder).apply(json, review);
   }
 
-  private static ReportCommand section(JsonRequest form, String review, Optional<String> text) {
+  private static ReportCommand section(JsonRequest json, String review, Optional<String> text) {
     return new ReportCommand.SaveReportSection(
-        review, form.text("section"), text, form.optionalSequenceNumber("revision").orElse(0L));
+        review, json.text("section"), text, json.optionalSequenceNumber("revision").orElse(0L));
   }
 
-  private static ReportCommand placeholder(JsonRequest form, String review) {
-    form.ignoreUnknownFields();
+  private static ReportCommand placeholder(JsonRequest json, String review) {
+    json.ignoreUnknownFields();
     return new ReportCommand.SubmitReport(review, Optional.empty());
   }
 }

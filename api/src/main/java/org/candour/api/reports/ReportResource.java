@@ -66,12 +66,12 @@ public class ReportResource {
   @Path("entries")
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response write(JsonRequest form, @Context HttpHeaders headers) {
-    TenantUser who = callers.caller(partnership).who();
-    ReportCommand command = ReportCommandParser.read(form, review);
+  public Response write(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = callers.caller(partnership).who();
+    ReportCommand command = ReportCommandParser.read(json, review);
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
-    form.validate();
-    return RESPONSES.toResponse(casework.reports().execute(who, reference, command, options));
+    json.validate();
+    return RESPONSES.toResponse(casework.reports().execute(user, reference, command, options));
   }
 
   @GET

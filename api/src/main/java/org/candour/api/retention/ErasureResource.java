@@ -60,8 +60,8 @@ public class ErasureResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(LARGEST_BODY)
   public Response eraseInCase(
-      @PathParam("reference") String reference, JsonRequest form, @Context HttpHeaders headers) {
-    return erase(new ErasureScope.Case(reference), form, headers);
+      @PathParam("reference") String reference, JsonRequest json, @Context HttpHeaders headers) {
+    return erase(new ErasureScope.Case(reference), json, headers);
   }
 
   @GET
@@ -80,9 +80,9 @@ public class ErasureResource {
   public Response eraseInMeeting(
       @PathParam("body") String body,
       @PathParam("meeting") String meeting,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers) {
-    return erase(new ErasureScope.Meeting(body, meeting), form, headers);
+    return erase(new ErasureScope.Meeting(body, meeting), json, headers);
   }
 
   @GET
@@ -93,13 +93,13 @@ public class ErasureResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(LARGEST_BODY)
-  public Response eraseInPartnership(JsonRequest form, @Context HttpHeaders headers) {
-    return erase(new ErasureScope.Partnership(), form, headers);
+  public Response eraseInPartnership(JsonRequest json, @Context HttpHeaders headers) {
+    return erase(new ErasureScope.Partnership(), json, headers);
   }
 
   private StoredDataResponse list(ErasureScope scope, String items) {
-    TenantUser who = callers.tenantUser(partnership);
-    StoredData data = casework.erasure().list(who, scope).orElseThrow(ProblemException::notFound);
+    TenantUser user = callers.tenantUser(partnership);
+    StoredData data = casework.erasure().list(user, scope).orElseThrow(ProblemException::notFound);
     if (items.isBlank()) {
       return StoredDataResponse.of(data, Optional.empty());
     }
@@ -108,22 +108,22 @@ public class ErasureResource {
       throw InvalidRequestException.of(
           "items", "“items” must be a comma-separated list of ids from this list.");
     }
-    return StoredDataResponse.of(data, casework.erasure().preview(who, scope, selected));
+    return StoredDataResponse.of(data, casework.erasure().preview(user, scope, selected));
   }
 
-  private Response erase(ErasureScope scope, JsonRequest form, HttpHeaders headers) {
-    TenantUser who = callers.tenantUser(partnership);
-    Set<String> items = form.texts("items");
+  private Response erase(ErasureScope scope, JsonRequest json, HttpHeaders headers) {
+    TenantUser user = callers.tenantUser(partnership);
+    Set<String> items = json.texts("items");
     if (items.isEmpty()) {
-      form.addError("items", "is missing or empty.", "Send the id of at least one item.");
+      json.addError("items", "is missing or empty.", "Send the id of at least one item.");
     }
     ErasureCommand.EraseItems command =
-        new ErasureCommand.EraseItems(items, form.narrative("reason"));
-    form.oneOf("confirm", Map.of("cannot be undone", true), true);
-    CommandOptions terms = new CommandOptionsParser(headers).idempotencyKeyOnly();
-    form.validate();
+        new ErasureCommand.EraseItems(items, json.narrative("reason"));
+    json.oneOf("confirm", Map.of("cannot be undone", true), true);
+    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    json.validate();
     return OutcomeResponses.withoutETag(
-        casework.erasure().erase(who, scope, command, terms),
+        casework.erasure().erase(user, scope, command, options),
         Response.Status.OK,
         remaining -> StoredDataResponse.of(remaining, Optional.empty()));
   }

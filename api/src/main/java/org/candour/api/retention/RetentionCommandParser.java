@@ -14,25 +14,25 @@ public final class RetentionCommandParser {
   private static final Map<String, Function<JsonRequest, RetentionCommand>> PARSERS =
       new TreeMap<>(
           Map.of(
-              "place-hold", form -> new RetentionCommand.PlaceHold(form.narrative("reason")),
-              "lift-hold", form -> new RetentionCommand.LiftHold(form.narrative("reason")),
+              "place-hold", json -> new RetentionCommand.PlaceHold(json.narrative("reason")),
+              "lift-hold", json -> new RetentionCommand.LiftHold(json.narrative("reason")),
               "erase-record", RetentionCommandParser::erase));
 
   private RetentionCommandParser() {}
 
   /** Parses the command. Validation errors are collected in the form. */
-  public static RetentionCommand read(JsonRequest form) {
-    return form.oneOf("do", PARSERS, RetentionCommandParser::placeholder).apply(form);
+  public static RetentionCommand read(JsonRequest json) {
+    return json.oneOf("do", PARSERS, RetentionCommandParser::placeholder).apply(json);
   }
 
-  private static RetentionCommand erase(JsonRequest form) {
-    form.oneOf("confirm", Map.of("cannot be undone", true), true);
+  private static RetentionCommand erase(JsonRequest json) {
+    json.oneOf("confirm", Map.of("cannot be undone", true), true);
     return new RetentionCommand.EraseRecord();
   }
 
   /** Returns a placeholder when {@code do} is invalid, so that only that error is reported. */
-  private static RetentionCommand placeholder(JsonRequest form) {
-    form.ignoreUnknownFields();
+  private static RetentionCommand placeholder(JsonRequest json) {
+    json.ignoreUnknownFields();
     return new RetentionCommand.PlaceHold("");
   }
 }

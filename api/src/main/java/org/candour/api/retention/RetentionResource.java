@@ -66,8 +66,8 @@ public class RetentionResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response onCase(
-      @PathParam("reference") String reference, JsonRequest form, @Context HttpHeaders headers) {
-    return act(new RetainedRecordId.Case(reference), form, headers);
+      @PathParam("reference") String reference, JsonRequest json, @Context HttpHeaders headers) {
+    return act(new RetainedRecordId.Case(reference), json, headers);
   }
 
   /** Returns a meeting's retention status. */
@@ -86,9 +86,9 @@ public class RetentionResource {
   public Response onMeeting(
       @PathParam("body") String body,
       @PathParam("meeting") String meeting,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers) {
-    return act(new RetainedRecordId.Meeting(body, meeting), form, headers);
+    return act(new RetainedRecordId.Meeting(body, meeting), json, headers);
   }
 
   /**
@@ -108,30 +108,30 @@ public class RetentionResource {
   @MaxBodySize(MAX_BODY_BYTES)
   public Response onPerson(
       @QueryParam("person") @Nullable String person,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers) {
-    return act(person(person), form, headers);
+    return act(person(person), json, headers);
   }
 
   private static RetainedRecordId person(@Nullable String id) {
     return RetainedRecordId.Person.parse(id).orElseThrow(ProblemException::notFound);
   }
 
-  private RetentionResponse view(RetainedRecordId of) {
+  private RetentionResponse view(RetainedRecordId recordId) {
     return casework
         .retention()
-        .view(callers.tenantUser(partnership), of)
+        .view(callers.tenantUser(partnership), recordId)
         .map(RetentionResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
 
-  private Response act(RetainedRecordId of, JsonRequest form, HttpHeaders headers) {
-    TenantUser who = callers.tenantUser(partnership);
-    RetentionCommand command = RetentionCommandParser.read(form);
-    CommandOptions terms = new CommandOptionsParser(headers).idempotencyKeyOnly();
-    form.validate();
+  private Response act(RetainedRecordId recordId, JsonRequest json, HttpHeaders headers) {
+    TenantUser user = callers.tenantUser(partnership);
+    RetentionCommand command = RetentionCommandParser.read(json);
+    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    json.validate();
     return OutcomeResponses.withoutETag(
-        casework.retention().execute(who, of, command, terms),
+        casework.retention().execute(user, recordId, command, options),
         Response.Status.OK,
         RetentionResponse::of);
   }

@@ -27,12 +27,12 @@ public class AgencyMailsResource {
   @GET
   public AgencyMailsResponse list(
       @PathParam("partnership") String partnership, @PathParam("reference") String reference) {
-    TenantUser who = callers.tenantUser(partnership);
+    TenantUser user = callers.tenantUser(partnership);
     return casework
         .cases()
-        .view(who, reference)
-        .filter(view -> view.caller().runs())
-        .map(view -> AgencyMailsResponse.of(casework.returns().lastEmailed(who, reference)))
+        .view(user, reference)
+        .filter(view -> view.caller().inBusinessUnit())
+        .map(view -> AgencyMailsResponse.of(casework.returns().lastEmailed(user, reference)))
         .orElseThrow(ProblemException::notFound);
   }
 }

@@ -24,7 +24,7 @@ public final class ReturnCommandParser {
               "send-return", ReturnCommandParser::send,
               "ask-for-word", ReturnCommandParser::requestApproval,
               "hand-back-return", ReturnCommandParser::handBack,
-              "take-back-return", (form, returnTarget) -> withdraw(returnTarget)));
+              "take-back-return", (json, returnTarget) -> withdraw(returnTarget)));
 
   private ReturnCommandParser() {}
 
@@ -34,13 +34,13 @@ public final class ReturnCommandParser {
   }
 
   /** Parses the command. Validation errors are collected in the form. */
-  static ReturnCommand read(JsonRequest form, ReturnLocator at, Framework framework) {
-    return form.oneOf("do", PARSERS, ReturnCommandParser::placeholder)
-        .apply(form, new ReturnTarget(at, framework));
+  static ReturnCommand read(JsonRequest json, ReturnLocator locator, Framework framework) {
+    return json.oneOf("do", PARSERS, ReturnCommandParser::placeholder)
+        .apply(json, new ReturnTarget(locator, framework));
   }
 
-  private static ReturnCommand placeholder(JsonRequest form, ReturnTarget returnTarget) {
-    form.ignoreUnknownFields();
+  private static ReturnCommand placeholder(JsonRequest json, ReturnTarget returnTarget) {
+    json.ignoreUnknownFields();
     return withdraw(returnTarget);
   }
 
@@ -49,50 +49,50 @@ public final class ReturnCommandParser {
         returnTarget.at().review(), returnTarget.at().step(), returnTarget.at().agency());
   }
 
-  private static ReturnCommand save(JsonRequest form, ReturnTarget returnTarget) {
+  private static ReturnCommand save(JsonRequest json, ReturnTarget returnTarget) {
     return new ReturnCommand.SaveReturn(
         returnTarget.at().review(),
         returnTarget.at().step(),
         returnTarget.at().agency(),
-        FrameworkAnswerParsers.asks(returnTarget.framework()).parseAll(form, "answers"),
-        revisionsSeen(form));
+        FrameworkAnswerParsers.asks(returnTarget.framework()).parseAll(json, "answers"),
+        revisionsSeen(json));
   }
 
-  private static ReturnCommand send(JsonRequest form, ReturnTarget returnTarget) {
+  private static ReturnCommand send(JsonRequest json, ReturnTarget returnTarget) {
     return new ReturnCommand.SendReturn(
         returnTarget.at().review(),
         returnTarget.at().step(),
         returnTarget.at().agency(),
-        form.optionalText("answer"),
-        FrameworkAnswerParsers.asks(returnTarget.framework()).parseAll(form, "answers"),
-        revisionsSeen(form));
+        json.optionalText("answer"),
+        FrameworkAnswerParsers.asks(returnTarget.framework()).parseAll(json, "answers"),
+        revisionsSeen(json));
   }
 
-  private static ReturnCommand requestApproval(JsonRequest form, ReturnTarget returnTarget) {
+  private static ReturnCommand requestApproval(JsonRequest json, ReturnTarget returnTarget) {
     return new ReturnCommand.AskForWord(
         returnTarget.at().review(),
         returnTarget.at().step(),
         returnTarget.at().agency(),
-        form.person("manager"),
-        form.optionalText("answer"),
-        revisionsSeen(form));
+        json.person("manager"),
+        json.optionalText("answer"),
+        revisionsSeen(json));
   }
 
-  private static ReturnCommand handBack(JsonRequest form, ReturnTarget returnTarget) {
+  private static ReturnCommand handBack(JsonRequest json, ReturnTarget returnTarget) {
     return new ReturnCommand.HandBackReturn(
         returnTarget.at().review(),
         returnTarget.at().step(),
         returnTarget.at().agency(),
-        form.narrative("reason"));
+        json.narrative("reason"));
   }
 
-  private static Map<String, Integer> revisionsSeen(JsonRequest form) {
+  private static Map<String, Integer> revisionsSeen(JsonRequest json) {
     Map<String, Integer> seen = new HashMap<>();
-    for (Map.Entry<String, JsonNode> revision : form.map("seen").entrySet()) {
+    for (Map.Entry<String, JsonNode> revision : json.map("seen").entrySet()) {
       if (revision.getValue().canConvertToInt()) {
         seen.put(revision.getKey(), revision.getValue().intValue());
       } else {
-        form.addError(
+        json.addError(
             "seen",
             "must contain whole numbers.",
             "Send the values that you last read, such as {\"id\": 1}.");

@@ -68,30 +68,30 @@ public class ReturnRequestsResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response send(JsonRequest form, @Context HttpHeaders headers) {
-    TenantUser who = callers.tenantUser(partnership);
-    CaseView view = casework.cases().view(who, reference).orElseThrow(ProblemException::notFound);
+  public Response send(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = callers.tenantUser(partnership);
+    CaseView view = casework.cases().view(user, reference).orElseThrow(ProblemException::notFound);
     boolean mailServer = config.getOptionalValue("candour.mail.host", String.class).isPresent();
     ReturnRequestCommand command =
-        form.oneOf("do", ACTIONS, Action.REQUEST_RETURNS) == Action.CHASE_RETURNS
+        json.oneOf("do", ACTIONS, Action.REQUEST_RETURNS) == Action.CHASE_RETURNS
             ? new ReturnRequestCommand.ChaseReturns(
-                review, step, form.texts("agencies"), newContacts(form), mailServer)
-            : request(form, view, mailServer);
+                review, step, json.texts("agencies"), newContacts(json), mailServer)
+            : request(json, view, mailServer);
     CommandOptions options =
         new CommandOptions(
             EntryBasis.ACT,
             Optional.empty(),
-            form.optionalNarrative("why"),
+            json.optionalNarrative("why"),
             Optional.empty(),
             new CommandOptionsParser(headers).idempotencyKeyOnly().key());
-    form.validate();
+    json.validate();
     return OutcomeResponses.withoutETag(
-        casework.returnRequests().execute(who, reference, command, options),
+        casework.returnRequests().execute(user, reference, command, options),
         Response.Status.OK,
         RequestReceiptResponse::of);
   }
 
-  private ReturnRequestCommand request(JsonRequest form, CaseView view, boolean mailServer) {
+  private ReturnRequestCommand request(JsonRequest json, CaseView view, boolean mailServer) {
     Framework version =
         view.assessment()
             .review(review)
@@ -100,32 +100,32 @@ public class ReturnRequestsResource {
     return new ReturnRequestCommand.RequestReturns(
         review,
         step,
-        form.texts("agencies"),
-        form.objects(
+        json.texts("agencies"),
+        json.objects(
             "organisations",
             each ->
                 new ReturnRequestCommand.NewOrganisation(
                     OrganisationParser.details(each), OrganisationParser.optionalContact(each))),
-        byAgency(form, "contacts", each -> each.person("person")),
-        newContacts(form),
-        form.optionalNarrative("message"),
-        form.optionalDay("dueBy"),
-        byAgency(form, "deadlines", each -> each.day("until")),
-        FrameworkAnswerParsers.asks(version).parseAll(form, "answers"),
+        byAgency(json, "contacts", each -> each.person("person")),
+        newContacts(json),
+        json.optionalNarrative("message"),
+        json.optionalDay("dueBy"),
+        byAgency(json, "deadlines", each -> each.day("until")),
+        FrameworkAnswerParsers.asks(version).parseAll(json, "answers"),
         mailServer);
   }
 
-  private static Map<String, NewContact> newContacts(JsonRequest form) {
-    return byAgency(form, "newContacts", OrganisationParser::contact);
+  private static Map<String, NewContact> newContacts(JsonRequest json) {
+    return byAgency(json, "newContacts", OrganisationParser::contact);
   }
 
   private static <T> Map<String, T> byAgency(
-      JsonRequest form, String name, Function<JsonRequest, T> reader) {
+      JsonRequest json, String name, Function<JsonRequest, T> reader) {
     Map<String, T> values = new TreeMap<>();
     for (Map.Entry<String, T> entry :
-        form.objects(name, each -> Map.entry(each.text("agency"), reader.apply(each)))) {
+        json.objects(name, each -> Map.entry(each.text("agency"), reader.apply(each)))) {
       if (values.put(entry.getKey(), entry.getValue()) != null) {
-        form.addError(name, "names “" + entry.getKey() + "” twice.", "Name each agency once.");
+        json.addError(name, "names “" + entry.getKey() + "” twice.", "Name each agency once.");
       }
     }
     return values;

@@ -62,35 +62,35 @@ public class ReturnResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response write(JsonRequest form, @Context HttpHeaders headers) {
-    TenantUser who = callers.tenantUser(partnership);
-    ReturnView before = requireReturn(who);
+  public Response write(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = callers.tenantUser(partnership);
+    ReturnView before = requireReturn(user);
     ReturnCommand command =
-        ReturnCommandParser.read(form, before.at(), before.inCase().framework());
-    CommandOptions terms = new CommandOptionsParser(headers).parse(form);
-    form.validate();
+        ReturnCommandParser.read(json, before.at(), before.inCase().framework());
+    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    json.validate();
     return new OutcomeResponses<ReturnView>(ReturnResponse::of, view -> view.inCase().tag())
         .toResponse(
-            withCurrentView(who, casework.returns().execute(who, reference, command, terms)));
+            withCurrentView(user, casework.returns().execute(user, reference, command, options)));
   }
 
-  private ReturnView requireReturn(TenantUser who) {
+  private ReturnView requireReturn(TenantUser user) {
     return casework
         .returns()
-        .view(who, new ReturnLocator(reference, review, step, agency))
+        .view(user, new ReturnLocator(reference, review, step, agency))
         .orElseThrow(ProblemException::notFound);
   }
 
   /** Converts the outcome to one carrying the return's current state. */
-  private Outcome<ReturnView> withCurrentView(TenantUser who, Outcome<ReturnLocator> outcome) {
+  private Outcome<ReturnView> withCurrentView(TenantUser user, Outcome<ReturnLocator> outcome) {
     if (outcome instanceof Outcome.Done<ReturnLocator>) {
-      return new Outcome.Done<>(requireReturn(who));
+      return new Outcome.Done<>(requireReturn(user));
     }
     if (outcome instanceof Outcome.Refused<ReturnLocator> refused) {
       return new Outcome.Refused<>(refused.reasons());
     }
     if (outcome instanceof Outcome.Changed<ReturnLocator>) {
-      return new Outcome.Changed<>(requireReturn(who));
+      return new Outcome.Changed<>(requireReturn(user));
     }
     return outcome instanceof Outcome.KeyReused<ReturnLocator>
         ? new Outcome.KeyReused<>()

@@ -56,10 +56,10 @@ public class SandboxResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.REFERRAL)
-  public Response begin(JsonRequest form) {
+  public Response begin(JsonRequest json) {
     Caller caller = callers.caller(partnership);
-    Optional<String> draft = form.optionalText("draft");
-    form.validate();
+    Optional<String> draft = json.optionalText("draft");
+    json.validate();
     Outcome<PartnershipId> begun =
         draft.map(id -> sandboxing.begin(caller, id)).orElseGet(() -> sandboxing.begin(caller));
     return OutcomeResponses.withoutETag(begun, Response.Status.CREATED, sandbox -> show());
@@ -79,15 +79,15 @@ public class SandboxResource {
   @POST
   @Path("clock")
   @Consumes(MediaType.APPLICATION_JSON)
-  public SandboxResponse advanceClock(JsonRequest form) {
+  public SandboxResponse advanceClock(JsonRequest json) {
     SandboxState state = requireOpenSandbox();
     Map<String, Consumer<SandboxState>> ways =
         Map.of(
             "day", sandboxState -> sandboxing.advanceClock(sandboxState.sandbox(), 1),
             "week", sandboxState -> sandboxing.advanceClock(sandboxState.sandbox(), WEEK),
             "next-due", sandboxing::advanceToNextDeadline);
-    Consumer<SandboxState> way = form.oneOf("forward", ways, sandboxState -> {});
-    form.validate();
+    Consumer<SandboxState> way = json.oneOf("forward", ways, sandboxState -> {});
+    json.validate();
     way.accept(state);
     return show();
   }
@@ -96,10 +96,10 @@ public class SandboxResource {
   @POST
   @Path("part")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response impersonate(JsonRequest form) {
+  public Response impersonate(JsonRequest json) {
     SandboxState state = requireOpenSandbox();
-    PersonId plays = form.person("plays");
-    form.validate();
+    PersonId plays = json.person("plays");
+    json.validate();
     return sandboxing.actAs(state.sandbox(), callers.person(), plays)
         ? Response.ok(show()).build()
         : Problems.toResponse(Problems.refused(List.of(unknownPerson()))).build();

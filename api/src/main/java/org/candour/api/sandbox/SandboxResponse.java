@@ -49,7 +49,7 @@ public record SandboxResponse(
     return new SandboxResponse(
         state.sandbox().value(),
         state.now(),
-        TextResponse.of(state.goesBy()),
+        TextResponse.of(state.policySource()),
         state.plays().map(PersonId::value),
         state.people().stream()
             .map(personRow -> new PartResponse(personRow.person().value(), personRow.name()))

@@ -32,7 +32,7 @@ public class PartnershipComparisonResource {
   public PartnershipComparisonResponse compare(
       @QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
     PersonId person = callers.person();
-    if (!scrutiny.scrutinises(person)) {
+    if (!scrutiny.scrutineer(person)) {
       throw ProblemException.notFound();
     }
     InclusiveDateRange period = ReportingPeriodParser.of(from, to, clock.instant());

@@ -58,18 +58,18 @@ public class SamplesResource {
   @RateLimited(RateLimit.COMPARISON)
   public Response draw(
       @PathParam("partnership") String partnership,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers,
       @Context UriInfo here) {
     SamplingCommand.DrawSample command =
         new SamplingCommand.DrawSample(
-            new SamplingFrame(form.day("from"), form.day("to"), form.optionalText("concept")),
-            form.number("size"),
-            form.text("seed"));
-    CommandOptions terms = new CommandOptionsParser(headers).idempotencyKeyOnly();
-    form.validate();
+            new SamplingFrame(json.day("from"), json.day("to"), json.optionalText("concept")),
+            json.number("size"),
+            json.text("seed"));
+    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    json.validate();
     return OutcomeResponses.createdWithoutETag(
-        casework.scrutiny().draw(callers.tenantUser(partnership), command, terms),
+        casework.scrutiny().draw(callers.tenantUser(partnership), command, options),
         here,
         view -> Long.toString(view.row().place()),
         SampleResponse::of);

@@ -58,12 +58,12 @@ public class SubjectAccessResource {
   @Path("search")
   @Produces(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.COMPARISON)
-  public PersonSearchResponse search(JsonRequest form) {
-    TenantUser who = businessUnit();
-    int page = form.optionalNumber("page").orElse(1);
+  public PersonSearchResponse search(JsonRequest json) {
+    TenantUser user = businessUnit();
+    int page = json.optionalNumber("page").orElse(1);
     return casework
         .subjectAccess()
-        .search(who, query(form), page)
+        .search(user, query(json), page)
         .map(PersonSearchResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -73,11 +73,11 @@ public class SubjectAccessResource {
   @Path("preview")
   @Produces(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.COMPARISON)
-  public PreviewResponse preview(JsonRequest form) {
+  public PreviewResponse preview(JsonRequest json) {
     BundlePreview preview =
         casework
             .subjectAccess()
-            .preview(businessUnit(), selection(form))
+            .preview(businessUnit(), selection(json))
             .orElseThrow(ProblemException::notFound);
     return new PreviewResponse(
         preview.files(), preview.names(), preview.professionals(), preview.omissions());
@@ -88,8 +88,8 @@ public class SubjectAccessResource {
   @Path("bundle")
   @Produces(Bundle.TYPE)
   @RateLimited(RateLimit.EXPORT)
-  public Response bundle(JsonRequest form) {
-    return download(businessUnit(), selection(form), List.of());
+  public Response bundle(JsonRequest json) {
+    return download(businessUnit(), selection(json), List.of());
   }
 
   /**
@@ -99,63 +99,63 @@ public class SubjectAccessResource {
   @Path("redacted-bundle")
   @Produces(Bundle.TYPE)
   @RateLimited(RateLimit.EXPORT)
-  public Response redactedBundle(JsonRequest form) {
-    TenantUser who = businessUnit();
-    List<String> redact = List.copyOf(form.texts("redact"));
+  public Response redactedBundle(JsonRequest json) {
+    TenantUser user = businessUnit();
+    List<String> redact = List.copyOf(json.texts("redact"));
     if (redact.isEmpty()) {
-      form.addError("redact", "is missing.", "Send at least one name.");
+      json.addError("redact", "is missing.", "Send at least one name.");
     }
     NameRedactor.problemWith(redact)
-        .ifPresent(problem -> form.addError("redact", "is not valid.", problem + "."));
-    return download(who, selection(form), redact);
+        .ifPresent(problem -> json.addError("redact", "is not valid.", problem + "."));
+    return download(user, selection(json), redact);
   }
 
-  private Response download(TenantUser who, Selection selection, List<String> redact) {
+  private Response download(TenantUser user, Selection selection, List<String> redact) {
     return casework
         .subjectAccess()
-        .bundle(who, selection, redact, attachments)
+        .bundle(user, selection, redact, attachments)
         .map(DownloadResponses::bundle)
         .orElseThrow(ProblemException::notFound);
   }
 
   private TenantUser businessUnit() {
-    TenantUser who = callers.caller(partnership).who();
-    if (!casework.subjectAccess().isAllowed(who)) {
+    TenantUser user = callers.caller(partnership).who();
+    if (!casework.subjectAccess().isAllowed(user)) {
       throw ProblemException.notFound();
     }
-    return who;
+    return user;
   }
 
   /** Reads the person and finishes the form, so it is called last. */
-  private static PersonQuery query(JsonRequest form) {
-    List<String> names = List.copyOf(form.texts("names"));
+  private static PersonQuery query(JsonRequest json) {
+    List<String> names = List.copyOf(json.texts("names"));
     PersonQuery.problemWith(names)
-        .ifPresent(problem -> form.addError("names", "is not valid.", problem + "."));
-    Optional<LocalDate> born = form.optionalDay("born");
-    form.validate();
+        .ifPresent(problem -> json.addError("names", "is not valid.", problem + "."));
+    Optional<LocalDate> born = json.optionalDay("born");
+    json.validate();
     return new PersonQuery(names, born);
   }
 
-  private static Selection selection(JsonRequest form) {
+  private static Selection selection(JsonRequest json) {
     Map<RecordId, Selection.Scope> records = new LinkedHashMap<>();
-    form.objects("records", SubjectAccessResource::choice).stream()
+    json.objects("records", SubjectAccessResource::choice).stream()
         .flatMap(Optional::stream)
         .forEach(choice -> records.put(choice.getKey(), choice.getValue()));
     if (records.isEmpty() || records.size() > Selection.MAX_RECORDS) {
-      form.addError("records", "is not valid.", "Send 1 to " + Selection.MAX_RECORDS + " records.");
+      json.addError("records", "is not valid.", "Send 1 to " + Selection.MAX_RECORDS + " records.");
     }
-    Set<String> omitted = form.texts("omitFiles");
-    return new Selection(query(form), records, omitted);
+    Set<String> omitted = json.texts("omitFiles");
+    return new Selection(query(json), records, omitted);
   }
 
-  private static Optional<Map.Entry<RecordId, Selection.Scope>> choice(JsonRequest form) {
-    Optional<RecordId> id = RecordId.parse(form.text("id"));
+  private static Optional<Map.Entry<RecordId, Selection.Scope>> choice(JsonRequest json) {
+    Optional<RecordId> id = RecordId.parse(json.text("id"));
     Selection.Scope scope =
-        form.oneOf("include", WireCodes.all(Selection.Scope.class), Selection.Scope.EXTRACTS);
+        json.oneOf("include", WireCodes.all(Selection.Scope.class), Selection.Scope.EXTRACTS);
     if (id.isEmpty()) {
-      form.addError("id", "is not the id of a record.", "Send the id of a search result.");
+      json.addError("id", "is not the id of a record.", "Send the id of a search result.");
     } else if (id.get().kind() == RecordId.Kind.MEETING && scope == Selection.Scope.WHOLE) {
-      form.addError("include", "cannot be “whole” for a meeting.", "Send “extracts”.");
+      json.addError("include", "cannot be “whole” for a meeting.", "Send “extracts”.");
     }
     return id.map(parsed -> Map.entry(parsed, scope));
   }

@@ -44,17 +44,17 @@ public record DueResponse(
         due.step(),
         due.stepName(),
         RuleResponse.of(due.rule()),
-        new Owes(due.owes(), due.owesName()),
+        new Owes(due.responsibleParty(), due.owesName()),
         due.target(),
         due.state(),
         due.says() + closed(due),
         due.day(),
         due.dueBefore(),
-        due.reckoning().map(DeadlineCalculationResponse::of),
+        due.calculation().map(DeadlineCalculationResponse::of),
         due.opens().map(DeadlineCalculationResponse::of),
         due.anchorPlace(),
         due.extendedFrom(),
-        due.nobody());
+        due.unassignedReason());
   }
 
   private static String closed(StepDeadline due) {

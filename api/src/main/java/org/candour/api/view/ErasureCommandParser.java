@@ -13,18 +13,18 @@ public final class ErasureCommandParser {
   private ErasureCommandParser() {}
 
   /** Parses the command. Validation errors are collected in the form. */
-  public static ErasureCommand.Erase read(JsonRequest form) {
+  public static ErasureCommand.Erase read(JsonRequest json) {
     List<ErasureCommand.Erase.Answer> values =
-        form.objects(
+        json.objects(
             "values",
             jsonRequest ->
                 new ErasureCommand.Erase.Answer(
                     jsonRequest.sequenceNumber("place"), jsonRequest.text("field")));
     if (values.isEmpty()) {
-      form.addError("values", "is missing or empty.", "Send at least one answer to erase.");
+      json.addError("values", "is missing or empty.", "Send at least one answer to erase.");
     }
-    String reason = form.narrative("reason");
-    form.oneOf("confirm", Map.of("cannot be undone", true), true);
+    String reason = json.narrative("reason");
+    json.oneOf("confirm", Map.of("cannot be undone", true), true);
     return new ErasureCommand.Erase(values, reason);
   }
 }

@@ -49,16 +49,16 @@ public record JournalEntryResponse(
       Map<String, String> names,
       Optional<String> previous,
       Optional<String> hash) {
-    String person = entry.stamp().by().person().value();
+    String person = entry.metadata().by().person().value();
     return new JournalEntryResponse(
         entry.place(),
         entry.what().getClass(),
-        entry.stamp().happened(),
-        entry.stamp().recorded(),
-        new By(person, Optional.ofNullable(names.get(person)), entry.stamp().by().capacity()),
-        entry.stamp().basis(),
-        entry.stamp().framework(),
-        entry.stamp().calendar(),
+        entry.metadata().happened(),
+        entry.metadata().recorded(),
+        new By(person, Optional.ofNullable(names.get(person)), entry.metadata().by().capacity()),
+        entry.metadata().basis(),
+        entry.metadata().framework(),
+        entry.metadata().calendar(),
         entry.effective(),
         entry.verdict().marks().stream()
             .map(m -> new MarkResponse(m.kind(), m.rule(), m.says()))

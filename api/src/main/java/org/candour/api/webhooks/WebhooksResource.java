@@ -30,12 +30,12 @@ public class WebhooksResource {
   private static final int MAX_URL_LENGTH = 2_000;
 
   @Inject ApiCallerResolver callers;
-  @Inject WebhookService callbacks;
+  @Inject WebhookService webhooks;
 
   /** Lists the webhooks and failed deliveries. */
   @GET
   public WebhooksResponse list(@PathParam("partnership") String partnership) {
-    return callbacks
+    return webhooks
         .view(callers.tenantUser(partnership))
         .map(WebhooksResponse::of)
         .orElseThrow(ProblemException::notFound);
@@ -46,12 +46,12 @@ public class WebhooksResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response register(
       @PathParam("partnership") String partnership,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers) {
     WebhookCommand.TellProgram command =
         new WebhookCommand.TellProgram(
-            form.longText("address", MAX_URL_LENGTH), form.texts("kinds"));
-    form.validate();
+            json.longText("address", MAX_URL_LENGTH), json.texts("kinds"));
+    json.validate();
     return execute(partnership, command, headers, Response.Status.CREATED);
   }
 
@@ -83,19 +83,19 @@ public class WebhooksResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response redeliver(
       @PathParam("partnership") String partnership,
-      JsonRequest form,
+      JsonRequest json,
       @Context HttpHeaders headers) {
     WebhookCommand.TellProgramAgain command =
-        new WebhookCommand.TellProgramAgain(form.text("change"));
-    form.validate();
+        new WebhookCommand.TellProgramAgain(json.text("change"));
+    json.validate();
     return execute(partnership, command, headers, Response.Status.OK);
   }
 
   private Response execute(
       String partnership, WebhookCommand command, HttpHeaders headers, Response.Status status) {
-    CommandOptions terms = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
     return OutcomeResponses.withoutETag(
-        callbacks.execute(callers.tenantUser(partnership), command, terms),
+        webhooks.execute(callers.tenantUser(partnership), command, options),
         status,
         WebhooksResponse::of);
   }

@@ -52,14 +52,14 @@ public record WebhooksResponse(
             .map(
                 webhook ->
                     new WebhookResponse(
-                        webhook.callback(),
+                        webhook.webhookId(),
                         webhook.server(),
                         webhook.kinds(),
                         webhook.by(),
                         webhook.since(),
                         webhook.silent()))
             .toList(),
-        view.notTold().stream()
+        view.undelivered().stream()
             .map(
                 undelivered ->
                     new FailedDeliveryResponse(
@@ -74,6 +74,6 @@ public record WebhooksResponse(
         view.made()
             .map(
                 newSecret ->
-                    new NewSecretResponse(newSecret.callback(), newSecret.secret().encode())));
+                    new NewSecretResponse(newSecret.webhookId(), newSecret.secret().encode())));
   }
 }

@@ -99,8 +99,10 @@ class BundledCompatibilityTest {
             .forEach(
                 (form, released) ->
                     current.getOrDefault(form, List.of()).stream()
-                        .filter(ask -> isRefusedWithout(ask) && !isCovered(ask, released))
-                        .forEach(ask -> unanswered.add(form + "/" + ask.field().id())));
+                        .filter(
+                            question ->
+                                isRefusedWithout(question) && !isCovered(question, released))
+                        .forEach(question -> unanswered.add(form + "/" + question.field().id())));
       }
     }
     assertThat(unanswered).containsExactlyInAnyOrderElementsOf(COMPULSORY_SINCE_VERSION_3);
@@ -137,15 +139,16 @@ class BundledCompatibilityTest {
   }
 
   private static ProgressCommand.DoStep read(String json, Framework framework) throws IOException {
-    JsonRequest form =
+    JsonRequest jsonRequest =
         JsonRequest.of((ObjectNode) new ObjectMapper().readTree(json.replace('\'', '"')));
-    CaseCommand command = CaseCommandParser.read(form, framework);
-    form.validate();
+    CaseCommand command = CaseCommandParser.read(jsonRequest, framework);
+    jsonRequest.validate();
     return (ProgressCommand.DoStep) command;
   }
 
-  private static boolean isRefusedWithout(PathwayQuestion ask) {
-    return ask.rule()
+  private static boolean isRefusedWithout(PathwayQuestion question) {
+    return question
+        .rule()
         .filter(
             rule ->
                 rule.level() == Enforcement.REFUSE
@@ -154,13 +157,14 @@ class BundledCompatibilityTest {
   }
 
   /** Whether the released form made clients answer this question or its alternative. */
-  private static boolean isCovered(PathwayQuestion ask, List<PathwayQuestion> released) {
+  private static boolean isCovered(PathwayQuestion question, List<PathwayQuestion> released) {
     return released.stream()
         .filter(old -> old.rule().isPresent())
         .map(old -> old.field().id())
         .anyMatch(
             id ->
-                id.equals(ask.field().id()) || ask.unlessAnswered().filter(id::equals).isPresent());
+                id.equals(question.field().id())
+                    || question.unlessAnswered().filter(id::equals).isPresent());
   }
 
   /** The questions of every referral and step, by its path. */
@@ -185,10 +189,10 @@ class BundledCompatibilityTest {
     framework.papers().keySet().forEach(id -> ids.add(root + "papers/" + id));
     framework.rules().keySet().forEach(id -> ids.add(root + "rules/" + id));
     framework
-        .ladders()
+        .escalationPaths()
         .forEach(
-            (id, ladder) -> {
-              for (int rung = 1; rung <= ladder.rungs().size(); rung++) {
+            (id, path) -> {
+              for (int rung = 1; rung <= path.levels().size(); rung++) {
                 ids.add(root + "ladders/" + id + "/" + rung);
               }
             });
@@ -206,7 +210,7 @@ class BundledCompatibilityTest {
         .forEach(
             (form, asks) -> {
               ids.add(form);
-              asks.forEach(ask -> addField(form, ask.field(), ids));
+              asks.forEach(question -> addField(form, question.field(), ids));
             });
     for (ReviewType type : framework.pathways()) {
       for (Step step : type.steps()) {

@@ -45,12 +45,12 @@ class CaseCommandParserTest {
 
   @Test
   void reports_every_error_at_once() throws IOException {
-    JsonRequest form = form("{'do': 'plan-day', 'review': 'r1', 'day': '2026-04-14'}");
-    CaseCommandParser.read(form, any);
-    InvalidRequestException bad = assertThrows(InvalidRequestException.class, form::validate);
+    JsonRequest json = form("{'do': 'plan-day', 'review': 'r1', 'day': '2026-04-14'}");
+    CaseCommandParser.read(json, any);
+    InvalidRequestException invalid = assertThrows(InvalidRequestException.class, json::validate);
     assertEquals(
         List.of("step", "on", "day"),
-        bad.reasons().stream().map(r -> r.field().orElse("")).toList());
+        invalid.reasons().stream().map(r -> r.field().orElse("")).toList());
   }
 
   @Test

@@ -57,7 +57,9 @@ class ReferralFormsTest {
       ReviewType type = framework.reviews().get(form.type());
       assertEquals(type.referral().facts(), ids(form.facts()));
       assertEquals(
-          type.referral().asks().stream().map(ask -> ask.field().id()).collect(Collectors.toSet()),
+          type.referral().asks().stream()
+              .map(question -> question.field().id())
+              .collect(Collectors.toSet()),
           ids(form.answers()));
       assertEquals(type.onlyWhen().isPresent(), form.onlyWhen().isPresent());
       for (AskedResponse asked : form.answers()) {

@@ -62,7 +62,7 @@ class ApiVersionFallbacksTest {
     headers.addAll(ApiVersionFallbacks.HEADER, (Object[]) apiVersion);
     ByteArrayOutputStream to = new ByteArrayOutputStream();
     JsonMessageBodyProvider bodies = new JsonMessageBodyProvider();
-    bodies.later = CODES;
+    bodies.fallbacks = CODES;
     bodies.writeTo(
         new Answer(State.PAUSED_BY_COURT, StepSkipped.class),
         Answer.class,

@@ -45,9 +45,9 @@ class JsonAnswerParserTest {
     ObjectNode sent =
         (ObjectNode)
             JsonSerialisation.MAPPER.readTree(("{'answers': " + answers + "}").replace('\'', '"'));
-    JsonRequest form = JsonRequest.of(sent);
-    Map<String, Value> read = ANSWERS.parseAll(form, "answers");
-    form.validate();
+    JsonRequest json = JsonRequest.of(sent);
+    Map<String, Value> read = ANSWERS.parseAll(json, "answers");
+    json.validate();
     return read;
   }
 
@@ -128,12 +128,16 @@ class JsonAnswerParserTest {
             "['Ann']",
             "'Ann'",
             "{'name': 'Ann'}")) {
-      InvalidRequestException bad =
+      InvalidRequestException invalid =
           assertThrows(
               InvalidRequestException.class, () -> read("{'household': " + wrong + "}"), wrong);
       assertTrue(
-          bad.reasons().get(0).says().contains("must be a list of entries, each with: name, born."),
-          bad.reasons().toString());
+          invalid
+              .reasons()
+              .get(0)
+              .says()
+              .contains("must be a list of entries, each with: name, born."),
+          invalid.reasons().toString());
     }
   }
 }

@@ -27,56 +27,56 @@ import org.junit.jupiter.api.Test;
 class JsonRequestTest {
   @Test
   void a_day_stays_a_day_and_a_time_keeps_its_moment() throws Exception {
-    JsonRequest form = form("{'a': '2026-01-14', 'b': '2026-07-14T09:15:00+01:00'}");
+    JsonRequest json = form("{'a': '2026-01-14', 'b': '2026-07-14T09:15:00+01:00'}");
     assertEquals(
-        Optional.of(new OnDate(java.time.LocalDate.parse("2026-01-14"))), form.optionalWhen("a"));
+        Optional.of(new OnDate(java.time.LocalDate.parse("2026-01-14"))), json.optionalWhen("a"));
     assertEquals(
         Optional.of(new AtInstant(java.time.Instant.parse("2026-07-14T08:15:00Z"))),
-        form.optionalWhen("b"));
+        json.optionalWhen("b"));
   }
 
   @Test
   void every_error_is_reported_at_once() throws Exception {
-    JsonRequest form = form("{'stp': 'x', 'happened': '2026-02-30', 'review': 7}");
-    form.text("review");
-    form.text("step");
-    form.optionalWhen("happened");
+    JsonRequest json = form("{'stp': 'x', 'happened': '2026-02-30', 'review': 7}");
+    json.text("review");
+    json.text("step");
+    json.optionalWhen("happened");
     assertEquals(
         List.of(
             "review: “review” must be text. Put it in quotation marks.",
             "step: “step” is missing. Send “step”.",
             "happened: “happened” is not a valid date or time. " + JsonTimes.FORMAT_HINT,
             "stp: “stp” is not a recognised field. Did you mean “step”?"),
-        errors(form));
+        errors(json));
   }
 
   @Test
   void a_time_without_its_offset_is_refused_since_summer_time_makes_it_ambiguous()
       throws Exception {
-    JsonRequest form = form("{'happened': '2026-01-14T09:15:00'}");
-    form.optionalWhen("happened");
-    assertEquals(1, errors(form).size());
+    JsonRequest json = form("{'happened': '2026-01-14T09:15:00'}");
+    json.optionalWhen("happened");
+    assertEquals(1, errors(json).size());
   }
 
   @Test
   void a_year_outside_1900_to_2999_is_refused() throws Exception {
-    JsonRequest form = form("{'happened': '0202-01-14'}");
-    form.optionalWhen("happened");
-    assertEquals(1, errors(form).size());
+    JsonRequest json = form("{'happened': '0202-01-14'}");
+    json.optionalWhen("happened");
+    assertEquals(1, errors(json).size());
   }
 
   @Test
   void a_year_so_far_ahead_that_nothing_can_be_counted_from_it_is_refused_in_its_field()
       throws Exception {
-    JsonRequest form = form("{'happened': '2999-12-24', 'until': '2151-01-01', 'a': '2150-12-31'}");
-    form.optionalWhen("happened");
-    form.day("until");
-    form.day("a");
+    JsonRequest json = form("{'happened': '2999-12-24', 'until': '2151-01-01', 'a': '2150-12-31'}");
+    json.optionalWhen("happened");
+    json.day("until");
+    json.day("a");
     assertEquals(
         List.of(
             "happened: “happened” must be in the years 1900 to 2150. " + JsonTimes.FORMAT_HINT,
             "until: “until” must be in the years 1900 to 2150. Send a date such as 2026-01-14."),
-        errors(form));
+        errors(json));
     assertEquals(Optional.empty(), JsonTimes.read("2999-12-31T23:00:00Z"));
     assertEquals(Optional.empty(), JsonTimes.instant("2151-06-01T00:00:00Z"));
     for (String end : List.of("-999999999-01-01T00:00:00Z", "+999999999-12-31T23:59:59Z")) {
@@ -106,12 +106,12 @@ class JsonRequestTest {
                   List.of(
                       new Field(
                           "born", "Born", Optional.empty(), FieldKind.DAY, List.of(), false))));
-      JsonRequest form = wrong(many);
+      JsonRequest json = wrong(many);
       return assertThrows(
               InvalidRequestException.class,
               () -> {
-                known.parseAll(form, "facts");
-                form.validate();
+                known.parseAll(json, "facts");
+                json.validate();
               })
           .reasons();
     }
@@ -130,38 +130,38 @@ class JsonRequestTest {
           IntStream.range(0, 101)
               .mapToObj(i -> "'agency-" + i + "'")
               .collect(Collectors.joining(",", "{'agencies': [", "]}"));
-      JsonRequest form = form(many);
-      form.texts("agencies");
+      JsonRequest json = form(many);
+      json.texts("agencies");
       assertEquals(
-          List.of("agencies: “agencies” has too many items. Send at most 100."), errors(form));
+          List.of("agencies: “agencies” has too many items. Send at most 100."), errors(json));
     }
   }
 
   @Test
   void an_unknown_code_gets_a_suggestion() throws Exception {
-    JsonRequest form = form("{'basis': 'reprot'}");
-    form.optionalOneOf("basis", Map.of("act", 1, "report", 2));
+    JsonRequest json = form("{'basis': 'reprot'}");
+    json.optionalOneOf("basis", Map.of("act", 1, "report", 2));
     assertEquals(
-        List.of("basis: “basis” cannot be “reprot”. Did you mean “report”?"), errors(form));
+        List.of("basis: “basis” cannot be “reprot”. Did you mean “report”?"), errors(json));
   }
 
   @Test
   void an_error_in_a_list_names_the_item() throws Exception {
-    JsonRequest form = form("{'votes': [{'person': 'a'}, {'persn': 'b'}]}");
-    form.objects("votes", vote -> vote.text("person"));
+    JsonRequest json = form("{'votes': [{'person': 'a'}, {'persn': 'b'}]}");
+    json.objects("votes", vote -> vote.text("person"));
     assertEquals(
         List.of(
             "votes[1].person: “votes[1].person” is missing. Send “votes[1].person”.",
             "votes[1].persn: “votes[1].persn” is not a recognised field. Did you mean"
                 + " “person”?"),
-        errors(form));
+        errors(json));
   }
 
   @Test
   void null_is_as_if_it_were_left_out() throws Exception {
-    JsonRequest form = form("{'why': null}");
-    assertEquals(Optional.empty(), form.optionalNarrative("why"));
-    form.validate();
+    JsonRequest json = form("{'why': null}");
+    assertEquals(Optional.empty(), json.optionalNarrative("why"));
+    json.validate();
   }
 
   @Nested
@@ -179,12 +179,12 @@ class JsonRequestTest {
 
     @Test
     void each_by_its_kind() throws Exception {
-      JsonRequest form =
+      JsonRequest json =
           form(
               "{'facts': {'born': '2019-03-04', 'known': true, 'kind': 'harm', 'many': 3, 'story':"
                   + " 'x'}}");
-      Map<String, Value> read = known.parseAll(form, "facts");
-      form.validate();
+      Map<String, Value> read = known.parseAll(json, "facts");
+      json.validate();
       assertEquals(new Value.Choice("harm"), read.get("kind"));
       assertEquals(new Value.Whole(3), read.get("many"));
       assertEquals(new Value.YesNo(true), read.get("known"));
@@ -193,18 +193,18 @@ class JsonRequestTest {
 
     @Test
     void not_known_is_an_answer() throws Exception {
-      JsonRequest form = form("{'facts': {'born': {'notKnown': true}}}");
-      assertEquals(Map.of("born", new Value.NotKnown()), known.parseAll(form, "facts"));
-      form.validate();
+      JsonRequest json = form("{'facts': {'born': {'notKnown': true}}}");
+      assertEquals(Map.of("born", new Value.NotKnown()), known.parseAll(json, "facts"));
+      json.validate();
     }
 
     @Test
     void an_invalid_answer_says_what_is_expected() throws Exception {
-      JsonRequest form =
+      JsonRequest json =
           form(
               "{'facts': {'brn': 1, 'known': 'yes', 'kind': 'ham', 'born': '2019-02-29', 'many':"
                   + " 1.5}}");
-      known.parseAll(form, "facts");
+      known.parseAll(json, "facts");
       String unknown = " If it is not known, send {\"notKnown\": true}.";
       assertEquals(
           List.of(
@@ -217,14 +217,14 @@ class JsonRequestTest {
                   + " to 2150."
                   + unknown,
               "facts.many: “facts.many” (A label) must be a whole number." + unknown),
-          errors(form));
+          errors(json));
     }
 
     @Test
     void blank_text_is_as_if_it_were_left_out() throws Exception {
-      JsonRequest form = form("{'facts': {'name': ' ', 'story': ''}}");
-      assertEquals(Map.of(), known.parseAll(form, "facts"));
-      form.validate();
+      JsonRequest json = form("{'facts': {'name': ' ', 'story': ''}}");
+      assertEquals(Map.of(), known.parseAll(json, "facts"));
+      json.validate();
     }
 
     @Test
@@ -234,17 +234,17 @@ class JsonRequestTest {
         facts.put("name", bad);
         ObjectNode sent = JsonSerialisation.MAPPER.createObjectNode();
         sent.set("facts", facts);
-        JsonRequest form = JsonRequest.of(sent);
-        known.parseAll(form, "facts");
+        JsonRequest json = JsonRequest.of(sent);
+        known.parseAll(json, "facts");
         assertEquals(
             List.of(
                 "facts.name: “facts.name” (A label) must be one line of no more than 200"
                     + " characters. If it is not known, send {\"notKnown\": true}."),
-            errors(form));
+            errors(json));
       }
-      JsonRequest form = form("{'facts': {'name': '" + "x".repeat(200) + "'}}");
-      assertEquals(1, known.parseAll(form, "facts").size());
-      form.validate();
+      JsonRequest json = form("{'facts': {'name': '" + "x".repeat(200) + "'}}");
+      assertEquals(1, known.parseAll(json, "facts").size());
+      json.validate();
     }
 
     private Field field(String id, FieldKind kind, Option... options) {
@@ -267,8 +267,8 @@ class JsonRequestTest {
     return JsonRequest.of((ObjectNode) JsonSerialisation.MAPPER.readTree(json.replace('\'', '"')));
   }
 
-  private static List<String> errors(JsonRequest form) {
-    return assertThrows(InvalidRequestException.class, form::validate).reasons().stream()
+  private static List<String> errors(JsonRequest json) {
+    return assertThrows(InvalidRequestException.class, json::validate).reasons().stream()
         .map(r -> r.field().orElse("") + ": " + r.says() + " " + r.remedy().orElse(""))
         .toList();
   }

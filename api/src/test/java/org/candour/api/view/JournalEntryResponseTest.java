@@ -28,7 +28,7 @@ class JournalEntryResponseTest {
       new SampleDrawn("s", 7, Optional.empty(), DAY, DAY, 3, "00ff", List.of("T-1", "T-2"));
 
   private static Map<String, Object> parts(SampleDrawn sampleDrawn) {
-    EntryMetadata stamp =
+    EntryMetadata metadata =
         new EntryMetadata(
             new AtInstant(NOW),
             NOW,
@@ -37,7 +37,8 @@ class JournalEntryResponseTest {
             1,
             1);
     JournalEntry entry =
-        new JournalEntry(JournalSubject.ofPartnership("p"), 1, stamp, sampleDrawn, Verdict.plain());
+        new JournalEntry(
+            JournalSubject.ofPartnership("p"), 1, metadata, sampleDrawn, Verdict.plain());
     return JournalEntryResponse.of(entry, Map.of(), Optional.empty(), Optional.empty()).what();
   }
 

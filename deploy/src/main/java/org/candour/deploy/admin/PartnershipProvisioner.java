@@ -36,18 +36,18 @@ public class PartnershipProvisioner {
   private final Store store;
   private final PolicyTextService policies;
   private final InstantSource clock;
-  private final InitialAppointmentService first;
+  private final InitialAppointmentService initialAppointments;
 
   @Inject
   public PartnershipProvisioner(
       Store store,
       PolicyTextService policies,
       InstantSource clock,
-      InitialAppointmentService first) {
+      InitialAppointmentService initialAppointments) {
     this.store = store;
     this.policies = policies;
     this.clock = clock;
-    this.first = first;
+    this.initialAppointments = initialAppointments;
   }
 
   /** For use outside the application server, in tests and commands. */
@@ -120,7 +120,8 @@ public class PartnershipProvisioner {
   /** Makes the configured appointments from the given date. */
   public boolean appoint(
       PartnershipId partnership, List<InitialAppointment> holders, LocalDate from) {
-    return first.appoint(partnership, holders.stream().map(h -> h.firstFrom(from)).toList());
+    return initialAppointments.appoint(
+        partnership, holders.stream().map(h -> h.firstFrom(from)).toList());
   }
 
   /**
@@ -134,7 +135,7 @@ public class PartnershipProvisioner {
   /** Catches errors, so that a framework that no longer loads affects only its own partnership. */
   private void upgrade(PartnershipId partnership) {
     try {
-      first.backfillJournal(partnership);
+      initialAppointments.backfillJournal(partnership);
     } catch (IllegalArgumentException e) {
       LOG.log(Level.SEVERE, e, () -> "Cannot load the framework of " + partnership);
     }

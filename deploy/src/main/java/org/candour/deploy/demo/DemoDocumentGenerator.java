@@ -37,24 +37,26 @@ public class DemoDocumentGenerator implements DemoDocuments {
   }
 
   @Override
-  public void attach(TenantUser who, AttachmentTarget where, String name, List<List<String>> rows) {
+  public void attach(
+      TenantUser user, AttachmentTarget target, String name, List<List<String>> rows) {
     try {
       IncomingFile file = new IncomingFile(name, new ByteArrayInputStream(generate(name, rows)));
-      DemoScriptRunner.requireSuccess(attachments.attach(who, where, file, CommandOptions.now()));
+      DemoScriptRunner.requireSuccess(attachments.attach(user, target, file, CommandOptions.now()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   @Override
-  public void pack(TenantUser who, PackTarget of) {
-    DemoScriptRunner.requireSuccess(packs.make(who, of));
+  public void pack(TenantUser user, PackTarget target) {
+    DemoScriptRunner.requireSuccess(packs.make(user, target));
   }
 
   static byte[] generate(String name, List<List<String>> rows) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     if (name.endsWith(".xlsx")) {
-      SpreadsheetWriter.write(out, book -> book.sheet("Invented", columns(rows), sheet(rows)));
+      SpreadsheetWriter.write(
+          out, workbook -> workbook.sheet("Invented", columns(rows), sheet(rows)));
     } else if (name.endsWith(".docx")) {
       new DocxWriter().write(paper(name, rows), out);
     } else {

@@ -14,8 +14,8 @@ public interface DemoDocuments {
    * @param rows the content: one single-cell row per paragraph or, for a workbook, a header row
    *     followed by data rows
    */
-  void attach(TenantUser who, AttachmentTarget where, String name, List<List<String>> rows);
+  void attach(TenantUser user, AttachmentTarget target, String name, List<List<String>> rows);
 
   /** Requests a pack, which is built in the background. */
-  void pack(TenantUser who, PackTarget of);
+  void pack(TenantUser user, PackTarget target);
 }

@@ -59,28 +59,28 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
     return !line.has("do") && KINDS.stream().anyMatch(line::has);
   }
 
-  void run(TenantUser who, ObjectNode line, ScriptContext in) {
+  void run(TenantUser user, ObjectNode line, ScriptContext in) {
     if (line.has("save")) {
-      save(who, JsonRequest.of(line), in.reference());
+      save(user, JsonRequest.of(line), in.reference());
     } else if (line.has("attach")) {
-      attach(who, line, in.reference());
+      attach(user, line, in.reference());
     } else if (line.has("note")) {
-      note(who, JsonRequest.of(line), in.reference());
+      note(user, JsonRequest.of(line), in.reference());
     } else if (line.has("report")) {
-      report(who, JsonRequest.of(line), in.reference());
+      report(user, JsonRequest.of(line), in.reference());
     } else if (line.has("minutes")) {
-      minutes(who, JsonRequest.of(line), in.meeting(line.path("minutes").asText()));
+      minutes(user, JsonRequest.of(line), in.meeting(line.path("minutes").asText()));
     } else if (line.has("shared note")) {
       NoteCommand.AddCaseNote note = new NoteCommand.AddCaseNote(line.path("shared note").asText());
       DemoScriptRunner.requireSuccess(
-          casework.sharedNotes().add(who, in.reference(), note, CommandOptions.now()));
+          casework.sharedNotes().add(user, in.reference(), note, CommandOptions.now()));
     } else if (line.has("report section") || line.has("report to")) {
       DemoScriptRunner.requireSuccess(
           casework
               .reports()
-              .execute(who, in.reference(), reportCommand(line), CommandOptions.now()));
+              .execute(user, in.reference(), reportCommand(line), CommandOptions.now()));
     } else {
-      files.pack(who, in.meeting(line.path("pack").asText()));
+      files.pack(user, in.meeting(line.path("pack").asText()));
     }
   }
 
@@ -96,33 +96,33 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
             0);
   }
 
-  private void save(TenantUser who, JsonRequest form, String reference) {
+  private void save(TenantUser user, JsonRequest json, String reference) {
     ReturnCommand.SaveReturn save =
         new ReturnCommand.SaveReturn(
-            form.text("review"),
-            form.text("save"),
-            form.text("agency"),
-            FrameworkAnswerParsers.asks(framework).parseAll(form, "answers"),
+            json.text("review"),
+            json.text("save"),
+            json.text("agency"),
+            FrameworkAnswerParsers.asks(framework).parseAll(json, "answers"),
             Map.of());
-    form.validate();
+    json.validate();
     DemoScriptRunner.requireSuccess(
-        casework.returns().execute(who, reference, save, CommandOptions.now()));
+        casework.returns().execute(user, reference, save, CommandOptions.now()));
   }
 
-  private void attach(TenantUser who, ObjectNode line, String reference) {
+  private void attach(TenantUser user, ObjectNode line, String reference) {
     List<List<String>> rows =
         list(line.remove("says")).stream()
             .map(row -> row.isTextual() ? List.of(row.asText()) : texts(row))
             .toList();
-    JsonRequest form = JsonRequest.of(line);
-    AttachmentTarget where =
+    JsonRequest json = JsonRequest.of(line);
+    AttachmentTarget target =
         new AttachmentTarget.InCase(
             reference,
-            form.optionalText("step").map(step -> new ReviewStepKey(form.text("review"), step)),
-            form.optionalText("agency"));
-    String name = form.text("attach");
-    form.validate();
-    files.attach(who, where, name, rows);
+            json.optionalText("step").map(step -> new ReviewStepKey(json.text("review"), step)),
+            json.optionalText("agency"));
+    String name = json.text("attach");
+    json.validate();
+    files.attach(user, target, name, rows);
   }
 
   private static List<String> texts(JsonNode row) {
@@ -133,66 +133,66 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
     return StreamSupport.stream(array.spliterator(), false).toList();
   }
 
-  private void note(TenantUser who, JsonRequest form, String reference) {
-    String id = form.text("note");
-    String text = form.narrative("text");
-    Optional<LocalDate> on = form.optionalDay("on");
-    form.validate();
-    if (casework.notes().save(who, reference, id, text, on, false).isEmpty()) {
+  private void note(TenantUser user, JsonRequest json, String reference) {
+    String id = json.text("note");
+    String text = json.narrative("text");
+    Optional<LocalDate> on = json.optionalDay("on");
+    json.validate();
+    if (casework.notes().save(user, reference, id, text, on, false).isEmpty()) {
       throw new IllegalStateException("the note " + id + " was not stored");
     }
   }
 
-  private void report(TenantUser who, JsonRequest form, String reference) {
+  private void report(TenantUser user, JsonRequest json, String reference) {
     ActionReportCommand.ReportAction report =
         new ActionReportCommand.ReportAction(
-            form.text("report"),
-            form.oneOf("progress", PROGRESS, Progress.UNDER_WAY),
-            form.narrative("text"));
-    form.validate();
+            json.text("report"),
+            json.oneOf("progress", PROGRESS, Progress.UNDER_WAY),
+            json.narrative("text"));
+    json.validate();
     DemoScriptRunner.requireSuccess(
-        casework.actions().report(who, reference, report, CommandOptions.now()));
+        casework.actions().report(user, reference, report, CommandOptions.now()));
   }
 
   /**
    * Writes to a section if {@code part} is given, returns the minutes if {@code back} gives a
    * reason, and otherwise sends them.
    */
-  private void minutes(TenantUser who, JsonRequest form, PackTarget.OfMeeting of) {
-    form.text("minutes");
-    Optional<String> part = form.optionalText("part");
-    Optional<String> reason = form.optionalNarrative("back");
+  private void minutes(TenantUser user, JsonRequest json, PackTarget.OfMeeting of) {
+    json.text("minutes");
+    Optional<String> part = json.optionalText("part");
+    Optional<String> reason = json.optionalNarrative("back");
     MinutesCommand command =
         part.<MinutesCommand>map(
                 id ->
-                    new MinutesCommand.WriteMinutes(id, form.narrative("text"), mark(who, of, id)))
+                    new MinutesCommand.WriteMinutes(id, json.narrative("text"), mark(user, of, id)))
             .or(
                 () ->
-                    reason.map(why -> new MinutesCommand.AnswerMinutes(sent(who, of), false, why)))
+                    reason.map(why -> new MinutesCommand.AnswerMinutes(sent(user, of), false, why)))
             .orElseGet(() -> new MinutesCommand.SendMinutes(Optional.empty()));
-    form.validate();
+    json.validate();
     DemoScriptRunner.requireSuccess(
-        casework.minutes().execute(who, of.body(), of.meeting(), command, CommandOptions.now()));
+        casework.minutes().execute(user, of.body(), of.meeting(), command, CommandOptions.now()));
   }
 
-  private String mark(TenantUser who, PackTarget.OfMeeting of, String part) {
-    return view(who, of)
+  private String mark(TenantUser user, PackTarget.OfMeeting of, String part) {
+    return view(user, of)
         .part(part)
         .orElseThrow(() -> new IllegalStateException("these minutes have no part " + part))
         .versionTag();
   }
 
-  private long sent(TenantUser who, PackTarget.OfMeeting of) {
-    return view(who, of)
+  private long sent(TenantUser user, PackTarget.OfMeeting of) {
+    return view(user, of)
         .sent()
         .orElseThrow(() -> new IllegalStateException("these minutes were not sent"))
         .place();
   }
 
-  private MinutesView view(TenantUser who, PackTarget.OfMeeting of) {
+  private MinutesView view(TenantUser user, PackTarget.OfMeeting of) {
     return casework
         .minutes()
-        .view(who, of.body(), of.meeting(), Optional.empty())
-        .orElseThrow(() -> new IllegalStateException("there are no minutes for " + who.person()));
+        .view(user, of.body(), of.meeting(), Optional.empty())
+        .orElseThrow(() -> new IllegalStateException("there are no minutes for " + user.person()));
   }
 }

@@ -40,22 +40,22 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
   private final Casework casework;
   private final PartnershipId partnership;
   private final Framework framework;
-  private final DemoScriptDates days;
-  private final DemoScriptActions work;
+  private final DemoScriptDates dates;
+  private final DemoScriptActions actions;
   private final Map<String, String> variables = new HashMap<>();
   private final Map<String, String> bodies = new HashMap<>();
 
   DemoScriptRunner(
       Casework casework,
-      DemoDocuments files,
+      DemoDocuments documents,
       PartnershipId partnership,
       Framework framework,
-      DemoScriptDates days) {
+      DemoScriptDates dates) {
     this.casework = casework;
     this.partnership = partnership;
     this.framework = framework;
-    this.days = days;
-    this.work = new DemoScriptActions(casework, files, framework);
+    this.dates = dates;
+    this.actions = new DemoScriptActions(casework, documents, framework);
   }
 
   /** Runs all lines. A refused line aborts the script with all its reasons. */
@@ -63,7 +63,7 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     int number = 1;
     for (JsonNode line : lines) {
       try {
-        run((ObjectNode) days.resolve(line, variables));
+        run((ObjectNode) dates.resolve(line, variables));
       } catch (RuntimeException e) {
         throw new IllegalStateException(
             partnership + ", line " + number + " of a case: " + errorMessage(e), e);
@@ -73,72 +73,74 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
   }
 
   private static String errorMessage(RuntimeException e) {
-    return e instanceof org.candour.api.json.InvalidRequestException bad
-        ? bad.reasons().stream().map(Reason::says).collect(Collectors.joining(" "))
+    return e instanceof org.candour.api.json.InvalidRequestException invalid
+        ? invalid.reasons().stream().map(Reason::says).collect(Collectors.joining(" "))
         : String.valueOf(e.getMessage());
   }
 
   private void run(ObjectNode line) {
-    TenantUser who = new TenantUser(partnership, new PersonId(take(line, "by")));
+    TenantUser user = new TenantUser(partnership, new PersonId(take(line, "by")));
     if (line.has("call")) {
-      call(who, line);
+      call(user, line);
     } else if (line.has("at")) {
-      atMeeting(who, take(line, "at"), JsonRequest.of(line));
+      atMeeting(user, take(line, "at"), JsonRequest.of(line));
     } else if (line.has("refer")) {
       line.put("type", take(line, "refer"));
-      refer(who, JsonRequest.of(line));
+      refer(user, JsonRequest.of(line));
     } else if (DemoScriptActions.handles(line)) {
-      work.run(who, line, this);
+      actions.run(user, line, this);
     } else if (AccessCommandParser.names().contains(line.path("do").asText())) {
-      onAccess(who, JsonRequest.of(line));
+      onAccess(user, JsonRequest.of(line));
     } else {
-      onCase(who, JsonRequest.of(line));
+      onCase(user, JsonRequest.of(line));
     }
   }
 
-  private void refer(TenantUser who, JsonRequest form) {
-    ReferralCommand.Refer referral = CaseCommandParser.referral(form, framework);
-    CommandOptions terms = CommandOptionsParser.of(form);
-    form.validate();
-    CaseView view = requireSuccess(casework.cases().refer(who, referral, terms));
+  private void refer(TenantUser user, JsonRequest json) {
+    ReferralCommand.Refer referral = CaseCommandParser.referral(json, framework);
+    CommandOptions options = CommandOptionsParser.of(json);
+    json.validate();
+    CaseView view = requireSuccess(casework.cases().refer(user, referral, options));
     variables.put("$case", view.reference());
   }
 
-  private void onCase(TenantUser who, JsonRequest form) {
-    CaseCommand command = CaseCommandParser.read(form, framework);
-    CommandOptions terms = CommandOptionsParser.of(form);
-    form.validate();
-    requireSuccess(casework.cases().execute(who, reference(), command, terms));
+  private void onCase(TenantUser user, JsonRequest json) {
+    CaseCommand command = CaseCommandParser.read(json, framework);
+    CommandOptions options = CommandOptionsParser.of(json);
+    json.validate();
+    requireSuccess(casework.cases().execute(user, reference(), command, options));
   }
 
-  private void onAccess(TenantUser who, JsonRequest form) {
-    AccessCommand command = AccessCommandParser.read(form);
-    CommandOptions terms = CommandOptionsParser.of(form);
-    form.validate();
-    requireSuccess(casework.access().execute(who, reference(), command, terms));
+  private void onAccess(TenantUser user, JsonRequest json) {
+    AccessCommand command = AccessCommandParser.read(json);
+    CommandOptions options = CommandOptionsParser.of(json);
+    json.validate();
+    requireSuccess(casework.access().execute(user, reference(), command, options));
   }
 
-  private void call(TenantUser who, ObjectNode line) {
+  private void call(TenantUser user, ObjectNode line) {
     String body = take(line, "call");
     String as = take(line, "as");
-    JsonRequest form = JsonRequest.of(line);
-    NewMeetingCommand.CallMeeting calls = MeetingCommandParser.call(form, body);
-    CommandOptions terms = CommandOptionsParser.of(form);
-    form.validate();
+    JsonRequest json = JsonRequest.of(line);
+    NewMeetingCommand.CallMeeting calls = MeetingCommandParser.call(json, body);
+    CommandOptions options = CommandOptionsParser.of(json);
+    json.validate();
     MeetingView view =
-        requireSuccess(casework.meetings().call(who, body, calls.startsAt(), calls.mode(), terms));
-    variables.put(as, view.standing().meeting());
+        requireSuccess(
+            casework.meetings().call(user, body, calls.startsAt(), calls.mode(), options));
+    variables.put(as, view.status().meeting());
     bodies.put(as, body);
   }
 
-  private void atMeeting(TenantUser who, String as, JsonRequest form) {
-    MeetingCommand command = MeetingCommandParser.read(form, framework);
-    CommandOptions terms = CommandOptionsParser.of(form);
-    form.validate();
+  private void atMeeting(TenantUser user, String as, JsonRequest json) {
+    MeetingCommand command = MeetingCommandParser.read(json, framework);
+    CommandOptions options = CommandOptionsParser.of(json);
+    json.validate();
     PackTarget.OfMeeting of = meeting(as);
     MeetingView view =
-        requireSuccess(casework.meetings().execute(who, of.body(), of.meeting(), command, terms));
-    view.standing().items().stream()
+        requireSuccess(
+            casework.meetings().execute(user, of.body(), of.meeting(), command, options));
+    view.status().items().stream()
         .reduce((first, second) -> second)
         .ifPresent(item -> variables.put("$item", item.item()));
   }
@@ -168,7 +170,7 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
 
   static <T> T requireSuccess(Outcome<T> outcome) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return done.now();
+      return done.result();
     }
     if (outcome instanceof Outcome.Refused<T> refused) {
       throw new IllegalStateException(

@@ -40,22 +40,22 @@ public class DemoSeeder {
   private static final int FIRST_TELEPHONE_LINE = 101;
 
   private final Config config;
-  private final PartnershipProvisioner opening;
+  private final PartnershipProvisioner provisioner;
   private final Casework casework;
-  private final DemoDocuments files;
+  private final DemoDocuments documents;
   private final InstantSource clock;
 
   @Inject
   public DemoSeeder(
       Config config,
-      PartnershipProvisioner opening,
+      PartnershipProvisioner provisioner,
       Casework casework,
-      DemoDocuments files,
+      DemoDocuments documents,
       InstantSource clock) {
     this.config = config;
-    this.opening = opening;
+    this.provisioner = provisioner;
     this.casework = casework;
-    this.files = files;
+    this.documents = documents;
     this.clock = clock;
   }
 
@@ -78,8 +78,8 @@ public class DemoSeeder {
    */
   public List<String> open() {
     List<String> stoppedEarly = new ArrayList<>();
-    for (PartnershipId partnership : opening.bundled()) {
-      if (opening.open(partnership)) {
+    for (PartnershipId partnership : provisioner.bundled()) {
+      if (provisioner.open(partnership)) {
         stoppedEarly.addAll(seed(partnership));
       }
     }
@@ -98,7 +98,7 @@ public class DemoSeeder {
    * Gives each user an example email address and telephone number, and adds one pending invitation.
    */
   private void addContactDetails(PartnershipId partnership, List<InitialAppointment> holders) {
-    Set<String> running = opening.framework(partnership).running();
+    Set<String> running = provisioner.framework(partnership).businessUnitPosts();
     InitialAppointment manager =
         holders.stream()
             .filter(holder -> holder.holding().filter(running::contains).isPresent())
@@ -137,11 +137,11 @@ public class DemoSeeder {
 
   /** Appoints the administrators first, then has one of them make all other appointments. */
   private void appoint(PartnershipId partnership, List<InitialAppointment> holders) {
-    Framework framework = opening.framework(partnership);
-    Set<String> running = framework.running();
+    Framework framework = provisioner.framework(partnership);
+    Set<String> running = framework.businessUnitPosts();
     List<InitialAppointment> first =
         holders.stream().filter(h -> h.holding().filter(running::contains).isPresent()).toList();
-    opening.appoint(partnership, first, framework.inForceFrom());
+    provisioner.appoint(partnership, first, framework.inForceFrom());
     new DemoDirectory(casework).seed(new TenantUser(partnership, first.get(0).person()));
     Set<PersonId> known =
         first.stream().map(InitialAppointment::person).collect(Collectors.toSet());
@@ -181,14 +181,14 @@ public class DemoSeeder {
    * early.
    */
   public List<String> runScripts(PartnershipId partnership) {
-    Framework framework = opening.framework(partnership);
-    DemoScriptDates days =
+    Framework framework = provisioner.framework(partnership);
+    DemoScriptDates dates =
         new DemoScriptDates(
             LondonTime.dayOf(clock.instant()), BankHolidays.of(framework.bankHolidays()));
     List<String> endedEarly = new ArrayList<>();
     for (JsonNode invented : DemoDataFiles.read(partnership.value())) {
       try {
-        new DemoScriptRunner(casework, files, partnership, framework, days)
+        new DemoScriptRunner(casework, documents, partnership, framework, dates)
             .run(invented.path("lines"));
       } catch (IllegalStateException e) {
         endedEarly.add(invented.path("what").asText() + ": " + e.getMessage());

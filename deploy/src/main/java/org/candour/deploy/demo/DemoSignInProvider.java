@@ -20,22 +20,22 @@ import org.eclipse.microprofile.config.Config;
 @SingletonBean
 public class DemoSignInProvider implements DemoSignIns {
   private final Config config;
-  private final DemoSeeder demonstration;
+  private final DemoSeeder seeder;
   private final Casework casework;
   private final InstantSource clock;
 
   @Inject
   public DemoSignInProvider(
-      Config config, DemoSeeder demonstration, Casework casework, InstantSource clock) {
+      Config config, DemoSeeder seeder, Casework casework, InstantSource clock) {
     this.config = config;
-    this.demonstration = demonstration;
+    this.seeder = seeder;
     this.casework = casework;
     this.clock = clock;
   }
 
   @Override
   public boolean demonstration() {
-    return demonstration.isEnabled();
+    return seeder.isEnabled();
   }
 
   @Override
@@ -67,17 +67,17 @@ public class DemoSignInProvider implements DemoSignIns {
         .toList();
   }
 
-  private Optional<Person> toPerson(DemoUser invented) {
+  private Optional<Person> toPerson(DemoUser user) {
     return casework
         .partnerships()
-        .resolveCaller(new TenantUser(invented.partnership(), invented.person()))
+        .resolveCaller(new TenantUser(user.partnership(), user.person()))
         .map(
             caller ->
                 new Person(
-                    invented.person().value(),
+                    user.person().value(),
                     caller.name(),
                     String.join(", ", caller.capacities()),
-                    invented.partnership().value(),
+                    user.partnership().value(),
                     caller.framework().name()));
   }
 

@@ -36,15 +36,15 @@ public class PackBuildJob implements Job {
   private static final int WORKERS = 2;
 
   private final String node = UUID.randomUUID().toString();
-  private final PackPdfGenerator maker;
+  private final PackPdfGenerator generator;
   private int turns;
 
   @Resource @Nullable ManagedThreadFactory threads;
   private @Nullable ExecutorService workers;
 
   @Inject
-  public PackBuildJob(PackPdfGenerator maker) {
-    this.maker = maker;
+  public PackBuildJob(PackPdfGenerator generator) {
+    this.generator = generator;
   }
 
   @Override
@@ -85,7 +85,7 @@ public class PackBuildJob implements Job {
 
   private void buildPacks(boolean everywhere) {
     try {
-      maker.run(node + " " + Thread.currentThread().getId(), everywhere);
+      generator.run(node + " " + Thread.currentThread().getId(), everywhere);
     } catch (RuntimeException e) {
       LOG.log(Level.WARNING, "Pack build job failed", e);
     }

@@ -27,7 +27,7 @@ public class MetricsJob implements Job {
   private static final Duration MAX_SAMPLE_AGE = Duration.ofMinutes(2);
 
   private final Store store;
-  private final EnvironmentChecks surroundings;
+  private final EnvironmentChecks checks;
 
   private volatile Optional<DatabaseSample> last = Optional.empty();
 
@@ -40,9 +40,9 @@ public class MetricsJob implements Job {
       Instant at, Duration ahead, Map<String, Long> waiting, Map<String, Long> failed) {}
 
   @Inject
-  public MetricsJob(Store store, EnvironmentChecks surroundings) {
+  public MetricsJob(Store store, EnvironmentChecks checks) {
     this.store = store;
-    this.surroundings = surroundings;
+    this.checks = checks;
   }
 
   @Override
@@ -75,7 +75,7 @@ public class MetricsJob implements Job {
           "Cannot read queue metrics from the database",
           e); // other components log this at a higher level
     }
-    surroundings.check(last().map(DatabaseSample::ahead));
+    checks.check(last().map(DatabaseSample::ahead));
   }
 
   private static DatabaseSample sample(Store.Tx tx) {

@@ -60,8 +60,8 @@ public class PrometheusNodeMetrics {
   private final Config config;
   private final HikariPoolMXBean pool;
   private final HikariConfigMXBean limits;
-  private final MetricsJob watch;
-  private final EnvironmentChecks surroundings;
+  private final MetricsJob metrics;
+  private final EnvironmentChecks checks;
   private @Nullable HTTPServer server;
 
   @Inject
@@ -69,13 +69,13 @@ public class PrometheusNodeMetrics {
       Config config,
       HikariPoolMXBean pool,
       HikariConfigMXBean limits,
-      MetricsJob watch,
-      EnvironmentChecks surroundings) {
+      MetricsJob metrics,
+      EnvironmentChecks checks) {
     this.config = config;
     this.pool = pool;
     this.limits = limits;
-    this.watch = watch;
-    this.surroundings = surroundings;
+    this.metrics = metrics;
+    this.checks = checks;
   }
 
   void atStart(@Observes @Initialized(ApplicationScoped.class) Object application) {
@@ -137,7 +137,7 @@ public class PrometheusNodeMetrics {
     gauge(
         "candour_database_clock_ahead_seconds",
         "How far the database clock is ahead of this host's clock.",
-        () -> watch.last().map(seen -> seen.ahead().toMillis() / 1000.0));
+        () -> metrics.last().map(seen -> seen.ahead().toMillis() / 1000.0));
   }
 
   private void registerQueueGauges() {
@@ -145,12 +145,12 @@ public class PrometheusNodeMetrics {
         "candour_waiting",
         "Queued background work, across all partnerships.",
         "what",
-        callback -> watch.last().ifPresent(seen -> each(seen.waiting(), callback)));
+        callback -> metrics.last().ifPresent(seen -> each(seen.waiting(), callback)));
     gauge(
         "candour_failed",
         "Failed background work that needs manual action, across all partnerships.",
         "what",
-        callback -> watch.last().ifPresent(seen -> each(seen.failed(), callback)));
+        callback -> metrics.last().ifPresent(seen -> each(seen.failed(), callback)));
   }
 
   private static void each(Map<String, Long> totals, GaugeWithCallback.Callback callback) {
@@ -162,12 +162,11 @@ public class PrometheusNodeMetrics {
         "candour_sound",
         "Health of the disk, clock and keys: 1 healthy, 0 unhealthy.",
         "what",
-        callback ->
-            surroundings.results().forEach((what, sound) -> callback.call(sound ? 1 : 0, what)));
+        callback -> checks.results().forEach((what, sound) -> callback.call(sound ? 1 : 0, what)));
     gauge(
         "candour_disk_free_bytes",
         "Free space on the data directory's disk.",
-        () -> Optional.of((double) surroundings.diskSpace().free()));
+        () -> Optional.of((double) checks.diskSpace().free()));
   }
 
   private void gauge(String name, String help, Supplier<Optional<Double>> value) {

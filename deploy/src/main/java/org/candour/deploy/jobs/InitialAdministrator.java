@@ -39,7 +39,7 @@ public record InitialAdministrator(PartnershipId partnership, PersonId person, S
   InitialAppointment toAppointment(Framework framework) {
     Post post =
         framework.posts().values().stream()
-            .filter(Post::runs)
+            .filter(Post::inBusinessUnit)
             .findFirst()
             .orElseThrow(
                 () ->

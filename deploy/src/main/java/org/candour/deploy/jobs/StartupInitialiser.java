@@ -30,8 +30,8 @@ public class StartupInitialiser {
   private static final int MAX_ATTEMPTS = 5;
 
   private final Config config;
-  private final PartnershipProvisioner opening;
-  private final DemoSeeder demonstration;
+  private final PartnershipProvisioner provisioner;
+  private final DemoSeeder seeder;
   private final HourlyMaintenanceJob hourly;
   private final JobScheduler scheduler;
   private final Instance<Job> jobs;
@@ -41,16 +41,16 @@ public class StartupInitialiser {
   @Inject
   public StartupInitialiser(
       Config config,
-      PartnershipProvisioner opening,
-      DemoSeeder demonstration,
+      PartnershipProvisioner provisioner,
+      DemoSeeder seeder,
       HourlyMaintenanceJob hourly,
       JobScheduler scheduler,
       Instance<Job> jobs,
       Casework casework,
       RestoreRecovery restore) {
     this.config = config;
-    this.opening = opening;
-    this.demonstration = demonstration;
+    this.provisioner = provisioner;
+    this.seeder = seeder;
     this.hourly = hourly;
     this.scheduler = scheduler;
     this.jobs = jobs;
@@ -62,13 +62,13 @@ public class StartupInitialiser {
     if (restore.recover()) {
       LOG.info("The database was restored from a backup; recorded this in the audit trail");
     }
-    opening.upgrade();
-    if (demonstration.isEnabled()) {
-      demonstration.open();
+    provisioner.upgrade();
+    if (seeder.isEnabled()) {
+      seeder.open();
     } else {
       provisionWithRetry();
     }
-    opening.all().forEach(this::backfillCaseAccess);
+    provisioner.all().forEach(this::backfillCaseAccess);
     scheduler.runOnce(hourly); // so that the first page served is up to date
     scheduler.start(jobs);
   }
@@ -114,7 +114,7 @@ public class StartupInitialiser {
   private void provisionConfigured() {
     list("candour.partnerships").stream()
         .map(PartnershipId::new)
-        .filter(opening::open)
+        .filter(provisioner::open)
         .forEach(partnership -> LOG.info(() -> "opened " + partnership));
     list("candour.operators").stream()
         .map(InitialAdministrator::of)
@@ -123,8 +123,8 @@ public class StartupInitialiser {
   }
 
   private void appoint(PartnershipId partnership, List<InitialAdministrator> operators) {
-    Framework framework = opening.framework(partnership);
-    if (opening.appoint(
+    Framework framework = provisioner.framework(partnership);
+    if (provisioner.appoint(
         partnership,
         operators.stream()
             .map(initialAdministrator -> initialAdministrator.toAppointment(framework))

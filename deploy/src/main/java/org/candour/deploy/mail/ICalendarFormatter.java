@@ -24,7 +24,7 @@ record ICalendarFormatter(SmtpServerConfig server, RenderedMail mail, Invitation
   private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("uuuuMMdd", Locale.ROOT);
 
   static String method(Invitation meeting) {
-    return meeting.calledOff() ? "CANCEL" : "REQUEST";
+    return meeting.cancelled() ? "CANCEL" : "REQUEST";
   }
 
   String text() {
@@ -48,7 +48,7 @@ record ICalendarFormatter(SmtpServerConfig server, RenderedMail mail, Invitation
                         + page()),
             "LOCATION:" + escape(meeting.link()),
             "URL:" + page(),
-            "STATUS:" + (meeting.calledOff() ? "CANCELLED" : "CONFIRMED"),
+            "STATUS:" + (meeting.cancelled() ? "CANCELLED" : "CONFIRMED"),
             "ORGANIZER;CN=" + quote(mail.from()) + ":mailto:" + server.from(),
             "ATTENDEE;ROLE=REQ-PARTICIPANT;PARTSTAT=NEEDS-ACTION;RSVP=FALSE;CN="
                 + quote(mail.name())

@@ -19,14 +19,13 @@ import org.jspecify.annotations.Nullable;
 final class MailDeliveryRun {
   private static final Logger LOG = Logger.getLogger(MailDeliveryRun.class.getName());
 
-  private final MailOutbox outgoing;
+  private final MailOutbox outbox;
   private final SmtpServerConfig server;
   private final Optional<SSLSocketFactory> trusting;
   private @Nullable SmtpConnection relay;
 
-  MailDeliveryRun(
-      MailOutbox outgoing, SmtpServerConfig server, Optional<SSLSocketFactory> trusting) {
-    this.outgoing = outgoing;
+  MailDeliveryRun(MailOutbox outbox, SmtpServerConfig server, Optional<SSLSocketFactory> trusting) {
+    this.outbox = outbox;
     this.server = server;
     this.trusting = trusting;
   }
@@ -36,10 +35,10 @@ final class MailDeliveryRun {
     try {
       boolean open = true;
       for (PartnershipId partnership : partnerships) {
-        Optional<RenderedMail> mail = open ? outgoing.next(partnership) : Optional.empty();
+        Optional<RenderedMail> mail = open ? outbox.next(partnership) : Optional.empty();
         while (mail.isPresent()) {
           open = deliver(mail.get());
-          mail = open ? outgoing.next(partnership) : Optional.empty();
+          mail = open ? outbox.next(partnership) : Optional.empty();
         }
       }
     } finally {
@@ -55,15 +54,15 @@ final class MailDeliveryRun {
       relay = over;
       Optional<MailFailure> why = over.send(mail);
       if (why.isEmpty()) {
-        outgoing.markSent(mail);
+        outbox.markSent(mail);
         return true;
       }
-      outgoing.markFailed(mail, why.get());
+      outbox.markFailed(mail, why.get());
       return why.get() != MailFailure.AWAY && over.isOpen();
     } catch (MessagingException e) {
       // log only the class: the message may contain what was sent to the server
       LOG.log(Level.WARNING, "The mail server cannot be reached: {0}", e.getClass().getName());
-      outgoing.markFailed(mail, MailFailure.AWAY);
+      outbox.markFailed(mail, MailFailure.AWAY);
       return false;
     }
   }

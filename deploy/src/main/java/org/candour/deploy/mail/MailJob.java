@@ -29,14 +29,14 @@ public class MailJob implements Job {
   private static final Duration LEASE = Duration.ofMinutes(1);
 
   private final String node = UUID.randomUUID().toString();
-  private final MailOutbox outgoing;
+  private final MailOutbox outbox;
   private final Casework casework;
   private final Optional<SmtpServerConfig> server;
   private int round;
 
   @Inject
-  public MailJob(MailOutbox outgoing, Casework casework, Config config) {
-    this.outgoing = outgoing;
+  public MailJob(MailOutbox outbox, Casework casework, Config config) {
+    this.outbox = outbox;
     this.casework = casework;
     this.server = SmtpServerConfig.of(config);
   }
@@ -58,11 +58,11 @@ public class MailJob implements Job {
 
   @Override
   public void run() {
-    List<PartnershipId> all = outgoing.acquirePartnerships(node, LEASE);
+    List<PartnershipId> all = outbox.acquirePartnerships(node, LEASE);
     if (!all.isEmpty() && round++ % RUNS_PER_REMINDER_CHECK == 0) {
       all.forEach(this::remind);
     }
-    new MailDeliveryRun(outgoing, server.orElseThrow(), Optional.empty()).deliver(all);
+    new MailDeliveryRun(outbox, server.orElseThrow(), Optional.empty()).deliver(all);
     all.forEach(this::recordNotices);
   }
 

@@ -14,7 +14,7 @@ import org.eclipse.microprofile.config.Config;
  * @param encryption {@code starttls}, {@code tls} (implicit TLS) or {@code none}
  * @param from the sender address, which also receives bounces
  * @param service the public URL of this service
- * @param patience the timeout for each connect, read and write
+ * @param timeout the timeout for each connect, read and write
  */
 public record SmtpServerConfig(
     String host,
@@ -23,7 +23,7 @@ public record SmtpServerConfig(
     Optional<Login> login,
     String from,
     URI service,
-    Duration patience) {
+    Duration timeout) {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /** SMTP credentials. */
@@ -60,7 +60,7 @@ public record SmtpServerConfig(
    * job for ever.
    */
   Session session(Optional<SSLSocketFactory> trusting) {
-    String timeoutMillis = Long.toString(patience.toMillis());
+    String timeoutMillis = Long.toString(timeout.toMillis());
     Properties properties = new Properties();
     properties.setProperty("mail.transport.protocol", "smtp");
     properties.setProperty("mail.smtp.host", host);

@@ -33,12 +33,12 @@ public final class ApplicationEntryPoint implements ApplicationTools {
 
   @Override
   public String outdatedSchemaVersion(DatabaseLogin owner) {
-    return Schema.behind(owner.url(), owner.user(), owner.password());
+    return Schema.outdatedVersion(owner.url(), owner.user(), owner.password());
   }
 
   @Override
   public void migrate(DatabaseLogin owner, DatabaseLogin runtime) {
-    Schema.bringUp(owner.url(), owner.user(), owner.password(), runtime.user(), runtime.password());
+    Schema.migrate(owner.url(), owner.user(), owner.password(), runtime.user(), runtime.password());
   }
 
   @Override

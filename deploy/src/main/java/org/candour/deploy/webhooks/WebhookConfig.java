@@ -45,7 +45,7 @@ public class WebhookConfig {
 
   @Produces
   @Singleton
-  PartnershipKeys keys(FileStorageConfig vault) {
-    return new PartnershipKeys(vault.keys().secret());
+  PartnershipKeys keys(FileStorageConfig storage) {
+    return new PartnershipKeys(storage.keys().secret());
   }
 }

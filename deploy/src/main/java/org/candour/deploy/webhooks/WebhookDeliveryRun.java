@@ -17,7 +17,7 @@ import org.candour.domain.tenancy.PartnershipId;
  *
  * @param service the public URL of this service
  */
-record WebhookDeliveryRun(WebhookOutbox outgoing, WebhookHttpClient request, URI service) {
+record WebhookDeliveryRun(WebhookOutbox outbox, WebhookHttpClient request, URI service) {
   private static final Logger LOG = Logger.getLogger(WebhookDeliveryRun.class.getName());
   private static final int FIRST_SUCCESS_STATUS = 200;
   private static final int FIRST_REDIRECT_STATUS = 300;
@@ -39,28 +39,28 @@ record WebhookDeliveryRun(WebhookOutbox outgoing, WebhookHttpClient request, URI
   }
 
   private void deliver(PartnershipId partnership) {
-    Optional<WebhookMessage> change = outgoing.next(partnership);
+    Optional<WebhookMessage> change = outbox.next(partnership);
     for (int attempts = 1; change.isPresent(); attempts++) {
       deliver(change.get());
-      change = attempts < MAX_PER_PARTNERSHIP ? outgoing.next(partnership) : Optional.empty();
+      change = attempts < MAX_PER_PARTNERSHIP ? outbox.next(partnership) : Optional.empty();
     }
   }
 
-  private void deliver(WebhookMessage change) {
-    String body = change.body(service);
+  private void deliver(WebhookMessage message) {
+    String body = message.body(service);
     try {
-      int status = request.post(change.address(), change.headers(body, Instant.now()), body);
+      int status = request.post(message.address(), message.headers(body, Instant.now()), body);
       if (status >= FIRST_SUCCESS_STATUS && status < FIRST_REDIRECT_STATUS) {
-        outgoing.markSent(change);
+        outbox.markSent(message);
       } else {
-        outgoing.markFailed(change, WebhookFailure.ofStatus(status));
+        outbox.markFailed(message, WebhookFailure.ofStatus(status));
       }
     } catch (WebhookHttpClient.PrivateAddressException inside) {
-      outgoing.markFailed(change, WebhookFailure.INSIDE);
+      outbox.markFailed(message, WebhookFailure.INSIDE);
     } catch (IOException unreachable) {
       // log only the class: the message may contain the URL, which may embed credentials
       LOG.log(Level.FINE, "Webhook endpoint unreachable: {0}", unreachable.getClass().getName());
-      outgoing.markFailed(change, WebhookFailure.AWAY);
+      outbox.markFailed(message, WebhookFailure.AWAY);
     }
   }
 }

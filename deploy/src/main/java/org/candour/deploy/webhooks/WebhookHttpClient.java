@@ -27,7 +27,7 @@ import org.candour.application.webhooks.SsrfGuard;
  *
  * @param timeout the overall timeout
  */
-record WebhookHttpClient(SsrfGuard network, SSLSocketFactory tls, Duration timeout) {
+record WebhookHttpClient(SsrfGuard guard, SSLSocketFactory tls, Duration timeout) {
   private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})( .*)?");
   private static final int LONGEST_LINE = 8_192;
   private static final int FINAL = 200;
@@ -74,7 +74,7 @@ record WebhookHttpClient(SsrfGuard network, SSLSocketFactory tls, Duration timeo
   private Socket connect(URI to, long until) throws IOException {
     InetAddress[] all = InetAddress.getAllByName(to.getHost());
     for (InetAddress address : all) {
-      if (network.refuses(to.getHost(), address)) {
+      if (guard.refuses(to.getHost(), address)) {
         throw new PrivateAddressException();
       }
     }

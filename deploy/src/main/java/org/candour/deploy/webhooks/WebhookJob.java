@@ -23,14 +23,14 @@ public class WebhookJob implements Job {
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
   private final String node = UUID.randomUUID().toString();
-  private final WebhookOutbox outgoing;
-  private final SsrfGuard network;
+  private final WebhookOutbox outbox;
+  private final SsrfGuard guard;
   private final Optional<URI> service;
 
   @Inject
-  public WebhookJob(WebhookOutbox outgoing, SsrfGuard network, Config config) {
-    this.outgoing = outgoing;
-    this.network = network;
+  public WebhookJob(WebhookOutbox outbox, SsrfGuard guard, Config config) {
+    this.outbox = outbox;
+    this.guard = guard;
     this.service = config.getOptionalValue("candour.address.public", String.class).map(URI::create);
   }
 
@@ -53,7 +53,7 @@ public class WebhookJob implements Job {
   public void run() {
     SSLSocketFactory tls = (SSLSocketFactory) SSLSocketFactory.getDefault();
     new WebhookDeliveryRun(
-            outgoing, new WebhookHttpClient(network, tls, TIMEOUT), service.orElseThrow())
-        .deliver(outgoing.acquirePartnerships(node, LEASE));
+            outbox, new WebhookHttpClient(guard, tls, TIMEOUT), service.orElseThrow())
+        .deliver(outbox.acquirePartnerships(node, LEASE));
   }
 }

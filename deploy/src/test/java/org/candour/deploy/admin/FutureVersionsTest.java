@@ -218,17 +218,17 @@ class FutureVersionsTest {
 
   /** Returns the emails sent a few minutes later, as text by recipient. */
   private static Map<String, String> mails(PolicyEditingFixture office) {
-    MailOutbox outgoing =
+    MailOutbox outbox =
         new MailOutbox(
             own.store(),
             new ReferenceDataCache(InstallationFixture.TEXTS),
             InstantSource.fixed(office.now().plus(Duration.ofMinutes(5))));
     Map<String, String> mails = new TreeMap<>();
-    for (Optional<RenderedMail> next = outgoing.next(office.p());
+    for (Optional<RenderedMail> next = outbox.next(office.p());
         next.isPresent();
-        next = outgoing.next(office.p())) {
+        next = outbox.next(office.p())) {
       mails.put(next.get().person().value(), next.get().items().toString());
-      outgoing.markSent(next.get());
+      outbox.markSent(next.get());
     }
     return mails;
   }

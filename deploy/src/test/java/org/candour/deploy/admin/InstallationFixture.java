@@ -54,7 +54,7 @@ public record InstallationFixture(
     EmbeddedDatabase database = EmbeddedDatabase.start(Path.of("target/dist/mariadb"), home);
     DatabaseLogin owner = database.owner();
     DatabaseLogin runtime = database.runtime();
-    Schema.bringUp(owner.url(), owner.user(), owner.password(), runtime.user(), runtime.password());
+    Schema.migrate(owner.url(), owner.user(), owner.password(), runtime.user(), runtime.password());
     return database;
   }
 

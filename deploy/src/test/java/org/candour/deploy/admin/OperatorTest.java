@@ -78,13 +78,13 @@ class OperatorTest {
 
   private static InvitationLinkService joining(Instant at) {
     InstantSource clock = InstantSource.fixed(at);
-    ReferenceDataCache policies = new ReferenceDataCache(TEXTS);
+    ReferenceDataCache cache = new ReferenceDataCache(TEXTS);
     return new InvitationLinkService(
         store,
-        new InitialAppointmentService(store, policies, clock),
-        new RecurringDutyProjector(store, policies, clock),
+        new InitialAppointmentService(store, cache, clock),
+        new RecurringDutyProjector(store, cache, clock),
         OPERATORS,
-        new Casework(store, policies, clock),
+        new Casework(store, cache, clock),
         clock);
   }
 
@@ -102,7 +102,7 @@ class OperatorTest {
 
   private static <T> T done(Outcome<T> outcome) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return done.now();
+      return done.result();
     }
     throw new AssertionError(outcome);
   }
@@ -110,7 +110,7 @@ class OperatorTest {
   private static Standing join(IssuedInvitationLink link, PersonId person, Instant at) {
     return joining(at)
         .join(link.partnership().value(), link.secret().value(), person, AccountProfile.UNKNOWN)
-        .standing();
+        .status();
   }
 
   @Test
@@ -130,16 +130,16 @@ class OperatorTest {
     Caller caller = casework().partnerships().caller(jo).orElseThrow();
     assertEquals("Jo Hartley", caller.name());
     assertEquals("Ashmere \"Safe\": Children & Co", caller.framework().name());
-    assertTrue(caller.runs());
+    assertTrue(caller.inBusinessUnit());
     CaseView first = done(refer(jo));
     assertTrue(first.reference().endsWith("-2026-0001"), first.reference());
   }
 
-  private static Outcome<CaseView> refer(TenantUser who) {
+  private static Outcome<CaseView> refer(TenantUser user) {
     return casework()
         .cases()
         .refer(
-            who,
+            user,
             new ReferralCommand.Refer(
                 "rapid-review",
                 "council",
@@ -209,7 +209,7 @@ class OperatorTest {
     IssuedInvitationLink second = done(service(later).reissueLink(first.partnership()));
     assertEquals(Standing.UNKNOWN, join(first, JO, later));
     assertEquals(Standing.OPEN, join(second, JO, later));
-    assertEquals(Standing.UNKNOWN, joining(NOW).find("no-such", "secret").standing());
+    assertEquals(Standing.UNKNOWN, joining(NOW).find("no-such", "secret").status());
   }
 
   @Test
@@ -220,11 +220,11 @@ class OperatorTest {
     String reference = done(refer(jo)).reference();
     assertTrue(done(service(NOW).close(link.partnership(), true)));
     assertFalse(done(service(NOW).close(link.partnership(), true)));
-    int entries = casework().record().ofPartnership(jo).orElseThrow().stored().size();
+    int entries = casework().auditTrail().ofPartnership(jo).orElseThrow().stored().size();
     Outcome<CaseView> refused = refer(jo);
     assertTrue(refused.toString().contains("is closed"), refused::toString);
     assertTrue(casework().cases().view(jo, reference).isPresent());
-    assertEquals(entries, casework().record().ofPartnership(jo).orElseThrow().stored().size());
+    assertEquals(entries, casework().auditTrail().ofPartnership(jo).orElseThrow().stored().size());
     done(service(NOW).close(link.partnership(), false));
     done(refer(jo));
   }

@@ -68,13 +68,13 @@ class PartnershipTransferTest {
     from = InstallationFixture.start();
     to = InstallationFixture.start();
     file = from.home().folder().resolve("kent.zip");
-    PartnershipProvisioner opening =
+    PartnershipProvisioner provisioner =
         new PartnershipProvisioner(
             from.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));
     for (String partnershipId : List.of("kent", "dudley")) {
-      opening.open(new PartnershipId(partnershipId));
+      provisioner.open(new PartnershipId(partnershipId));
     }
-    opening.appoint(
+    provisioner.appoint(
         KENT,
         List.of(
             InitialAppointment.ofPost(
@@ -113,10 +113,10 @@ class PartnershipTransferTest {
   }
 
   private static byte[] file(InstallationFixture in) throws IOException {
-    AttachmentTarget where = new AttachmentTarget.InCase(reference);
-    FileView file = in.files(NOW).list(UNIT, where).orElseThrow().files().get(0);
+    AttachmentTarget target = new AttachmentTarget.InCase(reference);
+    FileView file = in.files(NOW).list(UNIT, target).orElseThrow().files().get(0);
     ByteArrayOutputStream content = new ByteArrayOutputStream();
-    in.files(NOW).open(UNIT, where, file.id()).orElseThrow().writeTo(content);
+    in.files(NOW).open(UNIT, target, file.id()).orElseThrow().writeTo(content);
     return content.toByteArray();
   }
 
@@ -137,7 +137,7 @@ class PartnershipTransferTest {
                         "initial-assessment", new Value.Text("Line one\nline two"))),
                 CommandOptions.now());
     if (outcome instanceof Outcome.Done<CaseView> done) {
-      return done.now().reference();
+      return done.result().reference();
     }
     throw new AssertionError(outcome);
   }

@@ -74,7 +74,8 @@ class PolicyApprovalTest {
     assertEquals(waits.version(), office.later(1).inForce());
     VersionView published = office.later(1).version(waits.version());
     assertEquals(waits.policy(), published.policy(), "exactly that text");
-    PeopleHistory history = office.casework().record().ofPartnership(office.who(ANN)).orElseThrow();
+    PeopleHistory history =
+        office.casework().auditTrail().ofPartnership(office.who(ANN)).orElseThrow();
     List<String> titles =
         history.entries().stream().map(entry -> history.entryFormatter().title(entry)).toList();
     assertTrue(titles.get(titles.size() - 1).endsWith("approved and published"), titles::toString);
@@ -258,11 +259,12 @@ class PolicyApprovalTest {
             .orElseThrow();
     done(office.version(ANN, new PolicyVersionCommand.ConfirmReading(read.id().value())));
     done(office.version(BEN, new PolicyVersionCommand.ConfirmReading(read.id().value())));
-    PeopleHistory history = office.casework().record().ofPartnership(office.who(ANN)).orElseThrow();
+    PeopleHistory history =
+        office.casework().auditTrail().ofPartnership(office.who(ANN)).orElseThrow();
     List<String> by =
         history.entries().stream()
             .filter(entry -> entry.what() instanceof PolicyEvent.ReadingConfirmed)
-            .map(entry -> entry.stamp().by().person().value())
+            .map(entry -> entry.metadata().by().person().value())
             .toList();
     assertEquals(List.of("ann"), by);
     String none =

@@ -45,11 +45,11 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId p, Instant no
       InstallationFixture own, String partnership, String agency, String post) {
     PolicyEditingFixture office =
         new PolicyEditingFixture(own, new PartnershipId(partnership), TODAY);
-    PartnershipProvisioner opening =
+    PartnershipProvisioner provisioner =
         new PartnershipProvisioner(
             own.store(), InstallationFixture.TEXTS, InstantSource.fixed(office.now()));
-    opening.open(office.p());
-    opening.appoint(
+    provisioner.open(office.p());
+    provisioner.appoint(
         office.p(),
         List.of(
             InitialAppointment.ofPost(ANN, "Ann Carter", agency, post),
@@ -178,7 +178,7 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId p, Instant no
 
   static <T> T done(Outcome<T> outcome) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return done.now();
+      return done.result();
     }
     throw new AssertionError(outcome);
   }

@@ -100,12 +100,12 @@ class RestoredDatabaseTest {
     to = InstallationFixture.start();
     key = SigningKey.generate();
     Files.writeString(headsKey(from), key.pem());
-    PartnershipProvisioner opening =
+    PartnershipProvisioner provisioner =
         new PartnershipProvisioner(
             from.store(), InstallationFixture.TEXTS, InstantSource.fixed(NIGHT));
-    opening.open(KENT);
+    provisioner.open(KENT);
     pastItsTime = ofLastSpring();
-    opening.appoint(
+    provisioner.appoint(
         KENT,
         List.of(
             InitialAppointment.ofPost(
@@ -321,7 +321,7 @@ class RestoredDatabaseTest {
   private static void migrate() {
     DatabaseLogin owner = to.database().owner();
     DatabaseLogin runtime = to.database().runtime();
-    Schema.bringUp(owner.url(), owner.user(), owner.password(), runtime.user(), runtime.password());
+    Schema.migrate(owner.url(), owner.user(), owner.password(), runtime.user(), runtime.password());
   }
 
   private static RestoreRecovery firstStart() {
@@ -397,10 +397,10 @@ class RestoredDatabaseTest {
   }
 
   private static byte[] file() throws IOException {
-    AttachmentTarget where = new AttachmentTarget.InCase(kept);
-    FileView file = to.files(EVENING).list(UNIT, where).orElseThrow().files().get(0);
+    AttachmentTarget target = new AttachmentTarget.InCase(kept);
+    FileView file = to.files(EVENING).list(UNIT, target).orElseThrow().files().get(0);
     ByteArrayOutputStream content = new ByteArrayOutputStream();
-    to.files(EVENING).open(UNIT, where, file.id()).orElseThrow().writeTo(content);
+    to.files(EVENING).open(UNIT, target, file.id()).orElseThrow().writeTo(content);
     return content.toByteArray();
   }
 

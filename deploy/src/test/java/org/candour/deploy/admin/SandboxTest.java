@@ -67,17 +67,19 @@ class SandboxTest {
   @BeforeAll
   static void start() throws Exception {
     own = InstallationFixture.start();
-    PartnershipProvisioner opening =
+    PartnershipProvisioner provisioner =
         new PartnershipProvisioner(
             own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));
-    opening
+    provisioner
         .bundled()
         .forEach(
             partnership -> {
-              opening.open(partnership);
-              String post = opening.framework(partnership).running().iterator().next();
-              String agency = opening.framework(partnership).agencies().keySet().iterator().next();
-              opening.appoint(
+              provisioner.open(partnership);
+              String post =
+                  provisioner.framework(partnership).businessUnitPosts().iterator().next();
+              String agency =
+                  provisioner.framework(partnership).agencies().keySet().iterator().next();
+              provisioner.appoint(
                   partnership,
                   List.of(InitialAppointment.ofPost(HANNAH, "Hannah Frost", agency, post)));
             });
@@ -90,19 +92,19 @@ class SandboxTest {
 
   private static SandboxService sandboxing() {
     InstantSource clock = InstantSource.fixed(NOW);
-    ReferenceDataCache policies = new ReferenceDataCache(InstallationFixture.TEXTS);
+    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
     return new SandboxService(
         own.store(),
         InstallationFixture.TEXTS,
-        new Casework(own.store(), policies, clock),
-        new InitialAppointmentService(own.store(), policies, clock),
-        new RecurringDutyProjector(own.store(), policies, clock),
+        new Casework(own.store(), cache, clock),
+        new InitialAppointmentService(own.store(), cache, clock),
+        new RecurringDutyProjector(own.store(), cache, clock),
         clock);
   }
 
   private static PartnershipId done(Outcome<PartnershipId> begun) {
     assertInstanceOf(Outcome.Done.class, begun, begun::toString);
-    return ((Outcome.Done<PartnershipId>) begun).now();
+    return ((Outcome.Done<PartnershipId>) begun).result();
   }
 
   private static Caller hannah(String partnership) {
@@ -140,13 +142,13 @@ class SandboxTest {
     PartnershipId sandbox = done(sandboxing.begin(hannah("kent")));
     PersonId manager = new PersonId("partnership-manager");
     assertTrue(sandboxing.actAs(sandbox, HANNAH, manager));
-    TenantUser who = new TenantUser(sandbox, manager);
+    TenantUser user = new TenantUser(sandbox, manager);
     assertInstanceOf(
         Outcome.Done.class,
         own.at(NOW)
             .cases()
             .refer(
-                who,
+                user,
                 new ReferralCommand.Refer(
                     "rapid-review",
                     "county-council",
@@ -160,13 +162,13 @@ class SandboxTest {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty())));
-    ListRows.WorkRow next = own.at(NOW).lists().work(who, false, 1).due().rows().get(0);
+    ListRows.WorkRow next = own.at(NOW).lists().work(user, false, 1).due().rows().get(0);
     assertFalse(next.overdue());
     sandboxing.advanceToNextDeadline(sandbox, manager);
     sandboxing.advanceToNextDeadline(sandbox, manager);
     SandboxState later = sandboxing.enter(sandbox, HANNAH).orElseThrow();
     assertTrue(later.now().isAfter(next.dueBefore()), later::toString);
-    assertTrue(own.at(NOW).lists().work(who, false, 1).due().rows().get(0).overdue());
+    assertTrue(own.at(NOW).lists().work(user, false, 1).due().rows().get(0).overdue());
     sandboxing.advanceClock(sandbox, 7);
     LocalDate day = LondonTime.dayOf(sandboxing.enter(sandbox, HANNAH).orElseThrow().now());
     assertEquals(LondonTime.dayOf(later.now()).plusDays(7), day);
@@ -222,15 +224,15 @@ class SandboxTest {
     SandboxState state = sandboxing().enter(sandbox, HANNAH).orElseThrow();
     assertEquals(
         new SandboxPolicyRef(saved.draft().basedOn(), saved.draft().id(), 2, Optional.of(NOW)),
-        state.goesBy());
+        state.policySource());
     assertEquals(
-        "your draft as saved on 1 June 2026 at 10am", SandboxState.describe(state.goesBy()));
+        "your draft as saved on 1 June 2026 at 10am", SandboxState.describe(state.policySource()));
     Caller inside =
         own.at(NOW)
             .partnerships()
             .caller(new TenantUser(sandbox, state.plays().orElseThrow()))
             .orElseThrow();
-    assertTrue(inside.runs(), "whoever opens it runs it");
+    assertTrue(inside.inBusinessUnit(), "whoever opens it runs it");
     String sandboxPolicy = own.at(NOW).partnerships().frameworks(inside.who()).get(0).text().utf8();
     assertEquals(
         named.replaceFirst("(?m)^partnership: .*$", "partnership: " + sandbox), sandboxPolicy);
@@ -298,7 +300,7 @@ class SandboxTest {
             Optional.empty());
     String reference =
         ((Outcome.Done<CaseView>) own.at(NOW).cases().refer(manager, referral, reported))
-            .now()
+            .result()
             .reference();
     assertThat(
             own.at(NOW)

@@ -59,25 +59,25 @@ class StalePolicyFileTest {
     PolicyEditingFixture office = PolicyEditingFixture.begun(own, "northfile");
     DraftView taken = office.begun(office.inForce());
     String file = taken.policy().text();
-    DraftView now = office.changed(BEN, taken, SCHOOLS, "All schools");
+    DraftView view = office.changed(BEN, taken, SCHOOLS, "All schools");
 
-    PolicyImportResult both = sent(office, now, file.replace("name: Hospitals", "name: Trusts"));
+    PolicyImportResult both = sent(office, view, file.replace("name: Hospitals", "name: Trusts"));
     assertFalse(both.asks());
     assertTrue(both.older());
     assertEquals(
-        now.policy().text().replace("name: Hospitals", "name: Trusts"), both.policy().text());
+        view.policy().text().replace("name: Hospitals", "name: Trusts"), both.policy().text());
 
-    PolicyImportResult same = sent(office, now, file.replace(SCHOOLS, "Schools"));
+    PolicyImportResult same = sent(office, view, file.replace(SCHOOLS, "Schools"));
     assertTrue(same.asks(), "both changed one part");
     assertEquals(1, same.clashes().size());
 
-    PolicyImportResult back = sent(office, now, file);
+    PolicyImportResult back = sent(office, view, file);
     assertTrue(back.asks(), "nothing in it is new");
     assertEquals(file, back.policy().text());
     assertEquals(1, back.undoes().size(), back::toString);
 
     PolicyImportResult newest =
-        sent(office, now, now.policy().text().replace("Hospitals", "Trusts"));
+        sent(office, view, view.policy().text().replace("Hospitals", "Trusts"));
     assertFalse(newest.asks() || newest.older());
   }
 
@@ -87,19 +87,19 @@ class StalePolicyFileTest {
     PolicyEditingFixture office = PolicyEditingFixture.begun(own, "westfile");
     DraftView taken = office.begun(office.inForce());
     String old = taken.policy().text();
-    DraftView now = office.changed(BEN, taken, SCHOOLS, "All schools");
+    DraftView view = office.changed(BEN, taken, SCHOOLS, "All schools");
 
     PolicyImportResult both =
-        pasted(office, ANN, now, old.replace("Hospitals", "Trusts")).orElseThrow();
+        pasted(office, ANN, view, old.replace("Hospitals", "Trusts")).orElseThrow();
     assertTrue(both.older() && !both.asks());
-    assertEquals(now.policy().text().replace("Hospitals", "Trusts"), both.policy().text());
-    PolicyImportResult back = pasted(office, ANN, now, old).orElseThrow();
+    assertEquals(view.policy().text().replace("Hospitals", "Trusts"), both.policy().text());
+    PolicyImportResult back = pasted(office, ANN, view, old).orElseThrow();
     assertTrue(back.asks());
     assertEquals(1, back.undoes().size(), back::toString);
 
-    String further = now.policy().text().replace("Hospitals", "Trusts");
-    assertEquals(Optional.empty(), pasted(office, ANN, now, further), "made from what is shown");
-    assertEquals(Optional.empty(), pasted(office, BEN, now, old), "only their own is taken back");
+    String further = view.policy().text().replace("Hospitals", "Trusts");
+    assertEquals(Optional.empty(), pasted(office, ANN, view, further), "made from what is shown");
+    assertEquals(Optional.empty(), pasted(office, BEN, view, old), "only their own is taken back");
   }
 
   private static Optional<PolicyImportResult> pasted(

@@ -137,12 +137,12 @@ class TemplateReportTest {
                         "england-and-wales",
                         template,
                         new FirstAdministrator("Jo Hartley", "council", "business-manager"))));
-    ReferenceDataCache policies = new ReferenceDataCache(InstallationFixture.TEXTS);
+    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
     PersonId manager = new PersonId("jo");
     new InvitationLinkService(
             installation.store(),
-            new InitialAppointmentService(installation.store(), policies, clock),
-            new RecurringDutyProjector(installation.store(), policies, clock),
+            new InitialAppointmentService(installation.store(), cache, clock),
+            new RecurringDutyProjector(installation.store(), cache, clock),
             operators,
             casework,
             clock)
@@ -208,11 +208,11 @@ class TemplateReportTest {
         done(casework
                 .meetings()
                 .call(manager, BODY, new AtInstant(NOW), MeetingMode.IN_ROOM, CommandOptions.now()))
-            .standing()
+            .status()
             .meeting();
     String item =
         atMeeting(manager, meeting, new AgendaCommand.ListItem(reference, REVIEW, "decision"))
-            .standing()
+            .status()
             .items()
             .get(0)
             .item();
@@ -228,26 +228,26 @@ class TemplateReportTest {
         new AgendaCommand.DecideItem(item, "local-review", answers, List.of(), Optional.empty()));
   }
 
-  private static MeetingView atMeeting(TenantUser who, String meeting, MeetingCommand command) {
-    return done(casework.meetings().execute(who, BODY, meeting, command, CommandOptions.now()));
+  private static MeetingView atMeeting(TenantUser user, String meeting, MeetingCommand command) {
+    return done(casework.meetings().execute(user, BODY, meeting, command, CommandOptions.now()));
   }
 
   private static CaseCommand step(String step, Map<String, Value> answers) {
     return new ProgressCommand.DoStep(REVIEW, step, Optional.empty(), Optional.empty(), answers);
   }
 
-  private static void report(TenantUser who, String reference, CaseCommand command) {
-    String tag = casework.cases().view(who, reference).orElseThrow().tag();
-    done(casework.cases().execute(who, reference, command, REPORTED.withVersionTag(tag)));
+  private static void report(TenantUser user, String reference, CaseCommand command) {
+    String tag = casework.cases().view(user, reference).orElseThrow().tag();
+    done(casework.cases().execute(user, reference, command, REPORTED.withVersionTag(tag)));
   }
 
-  private static ReportView execute(TenantUser who, String reference, ReportCommand command) {
-    return done(casework.reports().execute(who, reference, command, CommandOptions.now()));
+  private static ReportView execute(TenantUser user, String reference, ReportCommand command) {
+    return done(casework.reports().execute(user, reference, command, CommandOptions.now()));
   }
 
   private static <T> T done(Outcome<T> outcome) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return done.now();
+      return done.result();
     }
     throw new AssertionError(outcome);
   }

@@ -69,7 +69,7 @@ class AuditTrailIT {
   private static List<TenantUser> people() {
     return ground
         .everybody()
-        .filter(w -> casework.partnerships().caller(w).map(d -> d.runs()).orElse(false))
+        .filter(w -> casework.partnerships().caller(w).map(d -> d.inBusinessUnit()).orElse(false))
         .toList();
   }
 
@@ -120,29 +120,29 @@ class AuditTrailIT {
     int cases = 0;
     int byBodies = 0;
     int decisions = 0;
-    for (TenantUser who : people()) {
-      for (ListRows.CaseRow row : casework.lists().cases(who, "", 1).rows()) {
-        CaseExportService.Download file = exports.ofCase(who, row.reference()).orElseThrow();
-        VerificationReport checked = ground.check(file, who.partnership());
+    for (TenantUser user : people()) {
+      for (ListRows.CaseRow row : casework.lists().cases(user, "", 1).rows()) {
+        CaseExportService.Download file = exports.ofCase(user, row.reference()).orElseThrow();
+        VerificationReport checked = ground.check(file, user.partnership());
         assertEquals(List.of(), checked.faults(), row.reference());
         assertEquals(List.of(), checked.notes(), row.reference());
         cases++;
         for (JournalEntry entry :
-            casework.cases().view(who, row.reference()).orElseThrow().history()) {
+            casework.cases().view(user, row.reference()).orElseThrow().history()) {
           Optional<CaseExportService.Download> proof =
-              exports.ofDecision(who, row.reference(), entry.place());
+              exports.ofDecision(user, row.reference(), entry.place());
           boolean decides =
               entry.what() instanceof DecisionEvent.DecisionMade
                   || entry.what() instanceof DecisionEvent.DisagreementSettled;
           assertEquals(decides, proof.isPresent(), row.reference() + " " + entry.place());
           if (decides) {
             decisions++;
-            assertEquals(List.of(), ground.check(proof.get(), who.partnership()).faults());
+            assertEquals(List.of(), ground.check(proof.get(), user.partnership()).faults());
           }
           if (entry.what() instanceof DecisionEvent.DecisionMade made
               && made.sitting().isPresent()) {
             byBodies++;
-            String found = String.join("\n", ground.check(proof.get(), who.partnership()).found());
+            String found = String.join("\n", ground.check(proof.get(), user.partnership()).found());
             assertTrue(found.contains("matches the arrivals recorded"), found);
             String summary = DemoStoreFixture.file(proof.get(), "summary.txt");
             for (String says :

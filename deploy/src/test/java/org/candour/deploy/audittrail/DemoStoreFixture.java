@@ -58,11 +58,11 @@ record DemoStoreFixture(
   static DemoStoreFixture create() throws IOException {
     InstantSource clock = InstantSource.system();
     YamlPolicyTexts texts = new YamlPolicyTexts();
-    ReferenceDataCache policies = new ReferenceDataCache(texts);
+    ReferenceDataCache cache = new ReferenceDataCache(texts);
     CloseableStore store =
         StandaloneStoreFactory.open(
             setting("jdbc.url"), setting("jdbc.user"), setting("jdbc.password"), 2);
-    Casework casework = new Casework(store, policies, clock);
+    Casework casework = new Casework(store, cache, clock);
     new DemoSeeder(
             null,
             new PartnershipProvisioner(store, texts, clock),
@@ -74,7 +74,7 @@ record DemoStoreFixture(
     SigningKey key = SigningKey.ofPem(Files.readString(Path.of(setting("heads.key"))));
     TreeHeadSigner heads = new TreeHeadSigner(store, key, folder, clock);
     return new DemoStoreFixture(
-        store, casework, heads, new CaseExportService(store, policies, clock, heads), folder);
+        store, casework, heads, new CaseExportService(store, cache, clock, heads), folder);
   }
 
   @Override
@@ -121,12 +121,12 @@ record DemoStoreFixture(
   }
 
   /** Refers a case in which this name appears twice. */
-  CaseView refer(TenantUser who, String name) {
+  CaseView refer(TenantUser user, String name) {
     return done(
         casework
             .cases()
             .refer(
-                who,
+                user,
                 new ReferralCommand.Refer(
                     "child-rapid-review",
                     "mkcc",
@@ -153,7 +153,7 @@ record DemoStoreFixture(
 
   static <T> T done(Outcome<T> outcome) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return done.now();
+      return done.result();
     }
     throw new AssertionError(outcome);
   }

@@ -119,7 +119,7 @@ class ErasureIT {
     assertEquals(List.of(), named(after, NAME));
     JournalEntry last = after.history().get(after.history().size() - 1);
     assertEquals(3, ((ErasureEvent.ValuesErased) last.what()).erased().size());
-    assertEquals(TEAM.person(), last.stamp().by().person());
+    assertEquals(TEAM.person(), last.metadata().by().person());
     assertEquals(REASON, last.what().answers().get("reason").words());
 
     CaseExportService.Download file = ground.exports().ofCase(TEAM, reference).orElseThrow();
@@ -148,7 +148,8 @@ class ErasureIT {
         ground
             .everybody()
             .filter(w -> w.partnership().equals(MK))
-            .filter(w -> !casework.partnerships().caller(w).map(d -> d.runs()).orElse(true))
+            .filter(
+                w -> !casework.partnerships().caller(w).map(d -> d.inBusinessUnit()).orElse(true))
             .filter(w -> casework.cases().view(w, view.reference()).isPresent())
             .findFirst()
             .orElseThrow();
@@ -185,7 +186,7 @@ class ErasureIT {
   }
 
   private static List<ErasureCommand.Erase.Answer> namesOf(PersonId person) {
-    return casework.record().ofPartnership(TEAM).orElseThrow().entries().stream()
+    return casework.auditTrail().ofPartnership(TEAM).orElseThrow().entries().stream()
         .filter(
             e -> e.what() instanceof PersonNamed personNamed && personNamed.person().equals(person))
         .map(e -> new ErasureCommand.Erase.Answer(e.place(), PersonNamed.NAME))
@@ -234,7 +235,7 @@ class ErasureIT {
     return ground
         .everybody()
         .filter(w -> w.partnership().equals(MK))
-        .filter(w -> !casework.partnerships().caller(w).map(d -> d.runs()).orElse(true))
+        .filter(w -> !casework.partnerships().caller(w).map(d -> d.inBusinessUnit()).orElse(true))
         .findFirst()
         .orElseThrow();
   }
@@ -243,13 +244,13 @@ class ErasureIT {
   void of_a_duty_that_was_done_and_of_nothing_else_of_it() throws SQLException {
     String note = "Philomena Tarbuck was interviewed.";
     CommandOptions report = reported(0);
-    BodyView done =
+    BodyView view =
         done(
             casework
                 .duties()
                 .recordDone(TEAM, new DutyCommand.DoDuty(DUTY, Optional.of(note)), report));
     assertFalse(ground.columnsContaining(note).isEmpty(), "the search finds it while it is there");
-    JournalEntry entry = done.done().get(0);
+    JournalEntry entry = view.done().get(0);
     assertEquals(note, entry.what().answers().get(DutyEvent.DutyDone.NOTE).words());
     ErasureCommand.Erase erase =
         new ErasureCommand.Erase(
@@ -262,7 +263,7 @@ class ErasureIT {
     BodyView after = done(casework.duties().erase(TEAM, DUTY, erase, CommandOptions.now()));
 
     assertEquals(List.of(), ground.columnsContaining(note));
-    assertEquals(done.done().size(), after.done().size(), "that it was done stays");
+    assertEquals(view.done().size(), after.done().size(), "that it was done stays");
     ground.heads().signIfChanged(MK);
     assertEquals("0", ground.verified(MK.value()));
   }
@@ -270,12 +271,12 @@ class ErasureIT {
   @Test
   void of_withdrawn_entries_too_and_the_erasure_itself_stays() throws SQLException {
     String note = "Cuthbert Oakapple was seen.";
-    BodyView done =
+    BodyView view =
         done(
             casework
                 .duties()
                 .recordDone(TEAM, new DutyCommand.DoDuty(DUTY, Optional.of(note)), reported(1)));
-    long place = done.done().get(0).place();
+    long place = view.done().get(0).place();
     BodyView back =
         done(casework.duties().withdraw(TEAM, withdrawal(DUTY, place), CommandOptions.now()));
     assertEquals(

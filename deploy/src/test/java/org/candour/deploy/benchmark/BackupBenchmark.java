@@ -63,9 +63,9 @@ class BackupBenchmark {
     InstantSource clock = InstantSource.system();
     Casework casework =
         new Casework(from.store(), new ReferenceDataCache(InstallationFixture.TEXTS), clock);
-    PartnershipProvisioner opening =
+    PartnershipProvisioner provisioner =
         new PartnershipProvisioner(from.store(), InstallationFixture.TEXTS, clock);
-    new DemoSeeder(null, opening, casework, new NoOpFilesAndPacks(), clock).open();
+    new DemoSeeder(null, provisioner, casework, new NoOpFilesAndPacks(), clock).open();
     String model =
         from.store()
             .inTransaction(

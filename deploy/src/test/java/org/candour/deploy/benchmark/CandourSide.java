@@ -67,9 +67,9 @@ final class CandourSide implements BenchmarkedEngine {
     InstantSource clock = () -> Instant.now().plusSeconds(60 * minutes.get());
     this.store = store;
     this.casework = new Casework(store, new ReferenceDataCache(InstallationFixture.TEXTS), clock);
-    PartnershipProvisioner opening =
+    PartnershipProvisioner provisioner =
         new PartnershipProvisioner(store, InstallationFixture.TEXTS, clock);
-    new DemoSeeder(null, opening, casework, new NoOpFilesAndPacks(), clock).open();
+    new DemoSeeder(null, provisioner, casework, new NoOpFilesAndPacks(), clock).open();
   }
 
   private static CaseCommand step(String review, String step, Map<String, Value> answers) {

@@ -55,9 +55,9 @@ class CaseMigrationBenchmark {
       for (String partnership : List.of(StoreBenchmarkFixture.SMALL, StoreBenchmarkFixture.LARGE)) {
         publish(ground.store(), partnership);
       }
-      ReferenceDataCache policies = new ReferenceDataCache(TEXTS);
-      Casework casework = new Casework(ground.store(), policies, CLOCK);
-      BackgroundWork behind = new BackgroundWork(casework, ground.store(), policies, TEXTS, CLOCK);
+      ReferenceDataCache cache = new ReferenceDataCache(TEXTS);
+      Casework casework = new Casework(ground.store(), cache, CLOCK);
+      BackgroundWork behind = new BackgroundWork(casework, ground.store(), cache, TEXTS, CLOCK);
       for (String partnership :
           List.of(
               StoreBenchmarkFixture.SMALL,
@@ -102,10 +102,10 @@ class CaseMigrationBenchmark {
   }
 
   private static void measureDryRun(Casework casework, BackgroundWork behind, String partnership) {
-    TenantUser who = StoreBenchmarkFixture.who(partnership);
-    var unused = casework.trials().begin(who, NEXT).orElseThrow();
+    TenantUser user = StoreBenchmarkFixture.who(partnership);
+    var unused = casework.trials().begin(user, NEXT).orElseThrow();
     double seconds = finished(behind, partnership);
-    DryRunView found = casework.trials().view(who, DryRunService.version(NEXT)).orElseThrow();
+    DryRunView found = casework.trials().view(user, DryRunService.version(NEXT)).orElseThrow();
     print(
         "tried on %,d cases in %.1f s: %d differences, %,d cases as before, %,d that stay",
         found.done(),
@@ -132,20 +132,20 @@ class CaseMigrationBenchmark {
     }
     print(
         "a closed day foretold for %,d cases in %.1f s: %,d dates move",
-        done.now().cases(), (System.nanoTime() - begin) / 1e9, done.now().moved().size());
+        done.result().cases(), (System.nanoTime() - begin) / 1e9, done.result().moved().size());
   }
 
   private static void measureMigration(Casework casework, BackgroundWork behind) {
-    TenantUser who = StoreBenchmarkFixture.who(StoreBenchmarkFixture.SMALL);
+    TenantUser user = StoreBenchmarkFixture.who(StoreBenchmarkFixture.SMALL);
     Outcome<CaseMigrationView> begun =
         casework
             .moves()
-            .begin(who, new CaseMigrationCommand.MoveCases(NEXT, List.of()), CommandOptions.now());
+            .begin(user, new CaseMigrationCommand.MoveCases(NEXT, List.of()), CommandOptions.now());
     if (!(begun instanceof Outcome.Done<CaseMigrationView>)) {
       throw new IllegalStateException(begun.toString());
     }
     double seconds = finished(behind, StoreBenchmarkFixture.SMALL);
-    CaseMigrationView moved = casework.moves().view(who, NEXT).orElseThrow();
+    CaseMigrationView moved = casework.moves().view(user, NEXT).orElseThrow();
     print(
         "moved %,d cases in %.1f s, %.0f a second; %,d stayed",
         moved.moved(), seconds, moved.moved() / seconds, moved.refused());

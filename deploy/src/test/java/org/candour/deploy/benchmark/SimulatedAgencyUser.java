@@ -87,8 +87,8 @@ record SimulatedAgencyUser(PageClient pages, String answer) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     SpreadsheetWriter.write(
         out,
-        book ->
-            book.sheet(
+        workbook ->
+            workbook.sheet(
                 "Ours",
                 columns,
                 sheet -> {

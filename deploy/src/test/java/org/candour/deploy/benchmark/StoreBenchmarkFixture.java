@@ -188,7 +188,7 @@ record StoreBenchmarkFixture(CloseableStore store, Casework casework, List<CaseR
 
   static CaseView done(Outcome<CaseView> outcome) {
     if (outcome instanceof Outcome.Done<CaseView> done) {
-      return done.now();
+      return done.result();
     }
     throw new IllegalStateException(outcome.toString());
   }

@@ -36,11 +36,11 @@ public final class ContainerBootstrapListener implements LauncherSessionListener
     properties.setProperty(
         "candour.home", Path.of("target/it", "container-home-" + UUID.randomUUID()).toString());
     try {
-      Bootstrap laid =
+      Bootstrap bootstrap =
           Bootstrap.prepare(
               new LauncherSettings(properties, System.getenv()), Installation.in(dist));
-      handOver(laid.applicationProperties(), laid.home().folder());
-      return laid;
+      handOver(bootstrap.applicationProperties(), bootstrap.home().folder());
+      return bootstrap;
     } catch (StartupException e) {
       throw new IllegalStateException(e.getMessage(), e);
     }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(ArquillianExtension.class)
 class ContainerIT {
   @Inject private DataSource dataSource;
-  @Inject private DemoSeeder demonstration;
+  @Inject private DemoSeeder seeder;
 
   @Deployment
   public static WebArchive application() {
@@ -58,7 +58,7 @@ class ContainerIT {
   @Test
   void every_demo_case_runs_to_its_end() {
     for (PartnershipId partnership : BundledFrameworks.partnerships()) {
-      assertEquals(List.of(), demonstration.runScripts(partnership), partnership.value());
+      assertEquals(List.of(), seeder.runScripts(partnership), partnership.value());
     }
   }
 

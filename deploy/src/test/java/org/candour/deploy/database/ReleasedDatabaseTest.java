@@ -70,7 +70,7 @@ class ReleasedDatabaseTest {
     DatabaseLogin owner = database.owner();
     DatabaseLogin runtime = database.runtime();
     ReleasedDatabase.load(owner);
-    Schema.bringUp(owner.url(), owner.user(), owner.password(), runtime.user(), runtime.password());
+    Schema.migrate(owner.url(), owner.user(), owner.password(), runtime.user(), runtime.password());
     store = StandaloneStoreFactory.open(runtime.url(), runtime.user(), runtime.password(), 1);
     casework = new Casework(store, new ReferenceDataCache(new YamlPolicyTexts()), () -> THAT_DAY);
   }
@@ -121,7 +121,7 @@ class ReleasedDatabaseTest {
   void shows_refusals_that_predate_the_refusal_chain() {
     TenantUser team =
         new TenantUser(new PartnershipId("mk-together"), new PersonId("grace-adeyemi"));
-    List<RefusedCommandView> all = casework.record().refusals(team, 1).orElseThrow().rows();
+    List<RefusedCommandView> all = casework.auditTrail().refusals(team, 1).orElseThrow().rows();
     RefusedCommandView view = all.get(all.size() - 1);
     assertEquals("Refer a case", view.wanted());
     assertEquals("MK-F-10", view.rules().get(0).id());

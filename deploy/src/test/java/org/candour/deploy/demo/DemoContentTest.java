@@ -64,21 +64,21 @@ class DemoContentTest {
   @BeforeAll
   static void start() throws Exception {
     own = InstallationFixture.start();
-    ReferenceDataCache policies = new ReferenceDataCache(InstallationFixture.TEXTS);
-    FileStorageConfig vault =
+    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
+    FileStorageConfig storage =
         FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
-    PackWorkTrigger errands = new PackWorkTrigger();
-    casework = new Casework(own.store(), policies, CLOCK);
-    attachments = new AttachmentService(own.store(), policies, CLOCK, vault);
-    packs = new PackService(own.store(), policies, CLOCK, vault, errands);
-    PartnershipProvisioner opening =
+    PackWorkTrigger trigger = new PackWorkTrigger();
+    casework = new Casework(own.store(), cache, CLOCK);
+    attachments = new AttachmentService(own.store(), cache, CLOCK, storage);
+    packs = new PackService(own.store(), cache, CLOCK, storage, trigger);
+    PartnershipProvisioner provisioner =
         new PartnershipProvisioner(own.store(), InstallationFixture.TEXTS, CLOCK);
     List<String> stoppedEarly =
         new DemoSeeder(
-                null, opening, casework, new DemoDocumentGenerator(attachments, packs), CLOCK)
+                null, provisioner, casework, new DemoDocumentGenerator(attachments, packs), CLOCK)
             .open();
     assertEquals(List.of(), stoppedEarly);
-    new PackPdfGenerator(own.store(), policies, CLOCK, vault, errands).run("node", true);
+    new PackPdfGenerator(own.store(), cache, CLOCK, storage, trigger).run("node", true);
     theCase = reference("Kayla Brennan");
   }
 
@@ -122,8 +122,8 @@ class DemoContentTest {
 
   @Test
   void opens_files_of_three_kinds() throws IOException {
-    AttachmentTarget where = new AttachmentTarget.InCase(theCase);
-    List<FileView> files = attachments.list(MANAGER, where).orElseThrow().files();
+    AttachmentTarget target = new AttachmentTarget.InCase(theCase);
+    List<FileView> files = attachments.list(MANAGER, target).orElseThrow().files();
     Set<String> endings =
         files.stream()
             .map(file -> file.name().replaceFirst(".*\\.", ""))
@@ -131,7 +131,7 @@ class DemoContentTest {
     assertEquals(Set.of("pdf", "docx", "xlsx"), endings);
     for (FileView file : files) {
       ByteArrayOutputStream out = new ByteArrayOutputStream();
-      attachments.open(MANAGER, where, file.id()).orElseThrow().writeTo(out);
+      attachments.open(MANAGER, target, file.id()).orElseThrow().writeTo(out);
       assertEquals(file.file().length(), out.size(), file.name());
     }
   }

@@ -9,8 +9,8 @@ import org.candour.application.packs.PackTarget;
 public final class NoOpFilesAndPacks implements DemoDocuments {
   @Override
   public void attach(
-      TenantUser who, AttachmentTarget where, String name, List<List<String>> rows) {}
+      TenantUser user, AttachmentTarget target, String name, List<List<String>> rows) {}
 
   @Override
-  public void pack(TenantUser who, PackTarget of) {}
+  public void pack(TenantUser user, PackTarget target) {}
 }

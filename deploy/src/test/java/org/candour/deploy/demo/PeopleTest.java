@@ -53,7 +53,7 @@ class PeopleTest {
   @Test
   void include_a_business_unit_member_for_each_partnership() {
     for (PartnershipId partnership : BundledFrameworks.partnerships()) {
-      Set<String> run = BundledFrameworks.framework(partnership).running();
+      Set<String> run = BundledFrameworks.framework(partnership).businessUnitPosts();
       assertTrue(
           DemoUser.all().stream()
               .filter(i -> i.partnership().equals(partnership))

@@ -40,7 +40,8 @@ class InitialAdministratorTest {
       Framework framework = BundledFrameworks.framework(partnership);
       InitialAppointment holder =
           new InitialAdministrator(partnership, new PersonId("a"), "Ann").toAppointment(framework);
-      assertTrue(framework.running().contains(holder.holding().orElse("")), partnership.value());
+      assertTrue(
+          framework.businessUnitPosts().contains(holder.holding().orElse("")), partnership.value());
       assertTrue(framework.agencies().containsKey(holder.agency()), partnership.value());
     }
   }

@@ -66,11 +66,11 @@ class MailDeliveryRunTest {
     int port = green.getSmtp().getPort();
     green.stop();
     try (InstallationFixture own = InstallationFixture.start()) {
-      PartnershipProvisioner opening =
+      PartnershipProvisioner provisioner =
           new PartnershipProvisioner(
               own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));
-      opening.open(KENT);
-      opening.appoint(
+      provisioner.open(KENT);
+      provisioner.appoint(
           KENT,
           List.of(
               InitialAppointment.ofPost(
@@ -120,12 +120,12 @@ class MailDeliveryRunTest {
   }
 
   private static void runJob(InstallationFixture own, int port, Instant now) {
-    MailOutbox outgoing =
+    MailOutbox outbox =
         new MailOutbox(
             own.store(),
             new ReferenceDataCache(InstallationFixture.TEXTS),
             InstantSource.fixed(now));
-    new MailDeliveryRun(outgoing, server(port), Optional.empty()).deliver(List.of(KENT));
+    new MailDeliveryRun(outbox, server(port), Optional.empty()).deliver(List.of(KENT));
   }
 
   private static String id(MimeMessage mail) {

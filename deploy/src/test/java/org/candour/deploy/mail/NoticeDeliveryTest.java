@@ -66,7 +66,7 @@ class NoticeDeliveryTest {
 
   private static <T> T done(Outcome<T> outcome) {
     assertInstanceOf(Outcome.Done.class, outcome, outcome::toString);
-    return ((Outcome.Done<T>) outcome).now();
+    return ((Outcome.Done<T>) outcome).result();
   }
 
   private static InitialAppointment holder(String person, String agency, String post) {
@@ -92,11 +92,11 @@ class NoticeDeliveryTest {
   }
 
   private static String referred(InstallationFixture own) {
-    PartnershipProvisioner opening =
+    PartnershipProvisioner provisioner =
         new PartnershipProvisioner(
             own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));
-    opening.open(KENT);
-    opening.appoint(KENT, List.of(holder("hannah", "county-council", "partnership-manager")));
+    provisioner.open(KENT);
+    provisioner.appoint(KENT, List.of(holder("hannah", "county-council", "partnership-manager")));
     for (InitialAppointment contact : contacts()) {
       String address = contact.name() + "@example.org";
       for (PeopleCommand command :
@@ -128,12 +128,12 @@ class NoticeDeliveryTest {
             "candour@example.org",
             URI.create("https://candour.example.org"),
             Duration.ofSeconds(1));
-    MailOutbox outgoing =
+    MailOutbox outbox =
         new MailOutbox(
             own.store(),
             new ReferenceDataCache(InstallationFixture.TEXTS),
             InstantSource.fixed(now));
-    new MailDeliveryRun(outgoing, server, Optional.empty()).deliver(List.of(KENT));
+    new MailDeliveryRun(outbox, server, Optional.empty()).deliver(List.of(KENT));
     own.at(now).notices().recordDelivered(KENT);
   }
 
@@ -197,7 +197,7 @@ class NoticeDeliveryTest {
                       entry.what() instanceof StepDone stepDone && stepDone.notice().isPresent())
               .toList();
       assertEquals(1, given.size());
-      assertEquals(new AtInstant(later), given.get(0).stamp().happened());
+      assertEquals(new AtInstant(later), given.get(0).metadata().happened());
 
       MimeMessage[] all = green.getReceivedMessages();
       String council = to(all, "of-county-council");

@@ -158,7 +158,7 @@ class SmtpConnectionTest {
           (MimeMultipart) received(mail("ann@example.org", Optional.of(sent))).getContent();
       MimeMultipart either = (MimeMultipart) mixed.getBodyPart(0).getContent();
       BodyPart calendar = either.getBodyPart(2);
-      String method = sent.calledOff() ? "CANCEL" : "REQUEST";
+      String method = sent.cancelled() ? "CANCEL" : "REQUEST";
       assertTrue(calendar.getContentType().contains("method=" + method), calendar.getContentType());
       assertEquals(text(calendar), text(mixed.getBodyPart(1)), "the same as a file");
       assertEquals("invite.ics", mixed.getBodyPart(1).getFileName());
@@ -177,7 +177,7 @@ class SmtpConnectionTest {
       assertEquals(1, event.getAttendees().size());
       assertEquals("ann@example.org", event.getAttendees().get(0).getEmail());
       assertEquals("candour@example.org", event.getOrganizer().getEmail());
-      assertEquals(sent.calledOff(), event.getStatus().isCancelled());
+      assertEquals(sent.cancelled(), event.getStatus().isCancelled());
     }
   }
 

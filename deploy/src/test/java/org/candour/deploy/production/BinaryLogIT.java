@@ -55,7 +55,7 @@ class BinaryLogIT {
   void together_restore_to_the_last_second() throws Exception {
     try (BinlogServer from = BinlogServer.start(programs);
         BinlogServer to = BinlogServer.start(programs)) {
-      Schema.bringUp(from.url(), BinlogServer.OWNER, BinlogServer.PASSWORD, "candour_app", "app");
+      Schema.migrate(from.url(), BinlogServer.OWNER, BinlogServer.PASSWORD, "candour_app", "app");
       try (CloseableStore store =
           StandaloneStoreFactory.open(from.url(), "candour_app", "app", WRITERS)) {
         new PartnershipProvisioner(store, new YamlPolicyTexts(), InstantSource.system()).open(KENT);

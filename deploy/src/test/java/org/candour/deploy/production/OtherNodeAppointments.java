@@ -59,7 +59,7 @@ record OtherNodeAppointments(ExternalDatabaseFixture database, TenantUser by) {
 
   private AppointmentStatus held(Casework casework, PersonId person) {
     return casework.people().view(by, Optional.empty()).orElseThrow().roster().held().stream()
-        .filter(held -> held.appointment().person().equals(person))
+        .filter(status -> status.appointment().person().equals(person))
         .findFirst()
         .orElseThrow();
   }

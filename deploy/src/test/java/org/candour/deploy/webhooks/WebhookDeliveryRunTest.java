@@ -63,33 +63,33 @@ class WebhookDeliveryRunTest {
 
   private static <T> T done(Outcome<T> outcome) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return done.now();
+      return done.result();
     }
     throw new AssertionError(outcome);
   }
 
-  private static WebhookService service(InstallationFixture own, Instant now, SsrfGuard network) {
+  private static WebhookService service(InstallationFixture own, Instant now, SsrfGuard guard) {
     return new WebhookService(
         own.store(),
         new ReferenceDataCache(InstallationFixture.TEXTS),
         InstantSource.fixed(now),
         KEYS,
-        network);
+        guard);
   }
 
-  private static WebhookHttpClient request(SsrfGuard network) {
+  private static WebhookHttpClient request(SsrfGuard guard) {
     return new WebhookHttpClient(
-        network, (SSLSocketFactory) SSLSocketFactory.getDefault(), Duration.ofSeconds(2));
+        guard, (SSLSocketFactory) SSLSocketFactory.getDefault(), Duration.ofSeconds(2));
   }
 
-  private static void runJob(InstallationFixture own, Instant now, SsrfGuard network) {
-    WebhookOutbox outgoing =
+  private static void runJob(InstallationFixture own, Instant now, SsrfGuard guard) {
+    WebhookOutbox outbox =
         new WebhookOutbox(
             own.store(),
             new ReferenceDataCache(InstallationFixture.TEXTS),
             InstantSource.fixed(now),
             KEYS);
-    new WebhookDeliveryRun(outgoing, request(network), SERVICE).deliver(List.of(KENT));
+    new WebhookDeliveryRun(outbox, request(guard), SERVICE).deliver(List.of(KENT));
   }
 
   private static void refer(InstallationFixture own, int number) {
@@ -114,11 +114,11 @@ class WebhookDeliveryRunTest {
     try (FakeWebhookReceiver server = FakeWebhookReceiver.start();
         InstallationFixture own = InstallationFixture.start()) {
       server.respondWith(503);
-      PartnershipProvisioner opening =
+      PartnershipProvisioner provisioner =
           new PartnershipProvisioner(
               own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));
-      opening.open(KENT);
-      opening.appoint(
+      provisioner.open(KENT);
+      provisioner.appoint(
           KENT,
           List.of(
               InitialAppointment.ofPost(
@@ -140,7 +140,7 @@ class WebhookDeliveryRunTest {
           done(service(own, NOW.plusSeconds(90), ALLOWING)
                   .execute(
                       WHO,
-                      new WebhookCommand.RenewCallbackSecret(set.programs().get(0).callback()),
+                      new WebhookCommand.RenewCallbackSecret(set.programs().get(0).webhookId()),
                       CommandOptions.now()))
               .made()
               .orElseThrow()
@@ -183,7 +183,7 @@ class WebhookDeliveryRunTest {
       runJob(own, later.plusSeconds(120), WebhookConfig.ssrfGuard(""));
       assertEquals(CASES + 2, server.received().size(), "nothing goes where it is allowed no more");
       WebhooksView left = service(own, later, ALLOWING).view(WHO).orElseThrow();
-      assertTrue(left.notTold().get(0).why().contains("internal network"), left::toString);
+      assertTrue(left.undelivered().get(0).why().contains("internal network"), left::toString);
       assertEquals(1, service(own, later, ALLOWING).failed(WHO));
     }
   }

@@ -32,7 +32,7 @@ import org.candour.engine.text.NameComparator;
 record AccessCommandHandler(CaseCommandHandler cases) {
 
   private CommandContext change() {
-    return cases.change();
+    return cases.context();
   }
 
   /** The result of an access command, including whether the caller still has access to the case. */
@@ -177,14 +177,14 @@ record AccessCommandHandler(CaseCommandHandler cases) {
 
   private Optional<AccessView.Reader> reader(
       RequestContext.OpenedCase opened, AccessRecord record, PersonId person) {
-    AccessDecision opening = Engine.checkAccess(opened.caseFile(), opened.assessment(), person);
-    return opening.open()
+    AccessDecision access = Engine.checkAccess(opened.caseFile(), opened.assessment(), person);
+    return access.open()
         ? Optional.of(
             new AccessView.Reader(
                 person.value(),
                 name(person),
                 capacity(person),
-                opening.grounds(),
+                access.accessReasons(),
                 Optional.ofNullable(record.given().get(person))
                     .filter(until -> !LondonTime.dayOf(change().now()).isAfter(until))))
         : Optional.empty();

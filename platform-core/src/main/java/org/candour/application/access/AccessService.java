@@ -33,9 +33,9 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
    * Returns who has access to a case. Empty for users who can neither decide requests nor declare
    * conflicts of interest for others.
    */
-  public Optional<AccessView> view(TenantUser who, String reference) {
+  public Optional<AccessView> view(TenantUser user, String reference) {
     return queries.ofCase(
-        who,
+        user,
         ReadKind.ACCESS,
         reference,
         (request, opened) ->
@@ -46,14 +46,14 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
    * Returns every agency with its possible contacts for a case, and no other case content. Empty
    * unless the caller is in the business unit, which sets the contacts.
    */
-  public List<AccessView.AgencyRepresentatives> contacts(TenantUser who, String reference) {
+  public List<AccessView.AgencyRepresentatives> contacts(TenantUser user, String reference) {
     return queries
         .read(
-            who,
+            user,
             request ->
                 request
                     .open(reference)
-                    .filter(opened -> request.caller().runs())
+                    .filter(opened -> request.caller().inBusinessUnit())
                     .map(opened -> new AgencyRepresentativeViewBuilder(request, opened).all())
                     .orElse(List.of()))
         .orElse(List.of());
@@ -64,20 +64,20 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
    * exists.
    */
   public Outcome<RequestAccepted> requestAccess(
-      TenantUser who, String reference, String reason, CommandOptions terms) {
+      TenantUser user, String reference, String reason, CommandOptions options) {
     if (reason.isBlank()) {
-      return queries.read(who, RequestContext::caller).isEmpty()
+      return queries.read(user, RequestContext::caller).isEmpty()
           ? new Outcome.NotFound<>("partnership")
           : new Outcome.Refused<>(List.of(Reason.input("reason", "Enter why you need access.")));
     }
     return runner.write(
-        who,
+        user,
         new AccessRequestCommand.AskAccess(reference, reason),
-        terms,
+        options,
         Optional.empty(),
-        change -> {
+        context -> {
           // ignore the caller's options, or a refusal would reveal that the case exists
-          entries(new CommandContext(change.request(), CommandOptions.now()))
+          entries(new CommandContext(context.request(), CommandOptions.now()))
               .requestAccess(reference.strip(), reason);
           return new CommandRunner.Written<>(new RequestAccepted(), reference.strip());
         },
@@ -86,34 +86,34 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
 
   /** Executes an access command on a case. */
   public Outcome<AccessResult> execute(
-      TenantUser who, String reference, AccessCommand command, CommandOptions terms) {
+      TenantUser user, String reference, AccessCommand command, CommandOptions options) {
     return runner.write(
-        who,
+        user,
         command,
-        terms,
+        options,
         Optional.of(reference),
-        change -> {
+        context -> {
           RequestContext.OpenedCase opened =
-              change
+              context
                   .request()
                   .open(reference)
                   .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("case")));
-          AccessCommandHandler.Result result = entries(change).handle(opened, command);
+          AccessCommandHandler.Result result = entries(context).handle(opened, command);
           return new CommandRunner.Written<>(
               new AccessResult(result.row().reference(), result.open()), result.row().reference());
         },
-        where -> new Outcome.Done<>(new AccessResult(where, hasAccess(who, where))));
+        where -> new Outcome.Done<>(new AccessResult(where, hasAccess(user, where))));
   }
 
-  private static AccessCommandHandler entries(CommandContext change) {
-    return new AccessCommandHandler(new CaseCommandHandler(change));
+  private static AccessCommandHandler entries(CommandContext context) {
+    return new AccessCommandHandler(new CaseCommandHandler(context));
   }
 
   /**
    * Returns whether the user has access to a case. Nothing is disclosed, so nothing is written to
    * the access log.
    */
-  public boolean hasAccess(TenantUser who, String reference) {
-    return queries.read(who, request -> request.open(reference).isPresent()).orElse(false);
+  public boolean hasAccess(TenantUser user, String reference) {
+    return queries.read(user, request -> request.open(reference).isPresent()).orElse(false);
   }
 }

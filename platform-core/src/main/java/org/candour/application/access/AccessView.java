@@ -53,7 +53,7 @@ public record AccessView(
    * The people who represent one agency in the case.
    *
    * @param named the named representatives, contact first
-   * @param standIns the people who stand in while no contact is set
+   * @param deputies the people who stand in while no contact is set
    * @param others the people who could be named, sorted by name
    * @param proposed the person suggested as the agency's contact
    * @param sets whether the caller may set the contact
@@ -62,13 +62,13 @@ public record AccessView(
       String agency,
       String name,
       List<Representative> named,
-      List<Representative> standIns,
+      List<Representative> deputies,
       List<Representative> others,
       Optional<String> proposed,
       boolean sets) {
     public AgencyRepresentatives {
       named = List.copyOf(named);
-      standIns = List.copyOf(standIns);
+      deputies = List.copyOf(deputies);
       others = List.copyOf(others);
     }
 
@@ -121,7 +121,7 @@ public record AccessView(
       String person,
       String name,
       String capacity,
-      List<AccessDecision.AccessReason> grounds,
+      List<AccessDecision.AccessReason> accessReasons,
       Optional<LocalDate> onRequest) {}
 
   /** A pending access request. The reason is empty if it has been erased. */

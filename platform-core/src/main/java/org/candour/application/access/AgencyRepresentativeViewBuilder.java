@@ -66,7 +66,7 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
             .filter(
                 person -> !part.people().contains(person) && !record.excluded().containsKey(person))
             .toList();
-    Set<String> codes = parties.standInsFor(agency);
+    Set<String> codes = parties.deputiesFor(agency);
     List<PersonId> standIns =
         free.stream()
             .filter(person -> partyCodes(person).stream().anyMatch(codes::contains))
@@ -109,7 +109,7 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
   private List<PersonId> peopleOf(String agency) {
     Authority authority = authority();
     return authority
-        .held()
+        .appointments()
         .on(authority.day())
         .filter(a -> a.agency().equals(agency))
         .map(Appointment::person)
@@ -129,7 +129,9 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
                 CapacityFormatter.of(person, request.data(), request.caller().framework(), day),
                 part.contact().equals(Optional.of(person)),
                 !people.contains(person),
-                request.caller().runs() ? request.data().telephone(person) : Optional.empty(),
+                request.caller().inBusinessUnit()
+                    ? request.data().telephone(person)
+                    : Optional.empty(),
                 request
                     .data()
                     .cover(person, day)

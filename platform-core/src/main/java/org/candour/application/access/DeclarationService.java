@@ -13,9 +13,9 @@ public record DeclarationService(QueryRunner queries) {
    * Returns the names of the subject and their family, and logs the access. There are none for a
    * user who is not a full reader. Empty if the user has no access to the case.
    */
-  public Optional<List<String>> names(TenantUser who, String reference) {
+  public Optional<List<String>> names(TenantUser user, String reference) {
     return queries.ofCase(
-        who,
+        user,
         ReadKind.CASE,
         reference,
         (request, opened) ->

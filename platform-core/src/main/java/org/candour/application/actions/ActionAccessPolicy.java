@@ -65,7 +65,7 @@ public record ActionAccessPolicy(RequestContext request) {
             .tx()
             .repository(ActionRepository.class)
             .list(request.partnership(), scope(), filter);
-    if (request.caller().runs()) {
+    if (request.caller().inBusinessUnit()) {
       return candidates;
     }
     Map<String, ActionPlan> plans = new HashMap<>();
@@ -96,17 +96,17 @@ public record ActionAccessPolicy(RequestContext request) {
         request.caller().agencies().stream()
             .filter(agency -> authority.represents(request.person(), agency))
             .collect(Collectors.toSet());
-    AccessProfile standing =
+    AccessProfile profile =
         Engine.accessProfile(
             request.data().history(),
             request.data().appointments(),
             request.person(),
             request.now());
     return new ActionAccessScope(
-        standing.person(),
-        standing.everyCase().isPresent(),
-        standing.parties(),
-        standing.day(),
+        profile.person(),
+        profile.everyCase().isPresent(),
+        profile.parties(),
+        profile.day(),
         agencies,
         agencies.stream()
             .filter(agency -> owners.isDefaultOwner(request.person(), agency))

@@ -26,8 +26,8 @@ public record ActionExport(List<ActionView> actions, LocalDate today)
           SpreadsheetColumn.text("Evidence", 40));
 
   @Override
-  public void writeTo(SpreadsheetWriter book) throws IOException {
-    book.sheet("Actions", COLUMNS, this::all);
+  public void writeTo(SpreadsheetWriter workbook) throws IOException {
+    workbook.sheet("Actions", COLUMNS, this::all);
   }
 
   private void all(SpreadsheetWriter.Sheet sheet) throws IOException {

@@ -24,9 +24,9 @@ record ActionListQuery(RequestContext request, Map<String, Map<String, ActionVie
     this(request, new HashMap<>());
   }
 
-  ListRows.Page<ActionView> page(ActionSearchCriteria wanted, int number) {
-    List<ActionItem> rows = rows(wanted);
-    if (wanted.text().isBlank()) {
+  ListRows.Page<ActionView> page(ActionSearchCriteria criteria, int number) {
+    List<ActionItem> rows = rows(criteria);
+    if (criteria.text().isBlank()) {
       return toPage(
           rows.stream()
               .skip((number - 1L) * PAGE)
@@ -36,22 +36,25 @@ record ActionListQuery(RequestContext request, Map<String, Map<String, ActionVie
           number,
           rows.size());
     }
-    List<ActionView> found = all(rows, wanted);
+    List<ActionView> found = all(rows, criteria);
     return toPage(
         found.stream().skip((number - 1L) * PAGE).limit(PAGE).toList(), number, found.size());
   }
 
   /** Returns all matching actions, for export or printing. */
-  List<ActionView> unpaged(ActionSearchCriteria wanted) {
-    return logAccess(all(rows(wanted), wanted));
+  List<ActionView> unpaged(ActionSearchCriteria criteria) {
+    return logAccess(all(rows(criteria), criteria));
   }
 
-  private List<ActionItem> rows(ActionSearchCriteria wanted) {
-    return new ActionAccessPolicy(request).list(wanted.filter(LondonTime.dayOf(request.now())));
+  private List<ActionItem> rows(ActionSearchCriteria criteria) {
+    return new ActionAccessPolicy(request).list(criteria.filter(LondonTime.dayOf(request.now())));
   }
 
-  private List<ActionView> all(List<ActionItem> rows, ActionSearchCriteria wanted) {
-    return rows.stream().flatMap(item -> view(item).stream()).filter(wanted::matchesText).toList();
+  private List<ActionView> all(List<ActionItem> rows, ActionSearchCriteria criteria) {
+    return rows.stream()
+        .flatMap(item -> view(item).stream())
+        .filter(criteria::matchesText)
+        .toList();
   }
 
   private ListRows.Page<ActionView> toPage(List<ActionView> views, int number, long total) {

@@ -33,8 +33,8 @@ import org.candour.domain.time.LondonTime;
 public record ActionService(CommandRunner runner, QueryRunner queries) {
 
   /** Returns one action to its owner or to a user with access to the case, and logs the access. */
-  public Optional<ActionView> view(TenantUser who, String reference, String action) {
-    return queries.find(who, ReadKind.ACTIONS, request -> view(request, reference, action));
+  public Optional<ActionView> view(TenantUser user, String reference, String action) {
+    return queries.find(user, ReadKind.ACTIONS, request -> view(request, reference, action));
   }
 
   private static Optional<ActionView> view(
@@ -67,10 +67,10 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Returns the actions of a case the user can access, and logs the access. */
-  public List<ActionView> ofCase(TenantUser who, String reference) {
+  public List<ActionView> ofCase(TenantUser user, String reference) {
     return queries
         .ofCase(
-            who,
+            user,
             ReadKind.ACTIONS,
             reference,
             (request, opened) ->
@@ -82,36 +82,36 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
 
   /** Records a progress report for an action. */
   public Outcome<ActionView> report(
-      TenantUser who,
+      TenantUser user,
       String reference,
       ActionReportCommand.ReportAction command,
-      CommandOptions terms) {
+      CommandOptions options) {
     return runner.write(
-        who,
+        user,
         command,
-        terms,
+        options,
         Optional.of(reference),
-        change -> {
-          report(change, reference, command);
+        context -> {
+          report(context, reference, command);
           return new CommandRunner.Written<>(
-              found(change.request(), reference, command.action()).orElseThrow(), reference);
+              found(context.request(), reference, command.action()).orElseThrow(), reference);
         },
         where ->
-            view(who, where, command.action())
+            view(user, where, command.action())
                 .<Outcome<ActionView>>map(Outcome.Done::new)
                 .orElseGet(() -> new Outcome.NotFound<>("action")));
   }
 
   private static void report(
-      CommandContext change, String reference, ActionReportCommand.ReportAction command) {
+      CommandContext context, String reference, ActionReportCommand.ReportAction command) {
     ActionAccessPolicy.VisibleActions seen =
-        change
+        context
             .data()
             .caseOf(reference)
-            .flatMap(new ActionAccessPolicy(change.request())::visibleIn)
+            .flatMap(new ActionAccessPolicy(context.request())::visibleIn)
             .filter(visibleActions -> visibleActions.plan().action(command.action()).isPresent())
             .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("case")));
-    new CaseCommandHandler(change)
+    new CaseCommandHandler(context)
         .append(
             seen.row(),
             seen.loaded().journal(),
@@ -123,29 +123,29 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Returns a page of actions across all cases, earliest due first, and logs the access. */
-  public ListRows.Page<ActionView> list(TenantUser who, ActionSearchCriteria wanted, int page) {
+  public ListRows.Page<ActionView> list(TenantUser user, ActionSearchCriteria criteria, int page) {
     return queries
-        .read(who, request -> new ActionListQuery(request).page(wanted, page))
+        .read(user, request -> new ActionListQuery(request).page(criteria, page))
         .orElseGet(() -> new ListRows.Page<>(List.of(), page, ActionListQuery.PAGE, 0));
   }
 
   /** Returns all matching actions. */
-  public List<ActionView> listAll(TenantUser who, ActionSearchCriteria wanted) {
+  public List<ActionView> listAll(TenantUser user, ActionSearchCriteria criteria) {
     return queries
-        .read(who, request -> new ActionListQuery(request).unpaged(wanted))
+        .read(user, request -> new ActionListQuery(request).unpaged(criteria))
         .orElse(List.of());
   }
 
   /** Exports the matching actions as a spreadsheet. */
-  public SpreadsheetDownload file(TenantUser who, ActionSearchCriteria wanted) {
+  public SpreadsheetDownload file(TenantUser user, ActionSearchCriteria criteria) {
     LocalDate today = LondonTime.dayOf(queries.now());
     return new SpreadsheetDownload(
-        "actions-" + today, new ActionExport(listAll(who, wanted), today));
+        "actions-" + today, new ActionExport(listAll(user, criteria), today));
   }
 
   /** Returns the ids of overdue actions, by case reference. */
-  public Map<String, Set<String>> overdue(TenantUser who) {
-    return queries.read(who, request -> overdue(request)).orElse(Map.of());
+  public Map<String, Set<String>> overdue(TenantUser user) {
+    return queries.read(user, request -> overdue(request)).orElse(Map.of());
   }
 
   private static Map<String, Set<String>> overdue(RequestContext request) {

@@ -37,8 +37,8 @@ record ActionViewBuilder(RequestContext request) {
         origin(seen, action),
         evidence(seen, action),
         action.state().isOpen()
-            && (request.caller().runs()
-                || (!request.caller().scrutinises()
+            && (request.caller().inBusinessUnit()
+                || (!request.caller().scrutineer()
                     && request.caller().agencies().contains(action.agency()))),
         Stream.concat(action.person().stream(), action.said().stream().map(Update::by))
             .map(PersonId::value)

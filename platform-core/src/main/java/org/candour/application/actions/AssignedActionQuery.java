@@ -27,7 +27,7 @@ public record AssignedActionQuery(RequestContext request) {
   /** Returns the projection rows, without the actions' text. */
   public List<ActionItem> all() {
     List<ActionFilter> wanted =
-        request.caller().runs()
+        request.caller().inBusinessUnit()
             ? List.of(ActionFilter.open().assignedToCaller(), ActionFilter.all().in(State::waits))
             : List.of(ActionFilter.open().assignedToCaller());
     return wanted.stream()

@@ -36,7 +36,7 @@ import org.candour.domain.time.LondonTime;
 @SingletonBean
 public class InvitationLinkService {
   private final Store store;
-  private final InitialAppointmentService first;
+  private final InitialAppointmentService initialAppointments;
   private final RecurringDutyProjector recurringDuties;
   private final ServiceOperators operators;
   private final Casework casework;
@@ -45,14 +45,14 @@ public class InvitationLinkService {
   @Inject
   public InvitationLinkService(
       Store store,
-      InitialAppointmentService first,
-      RecurringDutyProjector round,
+      InitialAppointmentService initialAppointments,
+      RecurringDutyProjector projector,
       ServiceOperators operators,
       Casework casework,
       InstantSource clock) {
     this.store = store;
-    this.first = first;
-    this.recurringDuties = round;
+    this.initialAppointments = initialAppointments;
+    this.recurringDuties = projector;
     this.operators = operators;
     this.casework = casework;
     this.clock = clock;
@@ -128,7 +128,7 @@ public class InvitationLinkService {
    * @param reasons why the link cannot be used, with remedies
    */
   public record InvitationDetails(
-      Standing standing,
+      Standing status,
       String partnership,
       String name,
       boolean first,
@@ -176,7 +176,7 @@ public class InvitationLinkService {
                                 findInvitee(new TenantUser(tenant, person), profile, linkSecret)))
             .map(InvitationLinkService::toDetails)
             .orElseGet(() -> find(partnership, secret));
-    return link.standing() == Standing.USED ? join(partnership, secret, person, profile) : link;
+    return link.status() == Standing.USED ? join(partnership, secret, person, profile) : link;
   }
 
   /** Finds an invitation issued by the business unit. Empty for a first administrator's link. */
@@ -188,9 +188,9 @@ public class InvitationLinkService {
   }
 
   private Optional<InvitationAcceptance.Found> findInvitee(
-      TenantUser who, AccountProfile profile, Secret secret) {
-    return isPersonLink(who.partnership(), secret)
-        ? casework.invitationAcceptance().find(who, profile, secret)
+      TenantUser user, AccountProfile profile, Secret secret) {
+    return isPersonLink(user.partnership(), secret)
+        ? casework.invitationAcceptance().find(user, profile, secret)
         : Optional.empty();
   }
 
@@ -202,7 +202,7 @@ public class InvitationLinkService {
   }
 
   private static InvitationDetails toDetails(InvitationAcceptance.Found found) {
-    return found.standing() == InvitationAcceptance.LinkStatus.OPEN
+    return found.status() == InvitationAcceptance.LinkStatus.OPEN
         ? new InvitationDetails(
             Standing.OPEN,
             found.partnership(),
@@ -210,7 +210,7 @@ public class InvitationLinkService {
             false,
             found.needsConfirmation(),
             List.of())
-        : InvitationDetails.unusable(Standing.valueOf(found.standing().name()));
+        : InvitationDetails.unusable(Standing.valueOf(found.status().name()));
   }
 
   private static Optional<InvitationDetails> find(
@@ -251,9 +251,7 @@ public class InvitationLinkService {
     if (operators.contains(person)) {
       InvitationDetails link =
           find(partnership, secret); // "it still works" is only true of an open link
-      return link.standing() == Standing.OPEN
-          ? InvitationDetails.unusable(Standing.OPERATOR)
-          : link;
+      return link.status() == Standing.OPEN ? InvitationDetails.unusable(Standing.OPERATOR) : link;
     }
     Optional<InvitationDetails> invitationDetails =
         parsePartnershipId(partnership)
@@ -267,7 +265,7 @@ public class InvitationLinkService {
       return invitationDetails.get();
     }
     InvitationDetails invited = find(partnership, secret);
-    if (invited.standing() != Standing.OPEN) {
+    if (invited.status() != Standing.OPEN) {
       return invited;
     }
     PartnershipId tenant = new PartnershipId(partnership);
@@ -285,19 +283,19 @@ public class InvitationLinkService {
   }
 
   /** Accepts an invitation issued by the business unit. Empty for any other link. */
-  private Optional<InvitationDetails> join(TenantUser who, AccountProfile profile, Secret secret) {
-    return findInvitee(who, profile, secret)
+  private Optional<InvitationDetails> join(TenantUser user, AccountProfile profile, Secret secret) {
+    return findInvitee(user, profile, secret)
         .map(
             found -> {
-              if (found.account().equals(Optional.of(who.person()))) {
+              if (found.account().equals(Optional.of(user.person()))) {
                 return InvitationDetails.unusable(Standing.IN);
               }
               Outcome<InvitationAcceptance.Found> outcome =
-                  casework.invitationAcceptance().acceptInvitation(who, profile, secret);
+                  casework.invitationAcceptance().acceptInvitation(user, profile, secret);
               if (outcome instanceof Outcome.Done<InvitationAcceptance.Found> done) {
-                return toDetails(done.now());
+                return toDetails(done.result());
               }
-              boolean open = found.standing() == InvitationAcceptance.LinkStatus.OPEN;
+              boolean open = found.status() == InvitationAcceptance.LinkStatus.OPEN;
               if (open && outcome instanceof Outcome.Refused<?> refused) {
                 return new InvitationDetails(
                     Standing.REFUSED, "", "", false, false, refused.reasons());
@@ -325,7 +323,7 @@ public class InvitationLinkService {
             Optional.empty(),
             Map.of());
     try {
-      return first.appoint(
+      return initialAppointments.appoint(
           partnership,
           List.of(new InitialAppointmentService.First(link.name(), holds)),
           tx ->

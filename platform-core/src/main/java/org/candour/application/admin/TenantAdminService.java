@@ -109,26 +109,27 @@ public record TenantAdminService(
   }
 
   private IssuedInvitationLink provision(
-      Store.Tx tx, NewPartnership wanted, List<StoredPartnership> others, Instant now) {
+      Store.Tx tx, NewPartnership details, List<StoredPartnership> others, Instant now) {
     PartnershipId partnership =
         PartnershipIdGenerator.of(
-            wanted.name(),
+            details.name(),
             id ->
                 SandboxId.isSandbox(id)
                     || texts.bundled().containsKey(id.value())
                     || others.stream().anyMatch(other -> other.id().equals(id)));
     TemplateParameters templateParameters =
-        new TemplateParameters(partnership, wanted.name(), wanted.region(), LondonTime.dayOf(now));
-    ByteString text = texts.begun(wanted.template(), templateParameters);
+        new TemplateParameters(
+            partnership, details.name(), details.region(), LondonTime.dayOf(now));
+    ByteString text = texts.begun(details.template(), templateParameters);
     Framework framework = texts.framework(text);
     TenantProvisioner.open(tx, partnership, framework, text, now);
     tx.repository(DraftRepository.class)
         .saveExamples(
             partnership,
             framework.version(),
-            texts.examplesFromTemplate(wanted.template(), templateParameters));
-    tx.repository(ProvisioningRepository.class).saveTemplate(partnership, wanted.template());
-    return issueLink(tx, partnership, wanted.first(), now);
+            texts.examplesFromTemplate(details.template(), templateParameters));
+    tx.repository(ProvisioningRepository.class).saveTemplate(partnership, details.template());
+    return issueLink(tx, partnership, details.first(), now);
   }
 
   private static IssuedInvitationLink issueLink(
@@ -196,18 +197,18 @@ public record TenantAdminService(
         });
   }
 
-  private List<Reason> validate(NewPartnership wanted) {
+  private List<Reason> validate(NewPartnership details) {
     List<Reason> errors = new ArrayList<>();
-    validateName(wanted.name(), "name", "Enter the name of the partnership", errors);
-    if (!texts.regions().containsKey(wanted.region())) {
+    validateName(details.name(), "name", "Enter the name of the partnership", errors);
+    if (!texts.regions().containsKey(details.region())) {
       errors.add(Reason.input("region", "Select a region for bank holidays"));
     }
-    if (templates().stream().noneMatch(t -> t.id().equals(wanted.template()))) {
+    if (templates().stream().noneMatch(t -> t.id().equals(details.template()))) {
       errors.add(Reason.input("template", "Select a policy template"));
     }
     validateName(
-        wanted.first().name(), "person", "Enter the name of the first administrator", errors);
-    if (wanted.first().agency().isEmpty()) {
+        details.first().name(), "person", "Enter the name of the first administrator", errors);
+    if (details.first().agency().isEmpty()) {
       errors.add(Reason.input("agency", AGENCY_REQUIRED));
     }
     return errors;
@@ -229,7 +230,9 @@ public record TenantAdminService(
     if (!first.agency().isEmpty() && !framework.agencies().containsKey(first.agency())) {
       errors.add(Reason.input("agency", "Select an agency that is in the template"));
     }
-    if (Optional.ofNullable(framework.posts().get(first.post())).filter(Post::runs).isEmpty()) {
+    if (Optional.ofNullable(framework.posts().get(first.post()))
+        .filter(Post::inBusinessUnit)
+        .isEmpty()) {
       errors.add(Reason.input("post", "Select the administrator’s role"));
     }
     return errors;

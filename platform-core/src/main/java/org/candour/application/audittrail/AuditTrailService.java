@@ -24,10 +24,10 @@ public record AuditTrailService(QueryRunner queries) {
    * Returns a case's stored entries, with their bytes and hashes. Empty if the case does not exist
    * for this user.
    */
-  public List<StoredEntry> entries(TenantUser who, String reference) {
+  public List<StoredEntry> entries(TenantUser user, String reference) {
     return queries
         .find(
-            who,
+            user,
             ReadKind.CASE,
             request -> request.open(reference).map(openedCase -> stored(request, openedCase)))
         .orElse(List.of());
@@ -41,8 +41,8 @@ public record AuditTrailService(QueryRunner queries) {
   /**
    * Returns the partnership's own journal and logs the access. Empty if the user may not read it.
    */
-  public Optional<PeopleHistory> ofPartnership(TenantUser who) {
-    return queries.find(who, ReadKind.CASE, AuditTrailService::ofPartnership);
+  public Optional<PeopleHistory> ofPartnership(TenantUser user) {
+    return queries.find(user, ReadKind.CASE, AuditTrailService::ofPartnership);
   }
 
   private static Optional<PeopleHistory> ofPartnership(RequestContext request) {
@@ -72,9 +72,9 @@ public record AuditTrailService(QueryRunner queries) {
    * business unit and the scrutineer.
    */
   public Optional<ListRows.Page<ListRows.AccessLogRow>> accessLog(
-      TenantUser who, String reference, int page) {
+      TenantUser user, String reference, int page) {
     return queries.ofCase(
-        who,
+        user,
         ReadKind.READINGS,
         reference,
         (request, opened) -> accessLog(request, opened.row().id(), page));
@@ -85,19 +85,19 @@ public record AuditTrailService(QueryRunner queries) {
    * journal, including refused attempts, newest first. Available only to the business unit and the
    * scrutineer.
    */
-  public Optional<ListRows.Page<ListRows.AccessLogRow>> accessLog(TenantUser who, int page) {
+  public Optional<ListRows.Page<ListRows.AccessLogRow>> accessLog(TenantUser user, int page) {
     return queries.find(
-        who,
+        user,
         ReadKind.CASE,
-        request -> accessLog(request, Ids.ofPartnership(who.partnership()), page));
+        request -> accessLog(request, Ids.ofPartnership(user.partnership()), page));
   }
 
   /**
    * Returns the partnership's refused commands, newest first, and logs the access. Available only
    * to the business unit and the scrutineer.
    */
-  public Optional<ListRows.Page<RefusedCommandView>> refusals(TenantUser who, int page) {
-    return queries.find(who, ReadKind.READINGS, request -> refusals(request, page));
+  public Optional<ListRows.Page<RefusedCommandView>> refusals(TenantUser user, int page) {
+    return queries.find(user, ReadKind.READINGS, request -> refusals(request, page));
   }
 
   private static Optional<ListRows.Page<RefusedCommandView>> refusals(

@@ -113,7 +113,7 @@ record CaseExportBuilder(
             d -> {
               List<JournalEntry> before =
                   shown.stream().filter(e -> e.place() < d.place()).toList();
-              Instant then = d.stamp().recorded();
+              Instant then = d.metadata().recorded();
               PartnershipData.Journal known =
                   new PartnershipData.Journal(before, ByteString.of(new byte[0]));
               return Engine.assess(data.asCaseFile(view.id(), known), then, then).facts();

@@ -29,8 +29,8 @@ public class CaseExportService {
   /** Creates a service that signs exports with the key of the given tree heads. */
   @Inject
   public CaseExportService(
-      Store store, ReferenceDataCache policies, InstantSource clock, TreeHeadSigner heads) {
-    this.queries = new QueryRunner(store, policies, clock);
+      Store store, ReferenceDataCache cache, InstantSource clock, TreeHeadSigner heads) {
+    this.queries = new QueryRunner(store, cache, clock);
     this.heads = heads;
   }
 
@@ -43,10 +43,10 @@ public class CaseExportService {
   }
 
   /** Exports a whole case. Empty if the case does not exist for this user. */
-  public Optional<Download> ofCase(TenantUser who, String reference) {
-    signIfAccessible(who, reference);
+  public Optional<Download> ofCase(TenantUser user, String reference) {
+    signIfAccessible(user, reference);
     return export(
-        who,
+        user,
         reference,
         ReadKind.EXPORT,
         (request, view) ->
@@ -59,10 +59,10 @@ public class CaseExportService {
    * Exports the proof of the decision with the given sequence number. Empty if the case does not
    * exist for this user or the entry is not a decision they may see.
    */
-  public Optional<Download> ofDecision(TenantUser who, String reference, long place) {
-    signIfAccessible(who, reference);
+  public Optional<Download> ofDecision(TenantUser user, String reference, long place) {
+    signIfAccessible(user, reference);
     return export(
-        who,
+        user,
         reference,
         ReadKind.PROOF,
         (request, view) ->
@@ -74,13 +74,13 @@ public class CaseExportService {
 
   /** Builds a file from the caller's view of a case. */
   private Optional<Download> export(
-      TenantUser who,
+      TenantUser user,
       String reference,
-      ReadKind what,
+      ReadKind kind,
       BiFunction<RequestContext, CaseView, Optional<Download>> making) {
     return queries.ofCase(
-        who,
-        what,
+        user,
+        kind,
         reference,
         (request, opened) ->
             making.apply(request, new CaseViewBuilder(request).ofCase(opened, Optional.empty())));
@@ -96,9 +96,9 @@ public class CaseExportService {
    * Signs a new tree head if the user has access, so that the latest entries are covered by a
    * signature.
    */
-  private void signIfAccessible(TenantUser who, String reference) {
-    if (queries.read(who, request -> request.open(reference).isPresent()).orElse(false)) {
-      heads.signIfChanged(who.partnership());
+  private void signIfAccessible(TenantUser user, String reference) {
+    if (queries.read(user, request -> request.open(reference).isPresent()).orElse(false)) {
+      heads.signIfChanged(user.partnership());
     }
   }
 

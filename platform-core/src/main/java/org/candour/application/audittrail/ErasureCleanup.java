@@ -123,6 +123,7 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
     return journals.stream().allMatch(journal -> RetentionStatus.hold(journal).isEmpty())
         && journals.stream()
             .flatMap(journal -> RetentionStatus.ended(journal).stream())
-            .anyMatch(ended -> !ended.stamp().recorded().isBefore(comment.stamp().recorded()));
+            .anyMatch(
+                ended -> !ended.metadata().recorded().isBefore(comment.metadata().recorded()));
   }
 }

@@ -64,9 +64,9 @@ public record ExportSummary(
               + ", "
               + formattedEntry.when()
               + ", recorded "
-              + LondonTime.format(entry.stamp().recorded())
+              + LondonTime.format(entry.metadata().recorded())
               + " by "
-              + entry.stamp().by().capacity()
+              + entry.metadata().by().capacity()
               + (entry.effective() ? "" : " (not valid)"));
       formattedEntry.says().forEach(says -> lines.add("   " + says));
       answers(formattedEntry, lines);
@@ -82,7 +82,7 @@ public record ExportSummary(
   /** Returns the capacity in which the person recorded an exported entry. */
   private String capacity(PersonId person) {
     return shown.stream()
-        .map(entry -> entry.stamp().by())
+        .map(entry -> entry.metadata().by())
         .filter(by -> by.person().equals(person) && !by.capacity().isEmpty())
         .map(Actor::capacity)
         .findFirst()
@@ -112,13 +112,13 @@ public record ExportSummary(
   }
 
   private static void marks(JournalEntry entry, List<String> lines) {
-    for (EntryFlag mark : entry.verdict().marks()) {
+    for (EntryFlag flag : entry.verdict().marks()) {
       lines.add(
           "   "
-              + FormattedEntry.flagLabel(mark.kind())
-              + mark.rule().map(r -> ", rule " + r).orElse("")
+              + FormattedEntry.flagLabel(flag.kind())
+              + flag.rule().map(r -> ", rule " + r).orElse("")
               + ": "
-              + mark.says());
+              + flag.says());
     }
   }
 
@@ -128,7 +128,7 @@ public record ExportSummary(
   private final class DecisionSection {
     private final JournalEntry entry;
     private final List<String> lines;
-    private final CaseEntryFormatter words = words();
+    private final CaseEntryFormatter formatter = words();
 
     DecisionSection(JournalEntry entry, List<String> lines) {
       this.entry = entry;
@@ -142,25 +142,25 @@ public record ExportSummary(
           entry.what() instanceof DecisionMade made
               ? made.option()
               : ((DecisionEvent.DisagreementSettled) entry.what()).option();
-      lines.add("Step: " + words.step(review, step));
-      lines.add("Decided: " + words.choice(review, step, option));
-      lines.add("Happened: " + entry.stamp().happened().words());
+      lines.add("Step: " + formatter.step(review, step));
+      lines.add("Decided: " + formatter.choice(review, step, option));
+      lines.add("Happened: " + entry.metadata().happened().words());
       lines.add(
           "Recorded: "
-              + LondonTime.format(entry.stamp().recorded())
+              + LondonTime.format(entry.metadata().recorded())
               + " by "
-              + entry.stamp().by().capacity()
+              + entry.metadata().by().capacity()
               + ", as entry "
               + entry.place());
       lines.add("Status: " + (entry.effective() ? "valid" : "not valid"));
       lines.add(
           "Checked against: version "
-              + entry.stamp().framework()
+              + entry.metadata().framework()
               + " of the policy and version "
-              + entry.stamp().calendar()
+              + entry.metadata().calendar()
               + " of the calendar");
       section("Answers recorded with the decision");
-      answers(words.of(entry), lines);
+      answers(formatter.of(entry), lines);
       section("Flags recorded with the decision");
       marks(entry, lines);
       criteria();
@@ -245,7 +245,7 @@ public record ExportSummary(
       new TreeMap<>(known.values())
           .forEach(
               (id, value) -> {
-                FormattedAnswer fact = words.fact(id, value);
+                FormattedAnswer fact = formatter.fact(id, value);
                 lines.add("   " + fact.label() + ": " + fact.answer());
               });
     }
@@ -261,11 +261,11 @@ public record ExportSummary(
             "   Entry "
                 + journalEntry.place()
                 + ", "
-                + journalEntry.stamp().happened().words()
+                + journalEntry.metadata().happened().words()
                 + ": "
-                + words.title(journalEntry)
+                + formatter.title(journalEntry)
                 + ", by "
-                + journalEntry.stamp().by().capacity());
+                + journalEntry.metadata().by().capacity());
       }
     }
   }

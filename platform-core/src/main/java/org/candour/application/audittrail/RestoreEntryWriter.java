@@ -158,10 +158,10 @@ record RestoreEntryWriter(PartnershipId p, Store.Tx tx, PartnershipData data, In
   private void append(
       JournalSubject subject, String id, PartnershipData.Journal journal, List<JournalEvent> what) {
     List<JournalEntry> before = journal.entries();
-    Instant last = before.isEmpty() ? now : before.get(before.size() - 1).stamp().recorded();
+    Instant last = before.isEmpty() ? now : before.get(before.size() - 1).metadata().recorded();
     Instant at = last.isAfter(now) ? last : now;
     Framework framework = framework();
-    EntryMetadata stamp =
+    EntryMetadata metadata =
         new EntryMetadata(
             new AtInstant(at),
             at,
@@ -173,7 +173,7 @@ record RestoreEntryWriter(PartnershipId p, Store.Tx tx, PartnershipData data, In
     for (JournalEvent event : what) {
       entries.add(
           new JournalEntry(
-              subject, before.size() + entries.size() + 1L, stamp, event, Verdict.plain()));
+              subject, before.size() + entries.size() + 1L, metadata, event, Verdict.plain()));
     }
     new JournalWriter(p, tx, now).append(id, entries, journal.head(), framework);
   }

@@ -45,13 +45,13 @@ public class RestoreRecovery {
       Store store,
       TreeHeadSigner heads,
       TreeHeadDirectory folder,
-      ReferenceDataCache policies,
+      ReferenceDataCache cache,
       InstantSource clock) {
     this.store = store.withLongTimeout();
     this.heads = heads;
     this.folder = folder;
     this.clock = clock;
-    this.runner = new CommandRunner(this.store, policies, clock);
+    this.runner = new CommandRunner(this.store, cache, clock);
   }
 
   /** Returns whether recovery is still pending. */

@@ -158,19 +158,19 @@ public class TreeHeadSigner {
    * unless the external copy diverges at an earlier one.
    */
   long lastSurvivingCounter(PartnershipId partnership) throws IOException {
-    ExternalHeadStore outside = folder.readExternalHeads(partnership.value());
+    ExternalHeadStore headStore = folder.readExternalHeads(partnership.value());
     long newest =
         store
             .inTransactionWithRetry(
                 tx -> tx.repository(TreeHeadRepository.class).newest(partnership))
             .map(signedTreeHead -> signedTreeHead.head().counter())
             .orElse(0L);
-    long kept = Math.min(outside.lastCounter(), newest);
+    long kept = Math.min(headStore.lastCounter(), newest);
     while (kept > 0
-        && !after(partnership, kept - 1).stream().findFirst().equals(outside.head(kept))) {
+        && !after(partnership, kept - 1).stream().findFirst().equals(headStore.head(kept))) {
       kept--;
     }
-    return kept == outside.lastCounter() ? newest : kept;
+    return kept == headStore.lastCounter() ? newest : kept;
   }
 
   /** Returns the external heads after the given one, which the restored database lacks. */

@@ -15,7 +15,7 @@ import org.candour.domain.tenancy.PartnershipId;
 public record SavedForm(
     PartnershipId partnership,
     String id,
-    Instant keptAt,
+    Instant savedAt,
     Instant until,
     String address,
     String title,

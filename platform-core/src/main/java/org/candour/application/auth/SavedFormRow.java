@@ -11,4 +11,4 @@ import org.candour.proof.ByteString;
  * @param sealed its URL and fields, encrypted with a key from the submitting browser
  */
 public record SavedFormRow(
-    PersonId person, String id, Instant keptAt, Instant until, ByteString sealed) {}
+    PersonId person, String id, Instant savedAt, Instant until, ByteString sealed) {}

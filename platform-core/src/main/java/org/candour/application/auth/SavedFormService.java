@@ -108,17 +108,17 @@ public class SavedFormService {
           if (tx.appointments().of(partnership, person).isEmpty()) {
             return Optional.empty();
           }
-          SavedFormRepository kept = tx.repository(SavedFormRepository.class);
-          kept.dropExpired(partnership, now);
+          SavedFormRepository repository = tx.repository(SavedFormRepository.class);
+          repository.dropExpired(partnership, now);
           List<SavedFormRow> before =
-              kept.of(partnership, person, now).stream()
+              repository.of(partnership, person, now).stream()
                   .filter(row -> Purpose.of(row.id()) == purpose)
                   .toList();
           before.stream()
-              .sorted(java.util.Comparator.comparing(SavedFormRow::keptAt))
+              .sorted(java.util.Comparator.comparing(SavedFormRow::savedAt))
               .limit(Math.max(0, before.size() - MOST + 1))
-              .forEach(old -> kept.drop(partnership, person, old.id()));
-          kept.save(
+              .forEach(old -> repository.drop(partnership, person, old.id()));
+          repository.save(
               partnership, new SavedFormRow(person, id, now, now.plus(limits.kept()), sealed));
           return Optional.of(id);
         });
@@ -195,7 +195,7 @@ public class SavedFormService {
                             new SavedForm(
                                 partnership,
                                 row.id(),
-                                row.keptAt(),
+                                row.savedAt(),
                                 row.until(),
                                 c.address(),
                                 c.title(),

@@ -9,7 +9,7 @@ import org.candour.domain.tenancy.PersonId;
  * @param ends when it expires without further activity, or when it ended
  * @param last whether the absolute timeout applies, so activity cannot extend it
  */
-public record SessionState(PersonId person, Standing standing, Instant ends, boolean last) {
+public record SessionState(PersonId person, Standing status, Instant ends, boolean last) {
   /** The request attribute that holds the state once the cookie has been checked. */
   public static final String OF_REQUEST = SessionState.class.getName();
 
@@ -39,6 +39,6 @@ public record SessionState(PersonId person, Standing standing, Instant ends, boo
   }
 
   public boolean signedIn() {
-    return standing == Standing.SIGNED_IN;
+    return status == Standing.SIGNED_IN;
   }
 }

@@ -35,9 +35,9 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
   private static final String REASON = "reason";
 
   /** Returns the non-working days, or empty if the user has no role in the partnership. */
-  public Optional<ClosureView> view(TenantUser who) {
+  public Optional<ClosureView> view(TenantUser user) {
     return queries.read(
-        who,
+        user,
         request ->
             view(
                 request,
@@ -51,7 +51,7 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
 
   private static ClosureView view(
       RequestContext request, Closures closures, WorkingCalendar calendar) {
-    boolean manages = request.caller().runs();
+    boolean manages = request.caller().inBusinessUnit();
     return new ClosureView(
         LondonTime.dayOf(request.now()),
         manages ? closures : new Closures(closures.all().stream().filter(Closure::counts).toList()),
@@ -72,10 +72,10 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
    * Forecasts which deadlines would move if the days were closed, or returns every reason they
    * cannot be.
    */
-  public Outcome<ClosureImpact> forecastImpact(TenantUser who, CalendarCommand.CloseDays command) {
+  public Outcome<ClosureImpact> forecastImpact(TenantUser user, CalendarCommand.CloseDays command) {
     try {
       return queries
-          .find(who, ReadKind.CASE, request -> Optional.of(impact(request, command)))
+          .find(user, ReadKind.CASE, request -> Optional.of(impact(request, command)))
           .<Outcome<ClosureImpact>>map(Outcome.Done::new)
           .orElseGet(() -> new Outcome.NotFound<>("partnership"));
     } catch (RollbackException refused) {
@@ -130,53 +130,55 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
    *
    * @param place the sequence number of the closure
    */
-  public Optional<ClosureImpact> forecastImpact(TenantUser who, long place) {
+  public Optional<ClosureImpact> forecastImpact(TenantUser user, long place) {
     return queries.find(
-        who,
+        user,
         ReadKind.CASE,
         request ->
             Engine.closures(partnershipJournal(request).journal().entries())
                 .at(place)
-                .filter(closure -> request.caller().runs() && closure.state() != Closure.State.OPEN)
+                .filter(
+                    closure ->
+                        request.caller().inBusinessUnit() && closure.state() != Closure.State.OPEN)
                 .map(closure -> impact(request, closure)));
   }
 
   private static ClosureImpact impact(RequestContext request, Closure closure) {
-    CalendarVersionBuilder days = new CalendarVersionBuilder(request);
+    CalendarVersionBuilder builder = new CalendarVersionBuilder(request);
     boolean opens = closure.counts();
     DeadlineForecast forecast =
         DeadlineForecast.of(
             request,
             opens
-                ? days.opening(closure)
-                : days.closing(closure.from(), closure.until(), closure.name()));
+                ? builder.opening(closure)
+                : builder.closing(closure.from(), closure.until(), closure.name()));
     return impact(request, closure.from(), closure.until(), closure.name(), opens, forecast);
   }
 
   /** Closes days, reopens them or records the second person's approval or refusal. */
   public Outcome<ClosureView> execute(
-      TenantUser who, CalendarCommand command, CommandOptions terms) {
+      TenantUser user, CalendarCommand command, CommandOptions options) {
     return runner.write(
-        who,
+        user,
         command,
-        terms,
+        options,
         Optional.empty(),
-        change -> {
-          PartnershipJournal own = partnershipJournal(change.request());
-          PartnershipData.Journal before = own.journal();
+        context -> {
+          PartnershipJournal journal = partnershipJournal(context.request());
+          PartnershipData.Journal before = journal.journal();
           PartnershipData.Journal after =
-              own.append(
+              journal.append(
                   before,
-                  change.proposal(List.of(toEvent(change.request(), command, before))),
+                  context.proposal(List.of(toEvent(context.request(), command, before))),
                   false,
-                  change.caller().framework());
+                  context.caller().framework());
           WorkingCalendar calendar =
-              new CalendarVersionBuilder(change.request()).applyChanges(before, after);
+              new CalendarVersionBuilder(context.request()).applyChanges(before, after);
           return new CommandRunner.Written<>(
-              view(change.request(), Engine.closures(after.entries()), calendar), "days");
+              view(context.request(), Engine.closures(after.entries()), calendar), "days");
         },
         where ->
-            view(who)
+            view(user)
                 .<Outcome<ClosureView>>map(Outcome.Done::new)
                 .orElseGet(() -> new Outcome.NotFound<>("partnership")));
   }
@@ -190,7 +192,7 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
       boolean clears =
           Engine.closures(journal.entries())
               .at(openDays.place())
-              .filter(closure -> request.caller().runs() && closure.counts())
+              .filter(closure -> request.caller().inBusinessUnit() && closure.counts())
               .map(
                   closure ->
                       DeadlineForecast.of(

@@ -45,6 +45,6 @@ public record ClosureView(
    * Returns whether the viewer made the pending request and so needs a second person's approval.
    */
   public boolean isRequestedByViewer(Closure closure) {
-    return closure.asked().filter(e -> e.stamp().by().person().equals(person)).isPresent();
+    return closure.asked().filter(e -> e.metadata().by().person().equals(person)).isPresent();
   }
 }

@@ -32,13 +32,13 @@ public class DeadlineRecalculator {
   private static final int BATCH_SIZE = 200;
 
   private final Store store;
-  private final ReferenceDataCache policies;
+  private final ReferenceDataCache cache;
   private final InstantSource clock;
 
   @Inject
-  public DeadlineRecalculator(Store store, ReferenceDataCache policies, InstantSource clock) {
+  public DeadlineRecalculator(Store store, ReferenceDataCache cache, InstantSource clock) {
     this.store = store;
-    this.policies = policies;
+    this.cache = cache;
     this.clock = clock;
   }
 
@@ -71,7 +71,7 @@ public class DeadlineRecalculator {
     return store.inTransactionWithRetry(
         tx -> {
           PartnershipData data =
-              new PartnershipData(partnership, tx, policies, Clocks.now(clock, partnership, tx));
+              new PartnershipData(partnership, tx, cache, Clocks.now(clock, partnership, tx));
           return tx
               .cases()
               .withOutdatedCalendar(partnership, data.calendar().toString(), after, BATCH_SIZE)
@@ -86,7 +86,7 @@ public class DeadlineRecalculator {
     return store.inTransactionWithRetry(
         tx -> {
           Instant now = Clocks.now(clock, partnership, tx);
-          PartnershipData data = new PartnershipData(partnership, tx, policies, now);
+          PartnershipData data = new PartnershipData(partnership, tx, cache, now);
           CaseRow row = tx.cases().byId(partnership, id).orElseThrow();
           if (!tx.cases().lock(partnership, row)) {
             return false;

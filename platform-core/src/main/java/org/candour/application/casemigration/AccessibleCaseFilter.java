@@ -16,14 +16,14 @@ final class AccessibleCaseFilter {
 
   /** Returns a predicate on case ids. */
   static Predicate<String> of(RequestContext request) {
-    AccessScope to =
+    AccessScope scope =
         AccessScope.of(
             Engine.accessProfile(
                 request.data().history(),
                 request.data().appointments(),
                 request.person(),
                 request.now()));
-    if (to.everyCase()) {
+    if (scope.everyCase()) {
       Set<String> closed =
           Set.copyOf(
               request.tx().parties().casesExcluding(request.partnership(), request.person()));
@@ -33,7 +33,7 @@ final class AccessibleCaseFilter {
     PageOfCases page;
     int number = 1;
     do {
-      page = request.tx().cases().list(request.partnership(), to, CaseFilter.all(), number++);
+      page = request.tx().cases().list(request.partnership(), scope, CaseFilter.all(), number++);
       page.rows().stream().map(CaseRow::id).forEach(open::add);
     } while (!page.rows().isEmpty());
     return open::contains;

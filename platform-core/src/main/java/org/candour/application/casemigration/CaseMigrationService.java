@@ -33,7 +33,7 @@ import org.candour.engine.Engine;
  * migrated exactly once even if the service stops.
  */
 public record CaseMigrationService(
-    CommandRunner runner, QueryRunner queries, BackgroundWorkTrigger errands) {
+    CommandRunner runner, QueryRunner queries, BackgroundWorkTrigger trigger) {
   private static final int MAX_LISTED = 1_000;
 
   /**
@@ -42,27 +42,27 @@ public record CaseMigrationService(
    * @param command the cases by reference; none means all eligible cases
    */
   public Outcome<CaseMigrationView> begin(
-      TenantUser who, CaseMigrationCommand.MoveCases command, CommandOptions terms) {
+      TenantUser user, CaseMigrationCommand.MoveCases command, CommandOptions options) {
     Outcome<CaseMigrationView> outcome =
         runner.write(
-            who,
+            user,
             command,
-            terms,
+            options,
             Optional.empty(),
-            change -> start(change, command),
+            context -> start(context, command),
             where ->
-                view(who, command.version())
+                view(user, command.version())
                     .<Outcome<CaseMigrationView>>map(Outcome.Done::new)
                     .orElseGet(() -> new Outcome.NotFound<>("move")));
     if (outcome instanceof Outcome.Done<?>) {
-      errands.trigger(who.partnership());
+      trigger.trigger(user.partnership());
     }
     return outcome;
   }
 
   private static CommandRunner.Written<CaseMigrationView> start(
-      CommandContext change, CaseMigrationCommand.MoveCases command) {
-    RequestContext request = change.request();
+      CommandContext context, CaseMigrationCommand.MoveCases command) {
+    RequestContext request = context.request();
     validate(request, command.version());
     Map<String, String> chosen = chosen(request, command);
     MigrationRow move =
@@ -76,7 +76,7 @@ public record CaseMigrationService(
   }
 
   private static void validate(RequestContext request, int version) {
-    if (!request.caller().runs()) {
+    if (!request.caller().inBusinessUnit()) {
       throw refused(
           Reason.authority("Only the business unit can move a case to another policy version.")
               .withRemedy("Ask the business unit."));
@@ -158,23 +158,24 @@ public record CaseMigrationService(
                     && storedFramework.sha256().equals(trial.textHash()));
   }
 
-  private static RollbackException refused(Reason why) {
-    return new RollbackException(new Outcome.Refused<>(List.of(why)));
+  private static RollbackException refused(Reason reason) {
+    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
   }
 
   /**
    * Returns the status of the latest migration to a version. Available to the business unit and the
    * scrutineer.
    */
-  public Optional<CaseMigrationView> view(TenantUser who, int version) {
+  public Optional<CaseMigrationView> view(TenantUser user, int version) {
     return queries
         .read(
-            who,
+            user,
             request ->
                 Optional.of(request)
                     .filter(
                         requestContext ->
-                            requestContext.caller().runs() || requestContext.caller().scrutinises())
+                            requestContext.caller().inBusinessUnit()
+                                || requestContext.caller().scrutineer())
                     .flatMap(
                         requestContext ->
                             requestContext
@@ -212,22 +213,22 @@ public record CaseMigrationService(
    * Stops a migration, leaving the pending cases on their version. Returns false if none are
    * pending.
    */
-  public boolean stop(TenantUser who, int version) {
+  public boolean stop(TenantUser user, int version) {
     return queries
         .read(
-            who,
+            user,
             request ->
-                request.caller().runs()
+                request.caller().inBusinessUnit()
                     && request
                         .tx()
                         .repository(CaseMigrationRepository.class)
-                        .newest(who.partnership(), version)
+                        .newest(user.partnership(), version)
                         .map(
                             move ->
                                 request
                                         .tx()
                                         .repository(CaseMigrationRepository.class)
-                                        .stop(who.partnership(), move.id())
+                                        .stop(user.partnership(), move.id())
                                     > 0)
                         .orElse(false))
         .orElse(false);
@@ -264,7 +265,7 @@ public record CaseMigrationService(
             new CaseMigrationCommand.MoveCases(move.framework(), List.of(row.reference())),
             CommandOptions.now(),
             Optional.of(row.reference()),
-            change -> recordMigration(change, move, row),
+            context -> recordMigration(context, move, row),
             Outcome.Done::new);
     String why = failureReason(outcome);
     if (!why.isEmpty()) {
@@ -278,22 +279,22 @@ public record CaseMigrationService(
   }
 
   private static CommandRunner.Written<String> recordMigration(
-      CommandContext change, MigrationRow move, MigrationCaseRow row) {
-    if (!change
+      CommandContext context, MigrationRow move, MigrationCaseRow row) {
+    if (!context
         .tx()
         .repository(CaseMigrationRepository.class)
-        .recordResult(change.partnership(), move.id(), row.caseId(), State.MOVED, "")) {
+        .recordResult(context.partnership(), move.id(), row.caseId(), State.MOVED, "")) {
       throw new RollbackException(new Outcome.NotFound<>("move"));
     }
     Framework to =
-        change
+        context
             .data()
             .history()
             .version(move.framework())
             .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("framework")));
-    CaseCommandHandler entries = new CaseCommandHandler(change);
-    RequestContext.OpenedCase opened = entries.find(row.reference());
-    entries.append(
+    CaseCommandHandler handler = new CaseCommandHandler(context);
+    RequestContext.OpenedCase opened = handler.find(row.reference());
+    handler.append(
         opened.row(),
         opened.journal(),
         List.of(Engine.migrationEvent(opened.caseFile(), opened.assessment(), to)));

@@ -22,7 +22,7 @@ import org.candour.proof.ByteString;
 
 /** Executes dry runs in batches of cases. Each batch is committed in its own transaction. */
 public record DryRunExecutor(
-    Store store, ReferenceDataCache policies, PolicyTextService texts, InstantSource clock) {
+    Store store, ReferenceDataCache cache, PolicyTextService texts, InstantSource clock) {
 
   /** Runs the next batch of cases. Returns false if the partnership has no running dry run. */
   public boolean runNextBatch(PartnershipId partnership, int most) {
@@ -50,7 +50,7 @@ public record DryRunExecutor(
   private TrialRow advance(PartnershipId partnership, Store.Tx tx, TrialRow trial, int most) {
     List<CaseRow> rows = tx.cases().openAfter(partnership, trial.lastCase(), most);
     Instant now = Clocks.now(clock, partnership, tx);
-    PartnershipData data = new PartnershipData(partnership, tx, policies, now);
+    PartnershipData data = new PartnershipData(partnership, tx, cache, now);
     VersionTrial attempt = attempt(partnership, tx, data, trial.policy());
     WorkingCalendar calendar = data.calendar(attempt.to());
     List<TrialFindings.OfCase> found =

@@ -15,7 +15,7 @@ import org.candour.proof.ByteString;
  * Dry runs of a policy against open cases, for the business unit, the scrutineer and the approvers
  * of that policy. A dry run executes in the background and changes nothing.
  */
-public record DryRunService(QueryRunner queries, BackgroundWorkTrigger errands) {
+public record DryRunService(QueryRunner queries, BackgroundWorkTrigger trigger) {
   private static final int ALL = Integer.MAX_VALUE;
   private static final String VERSION = "version-";
 
@@ -51,15 +51,15 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger errands) 
    * Starts a dry run of a published version. Empty if the version does not exist or the caller
    * lacks permission.
    */
-  public Optional<DryRunView> begin(TenantUser who, int version) {
+  public Optional<DryRunView> begin(TenantUser user, int version) {
     return queries
-        .read(who, request -> request.tx().partnerships().frameworks(who.partnership()))
+        .read(user, request -> request.tx().partnerships().frameworks(user.partnership()))
         .orElse(List.of())
         .stream()
         .filter(published -> published.version() == version)
         .findFirst()
         .map(StoredFramework::text)
-        .flatMap(text -> begin(who, version(version), text));
+        .flatMap(text -> begin(user, version(version), text));
   }
 
   /**
@@ -68,17 +68,17 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger errands) 
    * @param tried the name of the run, such as a draft revision; at most 60 letters, digits and
    *     hyphens
    */
-  public Optional<DryRunView> begin(TenantUser who, String tried, ByteString text) {
+  public Optional<DryRunView> begin(TenantUser user, String tried, ByteString text) {
     Optional<DryRunView> begun =
         queries
             .read(
-                who,
+                user,
                 request ->
                     Optional.of(request)
                         .filter(requestContext -> mayRun(requestContext, tried))
                         .map(requestContext -> start(requestContext, tried, text)))
             .flatMap(view -> view);
-    begun.ifPresent(unused -> errands.trigger(who.partnership()));
+    begun.ifPresent(unused -> trigger.trigger(user.partnership()));
     return begun;
   }
 
@@ -101,7 +101,7 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger errands) 
   }
 
   private static boolean mayRun(RequestContext request, String tried) {
-    return request.caller().runs() || isApprover(request, tried);
+    return request.caller().inBusinessUnit() || isApprover(request, tried);
   }
 
   /**
@@ -116,8 +116,8 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger errands) 
   }
 
   /** Returns the status and findings of a dry run, as the user may see them. */
-  public Optional<DryRunView> view(TenantUser who, String tried) {
-    return queries.read(who, request -> view(request, tried)).flatMap(found -> found);
+  public Optional<DryRunView> view(TenantUser user, String tried) {
+    return queries.read(user, request -> view(request, tried)).flatMap(found -> found);
   }
 
   private static Optional<DryRunView> view(RequestContext request, String tried) {
@@ -125,7 +125,9 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger errands) 
     return Optional.of(request)
         .filter(
             requestContext ->
-                asked || requestContext.caller().runs() || requestContext.caller().scrutinises())
+                asked
+                    || requestContext.caller().inBusinessUnit()
+                    || requestContext.caller().scrutineer())
         .flatMap(
             requestContext ->
                 requestContext
@@ -137,16 +139,16 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger errands) 
   }
 
   /** Stops a dry run, keeping its findings so far. Returns false if it is not running. */
-  public boolean stop(TenantUser who, String tried) {
+  public boolean stop(TenantUser user, String tried) {
     return queries
         .read(
-            who,
+            user,
             request ->
                 mayRun(request, tried)
                     && request
                         .tx()
                         .repository(DryRunRepository.class)
-                        .stop(who.partnership(), tried))
+                        .stop(user.partnership(), tried))
         .orElse(false);
   }
 }

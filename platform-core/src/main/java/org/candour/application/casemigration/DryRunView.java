@@ -41,7 +41,7 @@ public record DryRunView(
   /**
    * One difference and the cases it affects.
    *
-   * @param owes the new owner, if that is what changes
+   * @param responsibleParty the new owner, if that is what changes
    * @param by how far the deadline moves, in the unit of its limit; empty if it does not
    * @param unnamed the inaccessible cases grouped by dates, shown only to approvers
    */
@@ -50,7 +50,7 @@ public record DryRunView(
       String review,
       String step,
       String rule,
-      String owes,
+      String responsibleParty,
       String by,
       boolean overdue,
       List<TriedCase> cases,
@@ -73,7 +73,7 @@ public record DryRunView(
         case LATER -> quotedStep + "is due " + moved("later");
         case DATED -> quotedStep + "now has a due date";
         case UNDATED -> quotedStep + "no longer has a due date";
-        case OWED_BY_OTHERS -> quotedStep + "is now assigned to " + owes;
+        case OWED_BY_OTHERS -> quotedStep + "is now assigned to " + responsibleParty;
         case COMES -> quotedStep + "is now required";
         case GOES -> quotedStep + "is no longer required";
         case AGAIN -> quotedStep + "was completed but must be done again";

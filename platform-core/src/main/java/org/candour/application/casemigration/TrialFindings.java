@@ -84,18 +84,18 @@ record TrialFindings(int there, List<Hit> same, List<Change> changes, List<Stayi
     staying.forEach(
         staying -> stay.put(List.of(staying.says(), staying.remedy()), list(staying.hits())));
     for (OfCase ofCase : cases) {
-      CaseTrialResult foretold = ofCase.foretold();
+      CaseTrialResult forecast = ofCase.foretold();
       Hit plain = new Hit(ofCase.id(), ofCase.reference(), Optional.empty(), Optional.empty());
-      if (foretold.there()) {
+      if (forecast.there()) {
         already++;
-      } else if (!foretold.against().isEmpty()) {
-        foretold
+      } else if (!forecast.against().isEmpty()) {
+        forecast
             .against()
             .forEach(r -> stay.computeIfAbsent(words(r), w -> new ArrayList<>()).add(plain));
-      } else if (foretold.differences().isEmpty()) {
+      } else if (forecast.differences().isEmpty()) {
         unchanged.add(plain);
       } else {
-        foretold
+        forecast
             .differences()
             .forEach(
                 caseDifference ->

@@ -20,14 +20,14 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
 
 /** Maps recommendation and action commands to case events. */
-record ActionEventMapper(CommandContext change, PartnershipData.Journal journal) {
+record ActionEventMapper(CommandContext context, PartnershipData.Journal journal) {
 
   List<JournalEvent> eventsFor(ActionCommand command) {
     if (command instanceof ActionCommand.AgreeActions agreeActions) {
       return agreed(agreeActions);
     }
     if (command instanceof ActionCommand.ChangeAction changeAction) {
-      changeAction.person().ifPresent(change::requireKnownPerson);
+      changeAction.person().ifPresent(context::requireKnownPerson);
       return List.of(
           new ActionChanged(
               changeAction.action(),
@@ -72,7 +72,7 @@ record ActionEventMapper(CommandContext change, PartnershipData.Journal journal)
                         Map.of(Recommended.TEXT, new Value.Text(text)))));
     long number = nextNumber(ActionAgreed.class);
     for (ActionCommand.AgreeActions.Agreed agreed : agreeActions.actions()) {
-      agreed.person().ifPresent(change::requireKnownPerson);
+      agreed.person().ifPresent(context::requireKnownPerson);
       all.add(
           new ActionAgreed(
               "action-" + number++,

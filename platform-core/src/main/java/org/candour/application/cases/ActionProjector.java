@@ -13,12 +13,12 @@ import org.candour.engine.assessment.Assessment;
 /** Keeps a case's rows in the action projection up to date. */
 final class ActionProjector implements CaseListener {
   @Override
-  public void onAppend(CommandContext change, CaseUpdate update) {
+  public void onAppend(CommandContext context, CaseUpdate update) {
     if (update.appended().stream().anyMatch(ActionProjector::affectsActions)) {
-      change
+      context
           .tx()
           .repository(ActionRepository.class)
-          .replace(change.partnership(), update.caseId(), rows(update.caseId(), update.after()));
+          .replace(context.partnership(), update.caseId(), rows(update.caseId(), update.after()));
     }
   }
 

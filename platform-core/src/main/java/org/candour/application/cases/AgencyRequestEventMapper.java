@@ -22,7 +22,7 @@ import org.candour.engine.assessment.StepStatus;
 
 /** Maps requests and reminders to agencies to events. */
 record AgencyRequestEventMapper(
-    CommandContext change, String caseId, PartnershipData.Journal journal) {
+    CommandContext context, String caseId, PartnershipData.Journal journal) {
 
   List<JournalEvent> eventsFor(AgencyCommand command) {
     if (command instanceof AgencyCommand.AskAgencies askAgencies) {
@@ -59,7 +59,7 @@ record AgencyRequestEventMapper(
         .contacts()
         .forEach(
             (agency, person) -> {
-              change.requireKnownPerson(person);
+              context.requireKnownPerson(person);
               all.add(new AccessEvent.TakesPart(agency, person, true));
             });
     askAgencies
@@ -100,10 +100,10 @@ record AgencyRequestEventMapper(
 
   /** Returns the agencies that have already been asked. */
   private Set<String> alreadyAsked(AgencyCommand.AskAgencies askAgencies) {
-    return change
+    return context
         .data()
         .cachedAssessment(caseId, journal)
-        .flatMap(now -> now.review(askAgencies.review()))
+        .flatMap(assessment -> assessment.review(askAgencies.review()))
         .flatMap(review -> review.step(askAgencies.step()))
         .<Set<String>>map(StepStatus::agencies)
         .orElse(Set.of());

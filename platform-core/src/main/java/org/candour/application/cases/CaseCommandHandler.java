@@ -39,7 +39,7 @@ import org.candour.engine.validation.Ruling;
 import org.candour.proof.ByteString;
 
 /** Handles commands on one case within a transaction. */
-public record CaseCommandHandler(CommandContext change) {
+public record CaseCommandHandler(CommandContext context) {
   /** The state of the case after the entries were appended. */
   public record UpdatedCase(
       CaseRow row, List<JournalEntry> entries, Assessment assessment, ByteString head) {}
@@ -50,7 +50,7 @@ public record CaseCommandHandler(CommandContext change) {
    */
   public RequestContext.OpenedCase find(String reference) {
     RequestContext.OpenedCase opened =
-        change
+        context
             .request()
             .open(reference)
             .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("case")));
@@ -62,14 +62,15 @@ public record CaseCommandHandler(CommandContext change) {
 
   /** Appends the events if the engine accepts them, and otherwise rolls back. */
   public UpdatedCase append(CaseRow row, PartnershipData.Journal journal, List<JournalEvent> what) {
-    Proposal proposal = change.proposal(what).notBefore(journal.entries());
+    Proposal proposal = context.proposal(what).notBefore(journal.entries());
     Ruling ruling = ruling(row, journal, proposal);
-    if (ruling instanceof Ruling.Refused refused && !change.caller().runs()) {
-      CaseFile caseFile = change.data().asCaseFile(row.id(), journal);
-      Assessment now = Engine.assess(caseFile, proposal.now(), proposal.now());
+    if (ruling instanceof Ruling.Refused refused && !context.caller().inBusinessUnit()) {
+      CaseFile caseFile = context.data().asCaseFile(row.id(), journal);
+      Assessment assessment = Engine.assess(caseFile, proposal.now(), proposal.now());
       throw new RollbackException(
           new Outcome.Refused<>(
-              Engine.visibility(caseFile, now, change.person()).refusal(what, refused.reasons())));
+              Engine.visibility(caseFile, assessment, context.person())
+                  .refusal(what, refused.reasons())));
     }
     return write(row, journal, CommandContext.requireAccepted(ruling));
   }
@@ -80,8 +81,8 @@ public record CaseCommandHandler(CommandContext change) {
   }
 
   private Ruling ruling(CaseRow row, PartnershipData.Journal journal, Proposal proposal) {
-    CaseFile caseFile = change.data().asCaseFile(row.id(), journal);
-    return change
+    CaseFile caseFile = context.data().asCaseFile(row.id(), journal);
+    return context
         .data()
         .cachedAssessment(row.id(), journal)
         .map(assessed -> Engine.validate(caseFile, assessed, proposal))
@@ -94,8 +95,8 @@ public record CaseCommandHandler(CommandContext change) {
    */
   public Optional<UpdatedCase> appendIfAccepted(
       CaseRow row, PartnershipData.Journal journal, List<JournalEvent> what) {
-    Proposal proposal = change.proposal(what).notBefore(journal.entries());
-    return Engine.validate(change.data().asCaseFile(row.id(), journal), proposal)
+    Proposal proposal = context.proposal(what).notBefore(journal.entries());
+    return Engine.validate(context.data().asCaseFile(row.id(), journal), proposal)
             instanceof Ruling.Admitted admitted
         ? Optional.of(write(row, journal, admitted.entries()))
         : Optional.empty();
@@ -106,33 +107,33 @@ public record CaseCommandHandler(CommandContext change) {
     List<JournalEntry> all = new ArrayList<>(journal.entries());
     all.addAll(entries);
     Derived derived = derived(row.id(), all);
-    Optional<Assessment> before = change.data().cachedAssessment(row.id(), journal);
-    change.data().markChanged(row.id());
-    JournalWriter writer = change.writer();
+    Optional<Assessment> before = context.data().cachedAssessment(row.id(), journal);
+    context.data().markChanged(row.id());
+    JournalWriter writer = context.writer();
     List<StoredEntry> stored =
         writer.appendAndReturnStored(
-            row.id(), entries, journal.head(), change.caller().framework());
-    ByteString head = change.data().appended(row.id(), stored);
+            row.id(), entries, journal.head(), context.caller().framework());
+    ByteString head = context.data().appended(row.id(), stored);
     writer.updateCase(
-        row.id(), derived.after(), head, derived.openings(), change.data().calendar());
-    CaseListeners.publish(change, new CaseUpdate(row.id(), all, entries, before, derived.after()));
+        row.id(), derived.after(), head, derived.projection(), context.data().calendar());
+    CaseListeners.publish(context, new CaseUpdate(row.id(), all, entries, before, derived.after()));
     return new UpdatedCase(row, all, derived.after(), head);
   }
 
   /** The projection data derived from a case's journal. */
-  private record Derived(Assessment after, CaseAccessProjection openings) {}
+  private record Derived(Assessment after, CaseAccessProjection projection) {}
 
   private Derived derived(String id, List<JournalEntry> all) {
-    CaseFile grown = change.data().asCaseFile(id, all);
-    Assessment after = Engine.assess(grown, latest(all), change.now());
+    CaseFile appended = context.data().asCaseFile(id, all);
+    Assessment after = Engine.assess(appended, latest(all), context.now());
     return new Derived(
-        after, CaseAccessProjection.of(Engine.parties(grown, after), Engine.access(grown)));
+        after, CaseAccessProjection.of(Engine.parties(appended, after), Engine.access(appended)));
   }
 
   /** Returns the current time, or the last entry's recorded time if clock skew makes that later. */
   public Instant latest(List<JournalEntry> all) {
-    Instant last = all.get(all.size() - 1).stamp().recorded();
-    return last.isAfter(change.now()) ? last : change.now();
+    Instant last = all.get(all.size() - 1).metadata().recorded();
+    return last.isAfter(context.now()) ? last : context.now();
   }
 
   /**
@@ -143,33 +144,34 @@ public record CaseCommandHandler(CommandContext change) {
    * reference.
    */
   UpdatedCase refer(ReferralCommand.Refer refer) {
-    String id = Ids.next(change.now());
+    String id = Ids.next(context.now());
     List<JournalEntry> admitted =
         CommandContext.requireAccepted(
             Engine.validate(
-                change.data().asCaseFile(id, List.of()),
-                change.proposal(ReviewEventMapper.referralEvents(refer))));
+                context.data().asCaseFile(id, List.of()),
+                context.proposal(ReviewEventMapper.referralEvents(refer))));
     Derived derived = derived(id, admitted);
-    JournalWriter writer = change.writer();
+    JournalWriter writer = context.writer();
     writer.begin(id, derived.after());
     CaseListeners.publish(
-        change, new CaseUpdate(id, admitted, admitted, Optional.empty(), derived.after()));
+        context, new CaseUpdate(id, admitted, admitted, Optional.empty(), derived.after()));
     String reference = allocateReference();
     List<JournalEntry> all = new ArrayList<>(admitted);
     all.set(0, admitted.get(0).withEvent(new ReviewEvent.CaseOpened(reference)));
     Assessment after = derived.after().called(reference);
     ByteString head =
-        writer.append(id, all, PartnershipData.Journal.empty().head(), change.caller().framework());
-    change.data().markCreated(id);
-    CaseRow row = writer.openCase(id, after, head, derived.openings(), change.data().calendar());
+        writer.append(
+            id, all, PartnershipData.Journal.empty().head(), context.caller().framework());
+    context.data().markCreated(id);
+    CaseRow row = writer.openCase(id, after, head, derived.projection(), context.data().calendar());
     return new UpdatedCase(row, all, after, head);
   }
 
   private String allocateReference() {
-    int year = LondonTime.dayOf(change.now()).getYear();
-    long number = change.tx().cases().nextReference(change.partnership(), year);
+    int year = LondonTime.dayOf(context.now()).getYear();
+    long number = context.tx().cases().nextReference(context.partnership(), year);
     String beginning =
-        PartnershipData.referencePrefix(change.partnership(), change.caller().framework());
+        PartnershipData.referencePrefix(context.partnership(), context.caller().framework());
     return String.format(Locale.ROOT, "%s-%d-%04d", beginning, year, number);
   }
 
@@ -193,22 +195,22 @@ public record CaseCommandHandler(CommandContext change) {
   private List<JournalEvent> toEvents(
       CaseRow row, PartnershipData.Journal journal, CaseCommand command) {
     if (command instanceof ReviewCommand reviewCommand) {
-      return new ReviewEventMapper(change, journal).eventsFor(reviewCommand);
+      return new ReviewEventMapper(context, journal).eventsFor(reviewCommand);
     }
     if (command instanceof AgencyCommand agencyCommand) {
-      return new AgencyRequestEventMapper(change, row.id(), journal).eventsFor(agencyCommand);
+      return new AgencyRequestEventMapper(context, row.id(), journal).eventsFor(agencyCommand);
     }
     if (command instanceof ActionCommand actionCommand) {
-      return new ActionEventMapper(change, journal).eventsFor(actionCommand);
+      return new ActionEventMapper(context, journal).eventsFor(actionCommand);
     }
     if (command instanceof ProgressCommand progressCommand) {
-      return List.of(new ProgressEventMapper(change, row).eventFor(progressCommand));
+      return List.of(new ProgressEventMapper(context, row).eventFor(progressCommand));
     }
     if (command instanceof DecisionCommand decisionCommand) {
       return List.of(DecisionEventMapper.eventFor(decisionCommand));
     }
     if (command instanceof CorrectionCommand correctionCommand) {
-      return List.of(new CorrectionEventMapper(change, journal).eventFor(correctionCommand));
+      return List.of(new CorrectionEventMapper(context, journal).eventFor(correctionCommand));
     }
     if (command instanceof FamilyCommand familyCommand) {
       return List.of(FamilyEventMapper.eventFor(familyCommand, journal.entries()));

@@ -29,30 +29,30 @@ record CaseEraser(CaseCommandHandler cases) {
     List<JournalEntry> entries =
         CommandContext.requireAccepted(
             Engine.validate(
-                cases.change().data().asCaseFile(row.id(), journal),
-                cases.change().proposal(what).notBefore(journal.entries())));
-    PartnershipId partnership = cases.change().partnership();
+                cases.context().data().asCaseFile(row.id(), journal),
+                cases.context().proposal(what).notBefore(journal.entries())));
+    PartnershipId partnership = cases.context().partnership();
     cases
-        .change()
+        .context()
         .writer()
-        .append(row.id(), entries, journal.head(), cases.change().caller().framework());
-    new PersonalValueEraser(partnership, cases.change().tx())
-        .remove(row.id(), journal.entries(), what, cases.change().now());
+        .append(row.id(), entries, journal.head(), cases.context().caller().framework());
+    new PersonalValueEraser(partnership, cases.context().tx())
+        .remove(row.id(), journal.entries(), what, cases.context().now());
     CaseCommandHandler.UpdatedCase left = reloadAndReproject(row);
     CaseListeners.enqueueWebhooks(
-        cases.change(),
+        cases.context(),
         new CaseUpdate(row.id(), left.entries(), entries, Optional.empty(), left.assessment()));
     return left;
   }
 
   private CaseCommandHandler.UpdatedCase reloadAndReproject(CaseRow row) {
     PartnershipData.Journal left =
-        cases.change().data().journal(JournalSubject.ofCase(row.id()), row.id());
-    cases.change().data().markChanged(row.id());
-    CaseFile caseFile = cases.change().data().asCaseFile(row.id(), left);
-    Assessment after = Engine.assess(caseFile, cases.latest(left.entries()), cases.change().now());
+        cases.context().data().journal(JournalSubject.ofCase(row.id()), row.id());
+    cases.context().data().markChanged(row.id());
+    CaseFile caseFile = cases.context().data().asCaseFile(row.id(), left);
+    Assessment after = Engine.assess(caseFile, cases.latest(left.entries()), cases.context().now());
     cases
-        .change()
+        .context()
         .writer()
         .updateCase(
             row.id(),

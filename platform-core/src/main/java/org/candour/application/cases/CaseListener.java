@@ -8,5 +8,5 @@ import org.candour.application.request.CommandContext;
  */
 @FunctionalInterface
 interface CaseListener {
-  void onAppend(CommandContext change, CaseUpdate update);
+  void onAppend(CommandContext context, CaseUpdate update);
 }

@@ -16,25 +16,25 @@ final class CaseListeners {
           new ActionProjector(),
           new ReportTaskProjector(),
           CaseListeners::enqueueMail,
-          (change, update) ->
-              ReportNotifier.enqueue(change, update.caseId(), update.appended(), update.journal()),
+          (context, update) ->
+              ReportNotifier.enqueue(context, update.caseId(), update.appended(), update.journal()),
           CaseListeners::enqueueWebhooks);
 
   private CaseListeners() {}
 
-  static void publish(CommandContext change, CaseUpdate update) {
-    LISTENERS.forEach(listener -> listener.onAppend(change, update));
+  static void publish(CommandContext context, CaseUpdate update) {
+    LISTENERS.forEach(listener -> listener.onAppend(context, update));
   }
 
-  private static void enqueueMail(CommandContext change, CaseUpdate update) {
-    new AssignmentNotifier(change, update.caseId(), update.journal(), update.after())
+  private static void enqueueMail(CommandContext context, CaseUpdate update) {
+    new AssignmentNotifier(context, update.caseId(), update.journal(), update.after())
         .enqueue(update.appended(), update.before());
   }
 
   /** Also called on its own after an erasure, which runs no other listener. */
-  static void enqueueWebhooks(CommandContext change, CaseUpdate update) {
-    CaseFile caseFile = change.data().asCaseFile(update.caseId(), update.journal());
-    new WebhookEnqueuer(change, update.caseId(), caseFile, update.after())
+  static void enqueueWebhooks(CommandContext context, CaseUpdate update) {
+    CaseFile caseFile = context.data().asCaseFile(update.caseId(), update.journal());
+    new WebhookEnqueuer(context, update.caseId(), caseFile, update.after())
         .enqueue(update.appended());
   }
 }

@@ -20,33 +20,35 @@ public record CaseService(CommandRunner runner, QueryRunner queries) {
 
   /** Makes a referral, which creates a case with its first review. */
   public Outcome<CaseView> refer(
-      TenantUser who, ReferralCommand.Refer command, CommandOptions terms) {
+      TenantUser user, ReferralCommand.Refer command, CommandOptions options) {
     return runner.write(
-        who,
+        user,
         command,
-        terms,
+        options,
         Optional.empty(),
-        act -> toResult(act.request(), new CaseCommandHandler(act).refer(command)),
-        where -> replay(who, where));
+        context -> toResult(context.request(), new CaseCommandHandler(context).refer(command)),
+        where -> replay(user, where));
   }
 
   /** Executes a command on a case. */
   public Outcome<CaseView> execute(
-      TenantUser who, String reference, CaseCommand command, CommandOptions terms) {
+      TenantUser user, String reference, CaseCommand command, CommandOptions options) {
     return runner.write(
-        who,
+        user,
         command,
-        terms,
+        options,
         Optional.of(reference),
-        act -> {
-          CaseCommandHandler entries = new CaseCommandHandler(act);
-          RequestContext.OpenedCase opened = entries.find(reference);
-          if (act.isStale(command, opened.journal().head())) {
-            throw new RollbackException(new Outcome.Changed<>(currentView(act.request(), opened)));
+        context -> {
+          CaseCommandHandler handler = new CaseCommandHandler(context);
+          RequestContext.OpenedCase opened = handler.find(reference);
+          if (context.isStale(command, opened.journal().head())) {
+            throw new RollbackException(
+                new Outcome.Changed<>(currentView(context.request(), opened)));
           }
-          return toResult(act.request(), entries.onCase(opened.row(), opened.journal(), command));
+          return toResult(
+              context.request(), handler.onCase(opened.row(), opened.journal(), command));
         },
-        where -> replay(who, where));
+        where -> replay(user, where));
   }
 
   private static CommandRunner.Written<CaseView> toResult(
@@ -61,27 +63,27 @@ public record CaseService(CommandRunner runner, QueryRunner queries) {
     return new CommandRunner.Written<>(view, grown.row().reference());
   }
 
-  private Outcome<CaseView> replay(TenantUser who, String reference) {
-    return view(who, reference)
+  private Outcome<CaseView> replay(TenantUser user, String reference) {
+    return view(user, reference)
         .<Outcome<CaseView>>map(Outcome.Done::new)
         .orElseGet(() -> new Outcome.NotFound<>("case"));
   }
 
   /** Returns the current view of a case and logs the access. */
-  public Optional<CaseView> view(TenantUser who, String reference) {
-    return view(who, reference, ReadKind.CASE);
+  public Optional<CaseView> view(TenantUser user, String reference) {
+    return view(user, reference, ReadKind.CASE);
   }
 
   /** Returns the current view of a case and logs an access of the given kind. */
-  public Optional<CaseView> view(TenantUser who, String reference, ReadKind what) {
+  public Optional<CaseView> view(TenantUser user, String reference, ReadKind kind) {
     return queries.ofCase(
-        who, what, reference, (request, opened) -> Optional.of(currentView(request, opened)));
+        user, kind, reference, (request, opened) -> Optional.of(currentView(request, opened)));
   }
 
   /** Returns a case as it was known at an instant, and logs the access. */
-  public Optional<CaseView> view(TenantUser who, String reference, Instant asKnownAt) {
+  public Optional<CaseView> view(TenantUser user, String reference, Instant asKnownAt) {
     return queries.ofCase(
-        who,
+        user,
         ReadKind.CASE,
         reference,
         (request, opened) ->
@@ -94,9 +96,9 @@ public record CaseService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Assembles a paper of a review on demand, and logs the access or its refusal. */
-  public Optional<PaperView> paper(TenantUser who, String reference, String review, String paper) {
+  public Optional<PaperView> paper(TenantUser user, String reference, String review, String paper) {
     return queries.ofCase(
-        who,
+        user,
         ReadKind.PAPER,
         reference,
         (request, opened) ->

@@ -38,7 +38,7 @@ import org.candour.engine.text.CaseEntryFormatter;
  * @param toDeclare the declarations the viewer must make before any of the case is shown
  * @param limited the reviews that this person does not read in full
  * @param family the subject, family and household, with the details that the viewer may see
- * @param keeping the viewer's permissions to manage access to the case
+ * @param accessManagement the viewer's permissions to manage access to the case
  * @param tag the version tag, which changes with every entry and is sent back for optimistic
  *     locking
  */
@@ -62,7 +62,7 @@ public record CaseView(
     List<CaseAccessRules.Declaration> toDeclare,
     Set<String> limited,
     Family family,
-    AccessManagement keeping,
+    AccessManagement accessManagement,
     String tag) {
   public CaseView {
     limited = Set.copyOf(limited);
@@ -134,7 +134,7 @@ public record CaseView(
     return history.stream()
         .filter(entry -> entry.what() instanceof RetentionEvent.RetentionEnded)
         .findFirst()
-        .map(entry -> entry.stamp().happened().day());
+        .map(entry -> entry.metadata().happened().day());
   }
 
   /** Returns whether the offered action is assigned to the viewer. */
@@ -155,11 +155,11 @@ public record CaseView(
   /**
    * A user's permissions to manage access to the case.
    *
-   * @param keeps whether they decide access requests, may declare conflicts of interest for others
-   *     or name an agency's representatives
+   * @param canManage whether they decide access requests, may declare conflicts of interest for
+   *     others or name an agency's representatives
    * @param waiting the number of pending access requests; 0 if they do not decide them
    */
-  public record AccessManagement(boolean keeps, int waiting) {}
+  public record AccessManagement(boolean canManage, int waiting) {}
 
   /**
    * A meeting that has this case on its agenda.

@@ -124,7 +124,7 @@ public record CaseViewBuilder(RequestContext request) {
     return request.data().isNew(id)
         ? List.of()
         : request.tx().meetings().ofCase(partnership(), id).stream()
-            .filter(row -> !row.meeting().calledOff())
+            .filter(row -> !row.meeting().cancelled())
             .map(this::link)
             .toList();
   }
@@ -143,8 +143,8 @@ public record CaseViewBuilder(RequestContext request) {
 
   /** Returns the view of an accessible case, either now or as known at an instant. */
   public CaseView ofCase(RequestContext.OpenedCase opened, Optional<Instant> knownAt) {
-    Assessment whole =
+    Assessment assessment =
         knownAt.map(at -> Engine.assess(opened.caseFile(), at, at)).orElse(opened.assessment());
-    return ofCase(opened.row().id(), opened.journal(), whole, opened.assessment());
+    return ofCase(opened.row().id(), opened.journal(), assessment, opened.assessment());
   }
 }

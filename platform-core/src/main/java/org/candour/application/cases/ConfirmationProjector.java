@@ -11,9 +11,9 @@ import org.candour.engine.Engine;
 /** Keeps the projection of who has yet to confirm a meeting's record up to date. */
 final class ConfirmationProjector implements CaseListener {
   @Override
-  public void onAppend(CommandContext change, CaseUpdate update) {
+  public void onAppend(CommandContext context, CaseUpdate update) {
     if (update.appended().stream().anyMatch(ConfirmationProjector::affectsConfirmations)) {
-      change.tx().confirmations().replace(change.partnership(), update.caseId(), rows(update));
+      context.tx().confirmations().replace(context.partnership(), update.caseId(), rows(update));
     }
   }
 

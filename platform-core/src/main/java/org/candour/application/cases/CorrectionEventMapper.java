@@ -13,7 +13,7 @@ import org.candour.domain.journal.Sitting;
 import org.candour.engine.validation.KnownEntry;
 
 /** Maps corrections and responses to a meeting's record to events. */
-record CorrectionEventMapper(CommandContext change, PartnershipData.Journal journal) {
+record CorrectionEventMapper(CommandContext context, PartnershipData.Journal journal) {
   JournalEvent eventFor(CorrectionCommand command) {
     if (command instanceof CorrectionCommand.AnswerRecord answerRecord) {
       return new CorrectionEvent.RecordAnswered(
@@ -40,12 +40,12 @@ record CorrectionEventMapper(CommandContext change, PartnershipData.Journal jour
                     known -> known.place() == answerRecord.place() && known.awaitsConfirmation())
                 .anyMatch(
                     known ->
-                        change.caller().runs()
+                        context.caller().inBusinessUnit()
                             || known
                                 .what()
                                 .basedOnSitting()
                                 .flatMap(Sitting::chair)
-                                .equals(Optional.of(change.person())));
+                                .equals(Optional.of(context.person())));
     return confirms ? RecordAnswered.Answer.CONFIRMED : answerRecord.answer();
   }
 }

@@ -15,16 +15,16 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
 
 /** Builds the event for sending a notice, resolving its recipients at that time. */
-record NoticeEventMapper(CommandContext change, CaseRow row) {
+record NoticeEventMapper(CommandContext context, CaseRow row) {
 
   NoticeSent of(ProgressCommand.SendNotice sendNotice) {
     Optional<NoticeView> notice =
-        change
+        context
             .request()
             .open(row)
             .flatMap(
                 openedCase ->
-                    new NoticeQueries(change.request(), openedCase)
+                    new NoticeQueries(context.request(), openedCase)
                         .of(sendNotice.review(), sendNotice.step()));
     notice
         .filter(noticeView -> noticeView.sending().isPresent())

@@ -9,10 +9,10 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 
 /** Maps commands that schedule, extend or complete a step to events. */
-record ProgressEventMapper(CommandContext change, CaseRow row) {
+record ProgressEventMapper(CommandContext context, CaseRow row) {
   JournalEvent eventFor(ProgressCommand command) {
     if (command instanceof ProgressCommand.SendNotice sendNotice) {
-      return new NoticeEventMapper(change, row).of(sendNotice);
+      return new NoticeEventMapper(context, row).of(sendNotice);
     }
     if (command instanceof ProgressCommand.DoStep doStep) {
       return new ProgressEvent.StepDone(

@@ -10,14 +10,14 @@ import org.candour.engine.reports.ReportStatus;
 final class ReportTaskProjector implements CaseListener {
 
   @Override
-  public void onAppend(CommandContext change, CaseUpdate update) {
+  public void onAppend(CommandContext context, CaseUpdate update) {
     for (JournalEntry entry : update.appended()) {
       if (entry.what() instanceof ReportEvent event) {
-        change
+        context
             .tx()
             .repository(ReportTaskRepository.class)
             .assign(
-                change.partnership(),
+                context.partnership(),
                 update.caseId(),
                 event.review(),
                 ReportStatus.of(event.review(), update.journal()).assignee());

@@ -10,7 +10,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
 
 /** Maps referrals and commands on reviews and facts to events. */
-record ReviewEventMapper(CommandContext change, PartnershipData.Journal journal) {
+record ReviewEventMapper(CommandContext context, PartnershipData.Journal journal) {
   List<JournalEvent> eventsFor(ReviewCommand command) {
     if (command instanceof ReviewCommand.OpenReview openReview) {
       return opened(openReview);
@@ -19,7 +19,7 @@ record ReviewEventMapper(CommandContext change, PartnershipData.Journal journal)
       return List.of(new ReviewEvent.FactsRecorded(recordFacts.facts()));
     }
     if (command instanceof ReviewCommand.SetAside setAside) {
-      return List.of(new SetAsideEventMapper(change).of(setAside));
+      return List.of(new SetAsideEventMapper(context).of(setAside));
     }
     throw new IllegalArgumentException("No events for " + command.getClass());
   }

@@ -17,7 +17,7 @@ import org.candour.domain.rule.Reason;
  * <p>If it duplicates another case, the caller must have access to that one. The refusal does not
  * reveal whether an inaccessible case exists.
  */
-record SetAsideEventMapper(CommandContext change) {
+record SetAsideEventMapper(CommandContext context) {
 
   CaseSetAside of(ReviewCommand.SetAside setAside) {
     return new CaseSetAside(
@@ -28,7 +28,7 @@ record SetAsideEventMapper(CommandContext change) {
   /** Resolves the entered reference to its stored form. */
   private String reference(String typed) {
     RequestContext.OpenedCase other =
-        change
+        context
             .request()
             .open(typed)
             .orElseThrow(

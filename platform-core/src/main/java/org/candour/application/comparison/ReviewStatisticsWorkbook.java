@@ -32,9 +32,9 @@ record ReviewStatisticsWorkbook(List<ReviewFigures> all, Optional<ScrutinyConcer
           SpreadsheetColumn.number("Days taken by 80% of reviews"));
 
   @Override
-  public void writeTo(SpreadsheetWriter book) throws IOException {
-    book.sheet("Figures", FIGURES, this::figures);
-    book.sheet("Reviews", columns(), this::reviews);
+  public void writeTo(SpreadsheetWriter workbook) throws IOException {
+    workbook.sheet("Figures", FIGURES, this::figures);
+    workbook.sheet("Reviews", columns(), this::reviews);
   }
 
   private void figures(SpreadsheetWriter.Sheet sheet) throws IOException {

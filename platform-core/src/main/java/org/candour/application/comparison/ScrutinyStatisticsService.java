@@ -30,7 +30,7 @@ public class ScrutinyStatisticsService {
   }
 
   /** Returns whether the user is currently a scrutineer of any partnership. */
-  public boolean scrutinises(PersonId person) {
+  public boolean scrutineer(PersonId person) {
     return !appointedIn(person).isEmpty();
   }
 
@@ -58,10 +58,10 @@ public class ScrutinyStatisticsService {
   /**
    * Returns a partnership's individual reviews, or empty unless the user scrutinises or runs it.
    */
-  public Optional<List<ReviewFigures>> reviews(TenantUser who, InclusiveDateRange period) {
+  public Optional<List<ReviewFigures>> reviews(TenantUser user, InclusiveDateRange period) {
     return casework
         .scrutiny()
-        .cases(who, period)
+        .cases(user, period)
         .map(scrutinisedCases -> figures(scrutinisedCases, period));
   }
 
@@ -71,8 +71,8 @@ public class ScrutinyStatisticsService {
    * @param only the concern that listed reviews must have; empty lists all
    */
   public Optional<SpreadsheetDownload> spreadsheet(
-      TenantUser who, InclusiveDateRange period, Optional<ScrutinyConcern> only) {
-    return reviews(who, period)
+      TenantUser user, InclusiveDateRange period, Optional<ScrutinyConcern> only) {
+    return reviews(user, period)
         .map(
             all ->
                 new SpreadsheetDownload(
@@ -89,7 +89,7 @@ public class ScrutinyStatisticsService {
                     .partnerships()
                     .caller(new TenantUser(new PartnershipId(partnership), person))
                     .stream())
-        .filter(Caller::scrutinises)
+        .filter(Caller::scrutineer)
         .toList();
   }
 

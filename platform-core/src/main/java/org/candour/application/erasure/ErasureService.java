@@ -23,21 +23,21 @@ import org.candour.domain.rule.Reason;
 public record ErasureService(CommandRunner runner, QueryRunner queries) {
 
   /** Everything that can be erased in a scope. */
-  public Optional<StoredData> list(TenantUser who, ErasureScope scope) {
-    return read(who, scope, (request, inventory) -> inventory.view());
+  public Optional<StoredData> list(TenantUser user, ErasureScope scope) {
+    return read(user, scope, (request, inventory) -> inventory.view());
   }
 
   /** What else erasing these items would change. Unknown ids are ignored. */
-  public Optional<ErasureImpact> preview(TenantUser who, ErasureScope scope, Set<String> items) {
+  public Optional<ErasureImpact> preview(TenantUser user, ErasureScope scope, Set<String> items) {
     return read(
-        who, scope, (request, inventory) -> impact(request, inventory, inventory.select(items)));
+        user, scope, (request, inventory) -> impact(request, inventory, inventory.select(items)));
   }
 
   /** The same for answers that are named by their entry and field. */
   public Optional<ErasureImpact> preview(
-      TenantUser who, ErasureScope scope, ErasureCommand.Erase command) {
+      TenantUser user, ErasureScope scope, ErasureCommand.Erase command) {
     return read(
-        who,
+        user,
         scope,
         (request, inventory) -> {
           List<Erasure> values = PersonalValueEraser.toEvent(command, inventory.journal()).erased();
@@ -74,26 +74,29 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
 
   /** Erases all of the items or none. Returns what is left. */
   public Outcome<StoredData> erase(
-      TenantUser who, ErasureScope scope, ErasureCommand.EraseItems command, CommandOptions terms) {
+      TenantUser user,
+      ErasureScope scope,
+      ErasureCommand.EraseItems command,
+      CommandOptions options) {
     return runner.write(
-        who,
+        user,
         command,
-        terms,
+        options,
         subject(scope),
-        change -> {
-          List<Inventory.Target> chosen = require(change.request(), scope).select(command.items());
+        context -> {
+          List<Inventory.Target> chosen = require(context.request(), scope).select(command.items());
           if (chosen.isEmpty() || chosen.size() < command.items().size()) {
             Reason missing =
                 Reason.integrity(
                     "items", "Select items that are still stored. Nothing was erased.");
             throw new RollbackException(new Outcome.Refused<>(List.of(missing)));
           }
-          new ItemEraser(change, scope).erase(chosen, command.reason());
+          new ItemEraser(context, scope).erase(chosen, command.reason());
           return new CommandRunner.Written<>(
-              require(change.request(), scope).view(), replyKey(scope));
+              require(context.request(), scope).view(), replyKey(scope));
         },
         where ->
-            list(who, scope)
+            list(user, scope)
                 .<Outcome<StoredData>>map(Outcome.Done::new)
                 .orElseGet(() -> new Outcome.NotFound<>("record")));
   }
@@ -115,10 +118,10 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
   }
 
   private <T> Optional<T> read(
-      TenantUser who, ErasureScope scope, BiFunction<RequestContext, Inventory, T> query) {
+      TenantUser user, ErasureScope scope, BiFunction<RequestContext, Inventory, T> query) {
     if (scope instanceof ErasureScope.Case record) {
       return queries.ofCase(
-          who,
+          user,
           ReadKind.CASE,
           record.reference(),
           (request, opened) ->
@@ -126,7 +129,7 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
     }
     ReadKind kind = scope instanceof ErasureScope.Meeting ? ReadKind.MEETING : ReadKind.PEOPLE;
     return queries.find(
-        who,
+        user,
         kind,
         request -> inventory(request, scope).map(inventory -> query.apply(request, inventory)));
   }
@@ -138,7 +141,7 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static Optional<Inventory> inventory(RequestContext request, ErasureScope scope) {
-    if (!request.caller().runs()) {
+    if (!request.caller().inBusinessUnit()) {
       return Optional.empty();
     }
     InventoryBuilder builder = new InventoryBuilder(request);

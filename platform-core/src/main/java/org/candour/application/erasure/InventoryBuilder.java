@@ -64,7 +64,7 @@ record InventoryBuilder(RequestContext request) {
     CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
     Map<Long, JournalEntry> visible =
         view.history().stream().collect(Collectors.toMap(JournalEntry::place, entry -> entry));
-    CaseEntryFormatter words = view.words();
+    CaseEntryFormatter formatter = view.words();
     List<Inventory.Target> targets = new ArrayList<>();
     for (JournalEntry entry : opened.journal().entries()) {
       List<Erasure> hidden = new ArrayList<>(RetentionStatus.personal(entry));
@@ -73,13 +73,13 @@ record InventoryBuilder(RequestContext request) {
         List<Erasure> readable = RetentionStatus.personal(shown);
         hidden.removeAll(readable);
         Map<String, String> labels =
-            words.fields(shown).stream().collect(Collectors.toMap(Field::id, Field::label));
+            formatter.fields(shown).stream().collect(Collectors.toMap(Field::id, Field::label));
         targets.addAll(
             values(
                 entry,
                 readable,
                 field ->
-                    words.title(shown)
+                    formatter.title(shown)
                         + agencyOf(shown)
                         + ": "
                         + labels.getOrDefault(field, field)));
@@ -252,7 +252,7 @@ record InventoryBuilder(RequestContext request) {
   /** The partnership's own journal, and the entries of bodies that belong to no meeting. */
   Inventory ofPartnership() {
     List<JournalEntry> journal = PartnershipJournal.of(request).journal().entries();
-    PartnershipEntryFormatter words =
+    PartnershipEntryFormatter formatter =
         new PartnershipEntryFormatter(
             request.caller().framework(),
             Engine.roster(journal, Instant.MAX),
@@ -264,7 +264,7 @@ record InventoryBuilder(RequestContext request) {
           values(
               entry,
               RetentionStatus.personal(entry),
-              field -> words.title(entry) + ": " + words.label(field)));
+              field -> formatter.title(entry) + ": " + formatter.label(field)));
     }
     Set<String> bodies = new TreeSet<>(Set.of(BodyFile.NO_BODY));
     request
@@ -323,9 +323,9 @@ record InventoryBuilder(RequestContext request) {
         "Entry "
             + entry.place()
             + ", recorded by "
-            + name(entry.stamp().by().person())
+            + name(entry.metadata().by().person())
             + ", "
-            + LondonTime.format(entry.stamp().recorded());
+            + LondonTime.format(entry.metadata().recorded());
     return new Inventory.Values(
         new StoredData.Item(
             values.get(0).value(), Optional.of(entry.place()), label, detail, hidden),

@@ -37,7 +37,7 @@ import org.candour.proof.ByteString;
  * Erases chosen items in one transaction. Every erasure is a journal entry with its reason, even if
  * only drafts are erased, so the engine's rules on authority and holds apply to all of them.
  */
-record ItemEraser(CommandContext change, ErasureScope scope) {
+record ItemEraser(CommandContext context, ErasureScope scope) {
   private static final ByteString MARKER = ByteString.utf8(Redactor.MARKER);
 
   void erase(List<Inventory.Target> targets, String reason) {
@@ -60,11 +60,11 @@ record ItemEraser(CommandContext change, ErasureScope scope) {
     }
     List<Erasure> all = byJournal.values().stream().flatMap(List::stream).toList();
     if (scope instanceof ErasureScope.Case record) {
-      CaseCommandHandler cases = new CaseCommandHandler(change);
+      CaseCommandHandler cases = new CaseCommandHandler(context);
       RequestContext.OpenedCase opened = cases.find(record.reference());
       cases.erase(opened.row(), opened.journal(), List.of(new ValuesErased(all, answers)));
     } else if (scope instanceof ErasureScope.Meeting meeting) {
-      new BodyJournal(change, meeting.body()).eraseValues(new ValuesErased(all, answers));
+      new BodyJournal(context, meeting.body()).eraseValues(new ValuesErased(all, answers));
     } else {
       byJournal.forEach(
           (journal, values) -> eraseOutsideMeetings(journal, new ValuesErased(values, answers)));
@@ -73,45 +73,45 @@ record ItemEraser(CommandContext change, ErasureScope scope) {
 
   private void eraseOutsideMeetings(JournalSubject journal, ValuesErased erasure) {
     if (journal.kind() == JournalSubject.Kind.BODY) {
-      new BodyJournal(change, journal.id()).eraseValues(erasure);
+      new BodyJournal(context, journal.id()).eraseValues(erasure);
     } else {
-      PartnershipJournal people = PartnershipJournal.of(change.request());
+      PartnershipJournal people = PartnershipJournal.of(context.request());
       people.erase(
-          people.journal(), change.proposal(List.of(erasure)), change.caller().framework());
-      change.data().invalidateNames();
+          people.journal(), context.proposal(List.of(erasure)), context.caller().framework());
+      context.data().invalidateNames();
     }
   }
 
   /** Leaves the marker behind, so the author learns why the text has gone. */
   private void eraseDraft(Inventory.Target target) {
-    PartnershipId partnership = change.partnership();
+    PartnershipId partnership = context.partnership();
     if (target instanceof Inventory.DraftReturn draft) {
-      change.tx().repository(DraftReturnRepository.class).remove(partnership, draft.draft());
+      context.tx().repository(DraftReturnRepository.class).remove(partnership, draft.draft());
       ByteString notice = ByteString.of(JournalFormat.writeValue(new Value.Text(Redactor.MARKER)));
       draft
           .noticeField()
           .ifPresent(
               field ->
-                  change
+                  context
                       .tx()
                       .repository(DraftReturnRepository.class)
                       .put(
                           partnership,
                           draft.draft(),
-                          new DraftAnswerRow(field, 1, change.person(), change.now(), notice)));
+                          new DraftAnswerRow(field, 1, context.person(), context.now(), notice)));
     } else if (target instanceof Inventory.PrivateNotes notes) {
       notes
           .notes()
           .forEach(
               note ->
-                  change
+                  context
                       .tx()
                       .repository(NoteRepository.class)
                       .put(partnership, note.withContent(MARKER)));
     } else if (target instanceof Inventory.DraftMinutes minutes) {
       refuseIfOnHold(minutes);
       DraftRedaction.requireWritten(
-          change
+          context
               .tx()
               .repository(DraftMinutesRepository.class)
               .put(partnership, minutes.row().revised(MARKER)));
@@ -122,7 +122,7 @@ record ItemEraser(CommandContext change, ErasureScope scope) {
   private void refuseIfOnHold(Inventory.DraftMinutes minutes) {
     String body = minutes.row().body();
     List<JournalEntry> journal =
-        change.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
+        context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
     boolean meetingHeld =
         RetentionStatus.hold(
                 MeetingRecords.in(journal).getOrDefault(minutes.row().meeting(), List.of()))
@@ -130,7 +130,8 @@ record ItemEraser(CommandContext change, ErasureScope scope) {
     boolean caseHeld =
         minutes
             .caseId()
-            .flatMap(id -> Engine.erasureHold(change.data().caseFile(id, change.now()).caseFile()))
+            .flatMap(
+                id -> Engine.erasureHold(context.data().caseFile(id, context.now()).caseFile()))
             .isPresent();
     if (meetingHeld || caseHeld) {
       Reason held =

@@ -66,7 +66,7 @@ public record ChronologyDocuments(String reference, CaseChronology chronology) {
             SpreadsheetColumn.text("Subject seen", 13),
             SpreadsheetColumn.text("Key event", 11));
     return new SpreadsheetDownload(
-        title(), book -> book.sheet("Chronology", columns, this::writeRows));
+        title(), workbook -> workbook.sheet("Chronology", columns, this::writeRows));
   }
 
   private void writeRows(SpreadsheetWriter.Sheet sheet) throws IOException {

@@ -62,9 +62,9 @@ record AttachFileHandler(
         command(taken, replaces),
         terms,
         Optional.of(where.subject()),
-        change ->
+        context ->
             new CommandRunner.Written<>(
-                Optional.of(write(change, taken, replaces)), where.replyKey()),
+                Optional.of(write(context, taken, replaces)), where.replyKey()),
         before -> new Outcome.Done<>(Optional.empty()));
   }
 
@@ -84,37 +84,37 @@ record AttachFileHandler(
   }
 
   private void validate(
-      CommandContext change, UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+      CommandContext context, UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
     if (where instanceof AttachmentTarget.AtMeeting atMeeting) {
-      MeetingFiles.validate(change, atMeeting.body(), atMeeting(atMeeting, taken, replaces));
+      MeetingFiles.validate(context, atMeeting.body(), atMeeting(atMeeting, taken, replaces));
     } else {
-      RequestContext.OpenedCase opened = new CaseCommandHandler(change).find(where.subject());
+      RequestContext.OpenedCase opened = new CaseCommandHandler(context).find(where.subject());
       CommandContext.requireAccepted(
           Engine.validate(
               opened.caseFile(),
               opened.assessment(),
-              change.proposal(List.of(inCase((AttachmentTarget.InCase) where, taken, replaces)))));
+              context.proposal(List.of(inCase((AttachmentTarget.InCase) where, taken, replaces)))));
     }
   }
 
   /** Returns the sequence number of the new entry. */
   private long write(
-      CommandContext change, UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+      CommandContext context, UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
     if (taken.equals(PLACEHOLDER)) {
-      validate(change, taken, replaces);
+      validate(context, taken, replaces);
       throw new RollbackException(new Outcome.NotFound<>("file"));
     }
     String subject;
     long place;
     if (where instanceof AttachmentTarget.AtMeeting atMeeting) {
       subject = Ids.ofBody(atMeeting.body());
-      place = MeetingFiles.attach(change, atMeeting.body(), atMeeting(atMeeting, taken, replaces));
+      place = MeetingFiles.attach(context, atMeeting.body(), atMeeting(atMeeting, taken, replaces));
     } else {
-      CaseCommandHandler entries = new CaseCommandHandler(change);
-      RequestContext.OpenedCase opened = entries.find(where.subject());
+      CaseCommandHandler handler = new CaseCommandHandler(context);
+      RequestContext.OpenedCase opened = handler.find(where.subject());
       subject = opened.row().id();
       List<JournalEntry> all =
-          entries
+          handler
               .append(
                   opened.row(),
                   opened.journal(),
@@ -122,10 +122,10 @@ record AttachFileHandler(
               .entries();
       place = all.get(all.size() - 1).place();
     }
-    if (!change
+    if (!context
         .tx()
         .repository(FileRepository.class)
-        .attach(change.partnership(), taken.id(), subject, place)) {
+        .attach(context.partnership(), taken.id(), subject, place)) {
       throw new IllegalStateException("Uploaded file not found");
     }
     return place;

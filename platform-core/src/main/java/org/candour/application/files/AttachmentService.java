@@ -43,17 +43,17 @@ import org.candour.domain.tenancy.PartnershipId;
 @SingletonBean
 public class AttachmentService {
   private final Store store;
-  private final FileStorageConfig vault;
+  private final FileStorageConfig storage;
   private final CommandRunner runner;
   private final QueryRunner queries;
 
   @Inject
   public AttachmentService(
-      Store store, ReferenceDataCache policies, InstantSource clock, FileStorageConfig vault) {
+      Store store, ReferenceDataCache cache, InstantSource clock, FileStorageConfig storage) {
     this.store = store;
-    this.vault = vault;
-    this.runner = new CommandRunner(store, policies, clock);
-    this.queries = new QueryRunner(store, policies, clock);
+    this.storage = storage;
+    this.runner = new CommandRunner(store, cache, clock);
+    this.queries = new QueryRunner(store, cache, clock);
   }
 
   /**
@@ -63,31 +63,31 @@ public class AttachmentService {
    * @throws IOException if the upload is interrupted, in which case nothing is stored
    */
   public Outcome<FileView> attach(
-      TenantUser who, AttachmentTarget where, IncomingFile sent, CommandOptions terms)
+      TenantUser user, AttachmentTarget target, IncomingFile sent, CommandOptions options)
       throws IOException {
-    AttachFileHandler attaching = new AttachFileHandler(runner, queries, who, where, terms);
+    AttachFileHandler attaching = new AttachFileHandler(runner, queries, user, target, options);
     if (!attaching.isAllowed(sent.replaces())) {
       return OutcomeMapper.map(attaching.refuse(sent.replaces()), none -> Optional.empty());
     }
-    if (sent.length() > vault.largest()) { // rejected without reading any of it
-      RejectedFileException unfit =
-          RejectedFileException.tooLarge(FileNameSanitiser.of(sent.name()), vault.largest());
-      return new Outcome.Refused<>(List.of(unfit.reason()));
+    if (sent.length() > storage.largest()) { // rejected without reading any of it
+      RejectedFileException rejected =
+          RejectedFileException.tooLarge(FileNameSanitiser.of(sent.name()), storage.largest());
+      return new Outcome.Refused<>(List.of(rejected.reason()));
     }
     UploadReceiver.ReceivedFile taken;
     try {
       taken =
-          new UploadReceiver(who.partnership(), store, vault)
+          new UploadReceiver(user.partnership(), store, storage)
               .receive(sent.name(), sent.content(), queries.now());
-    } catch (RejectedFileException unfit) {
-      return new Outcome.Refused<>(List.of(unfit.reason()));
+    } catch (RejectedFileException rejected) {
+      return new Outcome.Refused<>(List.of(rejected.reason()));
     }
     try {
       return OutcomeMapper.map(
           attaching.attach(taken, sent.replaces()),
-          place -> findAttached(who, where, place, taken.hash()));
+          place -> findAttached(user, target, place, taken.hash()));
     } finally {
-      removeUnlessAttached(who, taken.id());
+      removeUnlessAttached(user, taken.id());
     }
   }
 
@@ -95,18 +95,18 @@ public class AttachmentService {
    * Deletes the upload if no entry refers to it, because the request was a duplicate, was refused
    * or failed.
    */
-  private void removeUnlessAttached(TenantUser who, String id) {
+  private void removeUnlessAttached(TenantUser user, String id) {
     store
         .inTransactionWithRetry(
-            tx -> tx.repository(FileRepository.class).find(who.partnership(), id))
+            tx -> tx.repository(FileRepository.class).find(user.partnership(), id))
         .filter(row -> row.place().isEmpty())
-        .ifPresent(new FileRemover(who.partnership(), store, vault)::remove);
+        .ifPresent(new FileRemover(user.partnership(), store, storage)::remove);
   }
 
   /** Finds the file that was just attached, or attached earlier under the same idempotency key. */
   private Optional<FileView> findAttached(
-      TenantUser who, AttachmentTarget where, Optional<Long> place, String hash) {
-    return list(who, where)
+      TenantUser user, AttachmentTarget target, Optional<Long> place, String hash) {
+    return list(user, target)
         .flatMap(
             all ->
                 place.isPresent()
@@ -118,13 +118,13 @@ public class AttachmentService {
    * Lists the files of a case or meeting that the user may see, and logs the access. Empty if they
    * have no access.
    */
-  public Optional<FilesView> list(TenantUser who, AttachmentTarget where) {
-    return where instanceof AttachmentTarget.AtMeeting meeting
-        ? queries.find(who, ReadKind.MEETING, request -> atMeeting(request, meeting))
+  public Optional<FilesView> list(TenantUser user, AttachmentTarget target) {
+    return target instanceof AttachmentTarget.AtMeeting meeting
+        ? queries.find(user, ReadKind.MEETING, request -> atMeeting(request, meeting))
         : queries.ofCase(
-            who,
+            user,
             ReadKind.CASE,
-            where.subject(),
+            target.subject(),
             (request, opened) -> Optional.of(inCase(request, opened)));
   }
 
@@ -140,7 +140,7 @@ public class AttachmentService {
         Optional.of(view),
         Optional.empty(),
         files,
-        vault.largest(),
+        storage.largest(),
         mayAttach.test(new AttachmentTarget.InCase(reference)),
         places(
             files,
@@ -184,7 +184,7 @@ public class AttachmentService {
                   Optional.empty(),
                   Optional.of(view),
                   attached,
-                  vault.largest(),
+                  storage.largest(),
                   mayAttach,
                   places(attached, file -> mayAttach));
             });
@@ -208,35 +208,35 @@ public class AttachmentService {
    * Opens a file, which may be an earlier version, and logs the access. Empty if there is no such
    * file that the caller may open.
    */
-  public Optional<OpenedFile> open(TenantUser who, AttachmentTarget where, String id) {
-    return list(who, where)
+  public Optional<OpenedFile> open(TenantUser user, AttachmentTarget target, String id) {
+    return list(user, target)
         .flatMap(all -> all.find(id))
         .filter(file -> file.state() == FileView.State.OPENS)
-        .flatMap(file -> opened(who, where, file));
+        .flatMap(file -> opened(user, target, file));
   }
 
-  private Optional<OpenedFile> opened(TenantUser who, AttachmentTarget where, FileView file) {
+  private Optional<OpenedFile> opened(TenantUser user, AttachmentTarget target, FileView file) {
     Optional<FileRow> row =
         store.inTransactionWithRetry(
-            tx -> tx.repository(FileRepository.class).find(who.partnership(), file.id()));
-    if (where instanceof AttachmentTarget.InCase) {
+            tx -> tx.repository(FileRepository.class).find(user.partnership(), file.id()));
+    if (target instanceof AttachmentTarget.InCase) {
       queries.ofCase(
-          who,
+          user,
           ReadKind.FILE,
-          where.subject(),
+          target.subject(),
           (request, opened) -> Optional.of(file.place()),
           (request, caseRow, place) ->
               request.accessLog().logFile(request.caller(), place, caseRow.id()));
     }
-    return row.flatMap(fileRow -> fileRow.key().map(key -> opened(who, file, fileRow)));
+    return row.flatMap(fileRow -> fileRow.key().map(key -> opened(user, file, fileRow)));
   }
 
-  private OpenedFile opened(TenantUser who, FileView file, FileRow row) {
+  private OpenedFile opened(TenantUser user, FileView file, FileRow row) {
     try {
-      PartnershipId partnership = who.partnership();
-      FileCipher seal =
-          FileCipher.of(row.id(), row.key().orElseThrow(), vault.keys().of(partnership));
-      return new OpenedFile(file, new EncryptedFile(partnership, row, seal, chunkStore(row)));
+      PartnershipId partnership = user.partnership();
+      FileCipher cipher =
+          FileCipher.of(row.id(), row.key().orElseThrow(), storage.keys().of(partnership));
+      return new OpenedFile(file, new EncryptedFile(partnership, row, cipher, chunkStore(row)));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("Cannot decrypt a file with the key in candour.files.key", e);
     }
@@ -244,7 +244,7 @@ public class AttachmentService {
 
   private ChunkStore chunkStore(FileRow row) {
     return row.outside()
-        ? vault
+        ? storage
             .outside()
             .orElseThrow(
                 () ->
@@ -259,15 +259,15 @@ public class AttachmentService {
    * @param place the sequence number of the entry that attached it
    */
   public Outcome<FilesView> erase(
-      TenantUser who, AttachmentTarget where, long place, String reason, CommandOptions terms) {
+      TenantUser user, AttachmentTarget target, long place, String reason, CommandOptions options) {
     ErasureCommand.Erase erase =
         new ErasureCommand.Erase(
             List.of(new ErasureCommand.Erase.Answer(place, AttachedFile.NAME)), reason);
     Outcome<?> outcome =
-        where instanceof AttachmentTarget.AtMeeting atMeeting
+        target instanceof AttachmentTarget.AtMeeting atMeeting
             ? new MeetingService(runner, queries)
-                .execute(who, atMeeting.body(), atMeeting.meeting(), erase, terms)
-            : new CaseService(runner, queries).execute(who, where.subject(), erase, terms);
-    return OutcomeMapper.map(outcome, done -> list(who, where));
+                .execute(user, atMeeting.body(), atMeeting.meeting(), erase, options)
+            : new CaseService(runner, queries).execute(user, target.subject(), erase, options);
+    return OutcomeMapper.map(outcome, done -> list(user, target));
   }
 }

@@ -14,10 +14,10 @@ import org.candour.proof.ByteString;
 record DatabaseChunkStore(Store store) implements ChunkStore {
 
   @Override
-  public void put(PartnershipId partnership, String file, int number, ByteString piece) {
+  public void put(PartnershipId partnership, String file, int number, ByteString chunk) {
     store.inTransactionWithRetry(
         tx -> {
-          tx.repository(FileRepository.class).put(partnership, file, number, piece);
+          tx.repository(FileRepository.class).put(partnership, file, number, chunk);
           return true;
         });
   }

@@ -12,17 +12,18 @@ import org.candour.proof.ByteString;
 final class EncryptingChunkStream extends OutputStream {
   private final PartnershipId p;
   private final String id;
-  private final FileCipher seal;
+  private final FileCipher cipher;
   private final ChunkStore chunks;
   private final byte[] chunk = new byte[UploadReceiver.CHUNK_SIZE];
   private int filled;
   private int put;
 
-  EncryptingChunkStream(PartnershipId partnership, String id, FileCipher seal, ChunkStore pieces) {
+  EncryptingChunkStream(
+      PartnershipId partnership, String id, FileCipher cipher, ChunkStore chunks) {
     this.p = partnership;
     this.id = id;
-    this.seal = seal;
-    this.chunks = pieces;
+    this.cipher = cipher;
+    this.chunks = chunks;
   }
 
   /** Returns the number of chunks stored. */
@@ -57,7 +58,7 @@ final class EncryptingChunkStream extends OutputStream {
 
   private void put(boolean last) throws IOException {
     try {
-      chunks.put(p, id, put, ByteString.of(seal.encrypt(put, last, chunk, filled)));
+      chunks.put(p, id, put, ByteString.of(cipher.encrypt(put, last, chunk, filled)));
     } catch (GeneralSecurityException e) {
       throw new IOException("File encryption failed", e);
     }

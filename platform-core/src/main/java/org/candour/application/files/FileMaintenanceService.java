@@ -34,13 +34,13 @@ public class FileMaintenanceService {
   private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
 
   private final Store store;
-  private final FileStorageConfig vault;
+  private final FileStorageConfig storage;
   private final InstantSource clock;
 
   @Inject
-  public FileMaintenanceService(Store store, FileStorageConfig vault, InstantSource clock) {
+  public FileMaintenanceService(Store store, FileStorageConfig storage, InstantSource clock) {
     this.store = store;
-    this.vault = vault;
+    this.storage = storage;
     this.clock = clock;
   }
 
@@ -55,19 +55,19 @@ public class FileMaintenanceService {
   }
 
   private void run(PartnershipId partnership) {
-    FileRemover removal = new FileRemover(partnership, store, vault);
+    FileRemover removal = new FileRemover(partnership, store, storage);
     store
         .inTransactionWithRetry(
             tx ->
                 tx.repository(FileRepository.class)
                     .removable(partnership, Clocks.now(clock).minus(ABANDONED_AFTER), BATCH_SIZE))
         .forEach(removal::remove);
-    if (vault.scanner().isPresent()) {
+    if (storage.scanner().isPresent()) {
       List<FileRow> waiting =
           store.inTransactionWithRetry(
               tx -> tx.repository(FileRepository.class).unscanned(partnership, BATCH_SIZE));
       for (FileRow row : waiting) {
-        if (!scan(partnership, row, vault.scanner().get())) {
+        if (!scan(partnership, row, storage.scanner().get())) {
           return; // the scanner is unreachable, so skip the rest
         }
       }
@@ -75,14 +75,14 @@ public class FileMaintenanceService {
   }
 
   private boolean scan(PartnershipId partnership, FileRow row, ClamAvClient scanner) {
-    ChunkStore pieces =
+    ChunkStore chunks =
         row.outside()
-            ? vault.outside().orElseGet(() -> new DatabaseChunkStore(store))
+            ? storage.outside().orElseGet(() -> new DatabaseChunkStore(store))
             : new DatabaseChunkStore(store);
     try (ClamAvClient.Session look = scanner.begin()) {
-      FileCipher seal =
-          FileCipher.of(row.id(), row.key().orElseThrow(), vault.keys().of(partnership));
-      new EncryptedFile(partnership, row, seal, pieces)
+      FileCipher cipher =
+          FileCipher.of(row.id(), row.key().orElseThrow(), storage.keys().of(partnership));
+      new EncryptedFile(partnership, row, cipher, chunks)
           .writeTo(
               new OutputStream() {
                 @Override

@@ -11,16 +11,16 @@ import org.candour.application.store.files.FileRow;
 import org.candour.domain.tenancy.PartnershipId;
 
 /** Deletes the stored data of files that were erased or never attached. */
-record FileRemover(PartnershipId p, Store store, FileStorageConfig vault) {
+record FileRemover(PartnershipId p, Store store, FileStorageConfig storage) {
   private static final Logger LOG = Logger.getLogger(FileRemover.class.getName());
 
   /** Deletes a file. If the external store is unavailable, the remainder is retried later. */
   void remove(FileRow row) {
-    remove(row.id(), row.outside(), row.pieces());
+    remove(row.id(), row.outside(), row.chunkCount());
   }
 
   void remove(String id, boolean outside, int pieces) {
-    Optional<ChunkStore> elsewhere = outside ? vault.outside() : Optional.empty();
+    Optional<ChunkStore> elsewhere = outside ? storage.outside() : Optional.empty();
     if (outside && elsewhere.isEmpty()) {
       LOG.warning("Files remain in an external store that is no longer configured");
       return;

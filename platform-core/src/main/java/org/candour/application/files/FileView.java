@@ -124,8 +124,8 @@ public record FileView(
         inCase.flatMap(FileAttached::agency),
         text(known, AttachedFile.NAME),
         text(known, AttachedFile.HASH),
-        names.apply(known.entry().stamp().by().person().value()),
-        known.entry().stamp().recorded(),
+        names.apply(known.entry().metadata().by().person().value()),
+        known.entry().metadata().recorded(),
         state(Optional.ofNullable(rows.get(file(known).id()))),
         earlier);
   }

@@ -12,13 +12,13 @@ final class OutcomeMapper {
   static <D, T> Outcome<T> map(Outcome<D> outcome, Function<D, Optional<T>> shown) {
     if (outcome instanceof Outcome.Done<D> done) {
       return shown
-          .apply(done.now())
+          .apply(done.result())
           .<Outcome<T>>map(Outcome.Done::new)
           .orElseGet(() -> new Outcome.NotFound<>("file"));
     }
     if (outcome instanceof Outcome.Changed<D> changed) {
       return shown
-          .apply(changed.now())
+          .apply(changed.current())
           .<Outcome<T>>map(Outcome.Changed::new)
           .orElseGet(() -> new Outcome.NotFound<>("file"));
     }

@@ -20,7 +20,7 @@ import org.candour.proof.ByteString;
  * <p>Used to read a file whose access has already been checked, and to store files that the service
  * generates. Those are encrypted like attachments but belong to no entry.
  */
-public record StoredFileService(Store store, FileStorageConfig vault) {
+public record StoredFileService(Store store, FileStorageConfig storage) {
 
   /** Writes a file's content. */
   @FunctionalInterface
@@ -40,8 +40,9 @@ public record StoredFileService(Store store, FileStorageConfig vault) {
             .filter(fileRow -> fileRow.key().isPresent())
             .orElseThrow(() -> new IOException("File not found"));
     try {
-      FileCipher seal = FileCipher.of(id, row.key().orElseThrow(), vault.keys().of(partnership));
-      new EncryptedFile(partnership, row, seal, chunkStore(row.outside())).writeTo(out);
+      FileCipher cipher =
+          FileCipher.of(id, row.key().orElseThrow(), storage.keys().of(partnership));
+      new EncryptedFile(partnership, row, cipher, chunkStore(row.outside())).writeTo(out);
     } catch (GeneralSecurityException e) {
       throw new IOException("Cannot decrypt a file with the key in candour.files.key", e);
     }
@@ -50,15 +51,15 @@ public record StoredFileService(Store store, FileStorageConfig vault) {
   /** Stores a file and returns its id. Nothing is stored if writing fails. */
   public String save(PartnershipId partnership, Instant now, Content content) throws IOException {
     String id = Ids.next(now);
-    boolean outside = vault.outside().isPresent();
+    boolean outside = storage.outside().isPresent();
     store.inTransactionWithRetry(
         tx -> {
           tx.repository(FileRepository.class).begin(partnership, id, outside, now);
           return true;
         });
-    FileCipher seal = FileCipher.withNewKey(id);
+    FileCipher cipher = FileCipher.withNewKey(id);
     EncryptingChunkStream out =
-        new EncryptingChunkStream(partnership, id, seal, chunkStore(outside));
+        new EncryptingChunkStream(partnership, id, cipher, chunkStore(outside));
     boolean kept = false;
     try {
       content.writeTo(out);
@@ -68,18 +69,18 @@ public record StoredFileService(Store store, FileStorageConfig vault) {
               tx ->
                   tx.repository(FileRepository.class)
                       .complete(
-                          partnership, id, wrappedKey(seal, partnership), out.put(), Scan.NONE));
+                          partnership, id, wrappedKey(cipher, partnership), out.put(), Scan.NONE));
       return id;
     } finally {
       if (!kept) {
-        new FileRemover(partnership, store, vault).remove(id, outside, out.put());
+        new FileRemover(partnership, store, storage).remove(id, outside, out.put());
       }
     }
   }
 
-  private ByteString wrappedKey(FileCipher seal, PartnershipId partnership) {
+  private ByteString wrappedKey(FileCipher cipher, PartnershipId partnership) {
     try {
-      return seal.wrappedKey(vault.keys().of(partnership));
+      return cipher.wrappedKey(storage.keys().of(partnership));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("File encryption failed", e);
     }
@@ -89,11 +90,11 @@ public record StoredFileService(Store store, FileStorageConfig vault) {
   public void remove(PartnershipId partnership, String id) {
     store
         .inTransactionWithRetry(tx -> tx.repository(FileRepository.class).find(partnership, id))
-        .ifPresent(new FileRemover(partnership, store, vault)::remove);
+        .ifPresent(new FileRemover(partnership, store, storage)::remove);
   }
 
   private ChunkStore chunkStore(boolean outside) {
-    Optional<ChunkStore> elsewhere = outside ? vault.outside() : Optional.empty();
+    Optional<ChunkStore> elsewhere = outside ? storage.outside() : Optional.empty();
     return elsewhere.orElseGet(() -> new DatabaseChunkStore(store));
   }
 }

@@ -21,7 +21,7 @@ import org.candour.proof.ByteString;
  * Receives an upload as a stream, holding two chunks in memory regardless of its size. Nothing is
  * stored if the file is rejected or the upload is interrupted.
  */
-record UploadReceiver(PartnershipId p, Store store, FileStorageConfig vault) {
+record UploadReceiver(PartnershipId p, Store store, FileStorageConfig storage) {
   /** The chunk size in bytes, well below database statement size limits. */
   static final int CHUNK_SIZE = 256 * 1024;
 
@@ -53,7 +53,7 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig vault) {
     String id = Ids.next(now);
     store.inTransactionWithRetry(
         tx -> {
-          tx.repository(FileRepository.class).begin(p, id, vault.outside().isPresent(), now);
+          tx.repository(FileRepository.class).begin(p, id, storage.outside().isPresent(), now);
           return true;
         });
     boolean kept = false;
@@ -66,7 +66,8 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig vault) {
       throw new IllegalStateException("File encryption failed", e);
     } finally {
       if (!kept) {
-        new FileRemover(p, store, vault).remove(id, vault.outside().isPresent(), chunkCount.get());
+        new FileRemover(p, store, storage)
+            .remove(id, storage.outside().isPresent(), chunkCount.get());
       }
     }
   }
@@ -80,11 +81,11 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig vault) {
       InputStream content,
       AtomicInteger chunkCount)
       throws IOException, GeneralSecurityException, RejectedFileException {
-    ChunkStore pieces = vault.outside().orElseGet(() -> new DatabaseChunkStore(store));
-    FileCipher seal = FileCipher.withNewKey(id);
+    ChunkStore chunks = storage.outside().orElseGet(() -> new DatabaseChunkStore(store));
+    FileCipher cipher = FileCipher.withNewKey(id);
     MessageDigest plain = MessageDigest.getInstance("SHA-256");
     MessageDigest sealed = MessageDigest.getInstance("SHA-256");
-    try (OptionalScan looks = OptionalScan.by(vault.scanner())) {
+    try (OptionalScan looks = OptionalScan.by(storage.scanner())) {
       byte[] piece = first;
       byte[] other = new byte[CHUNK_SIZE];
       int length = firstLength;
@@ -94,8 +95,8 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig vault) {
       while (true) {
         int number = chunkCount.getAndIncrement();
         total += length;
-        if (total > vault.largest()) {
-          throw RejectedFileException.tooLarge(name, vault.largest());
+        if (total > storage.largest()) {
+          throw RejectedFileException.tooLarge(name, storage.largest());
         }
         int next = length < CHUNK_SIZE ? 0 : content.readNBytes(other, 0, CHUNK_SIZE);
         plain.update(piece, 0, length);
@@ -106,9 +107,9 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig vault) {
             && !kind.hasEndMarker(tail(number == 0 ? new byte[0] : other, piece, length))) {
           throw RejectedFileException.truncated(name);
         }
-        byte[] encrypted = seal.encrypt(number, next == 0, piece, length);
+        byte[] encrypted = cipher.encrypt(number, next == 0, piece, length);
         sealed.update(encrypted);
-        pieces.put(p, id, number, ByteString.of(encrypted));
+        chunks.put(p, id, number, ByteString.of(encrypted));
         if (next == 0) {
           break;
         }
@@ -119,12 +120,12 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig vault) {
       }
       if (mayBeLocked
           && (kind == FileKind.PDF
-              ? PdfLockDetector.isLocked(bytes(id, total, seal, pieces))
+              ? PdfLockDetector.isLocked(bytes(id, total, cipher, chunks))
               : !opens)) {
         throw RejectedFileException.locked(name);
       }
       Scan scan = looks.end(name);
-      ByteString key = seal.wrappedKey(vault.keys().of(p));
+      ByteString key = cipher.wrappedKey(storage.keys().of(p));
       store.inTransactionWithRetry(
           tx -> tx.repository(FileRepository.class).complete(p, id, key, chunkCount.get(), scan));
       return new ReceivedFile(
@@ -132,13 +133,13 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig vault) {
     }
   }
 
-  private ChunkedFileReader bytes(String id, long length, FileCipher seal, ChunkStore pieces) {
+  private ChunkedFileReader bytes(String id, long length, FileCipher cipher, ChunkStore chunks) {
     long last = (length - 1) / CHUNK_SIZE;
     return new ChunkedFileReader(
         length,
         number -> {
           try {
-            return seal.decrypt(number, number == last, pieces.get(p, id, number).array());
+            return cipher.decrypt(number, number == last, chunks.get(p, id, number).array());
           } catch (GeneralSecurityException e) {
             throw new IOException("Chunk " + number + " of a file failed its integrity check", e);
           }

@@ -30,7 +30,7 @@ public record BusinessUnitContact(String name, String role, Optional<String> tel
     List<PersonId> authors =
         caseFile.stream()
             .flatMap(file -> file.journal().stream())
-            .map(entry -> entry.stamp().by().person())
+            .map(entry -> entry.metadata().by().person())
             .toList();
     return Authority.at(request.now(), data.history(), data.appointments())
         .businessUnitMembers()

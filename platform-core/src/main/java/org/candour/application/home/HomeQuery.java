@@ -68,7 +68,7 @@ record HomeQuery(RequestContext request, WorkListQueries lists, AccessScope to) 
         to.everyCase() || chair ? new LiveReviewQuery(lists, to).find(end) : LiveReviews.NONE,
         meetings,
         to.everyCase() ? Optional.empty() : meetings.stream().findFirst().map(ahead::details),
-        request.caller().runs() ? overdueActions() : List.of(),
+        request.caller().inBusinessUnit() ? overdueActions() : List.of(),
         chair ? timeliness() : Optional.empty(),
         contact ? BusinessUnitContact.find(request, Optional.empty()) : Optional.empty());
   }
@@ -97,7 +97,7 @@ record HomeQuery(RequestContext request, WorkListQueries lists, AccessScope to) 
 
   HomeView.Pending pending(boolean withApprovals) {
     return new HomeView.Pending(
-        request.caller().runs() ? lists.requests(to) : List.of(),
+        request.caller().inBusinessUnit() ? lists.requests(to) : List.of(),
         lists.recordsToConfirm(),
         new PolicyApprovers(request).toApprove(),
         withApprovals ? new OpenTaskQuery(request, to).approvals(MAX_APPROVALS) : List.of(),

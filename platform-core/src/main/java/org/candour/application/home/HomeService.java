@@ -14,20 +14,20 @@ import org.candour.application.store.DueItem;
 public record HomeService(QueryRunner queries) {
 
   /** Returns the home page for the user's role. */
-  public Optional<HomeView> view(TenantUser who) {
-    return queries.read(who, request -> HomeQuery.of(request).view());
+  public Optional<HomeView> view(TenantUser user) {
+    return queries.read(user, request -> HomeQuery.of(request).view());
   }
 
   /** Returns what is waiting for the user's approval or confirmation. */
-  public Optional<HomeView.Pending> approvals(TenantUser who) {
-    return queries.read(who, request -> HomeQuery.of(request).pending(true));
+  public Optional<HomeView.Pending> approvals(TenantUser user) {
+    return queries.read(user, request -> HomeQuery.of(request).pending(true));
   }
 
   /**
    * Returns the reference of a case if the user is an agency contact whose only tasks are in it.
    */
-  public Optional<String> soleRequest(TenantUser who) {
-    return queries.read(who, HomeService::soleRequest).flatMap(reference -> reference);
+  public Optional<String> soleRequest(TenantUser user) {
+    return queries.read(user, HomeService::soleRequest).flatMap(reference -> reference);
   }
 
   private static Optional<String> soleRequest(RequestContext request) {
@@ -51,10 +51,10 @@ public record HomeService(QueryRunner queries) {
   }
 
   /** Returns whom the user can ask about a case that they have access to. */
-  public Optional<BusinessUnitContact> contact(TenantUser who, String reference) {
+  public Optional<BusinessUnitContact> contact(TenantUser user, String reference) {
     return queries
         .read(
-            who,
+            user,
             request ->
                 request
                     .open(reference)

@@ -117,7 +117,7 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
             .filter(listed -> listed.item().caseId().equals(review.inCase().id()))
             .filter(listed -> listed.item().review().equals(Optional.of(review.row().review())))
             .map(CaseMeetingRow::meeting)
-            .filter(meeting -> !meeting.calledOff())
+            .filter(meeting -> !meeting.cancelled())
             .toList();
     Instant today = LondonTime.startOf(LondonTime.dayOf(request().now()));
     return meetings.stream()
@@ -154,7 +154,10 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
     return tasks.stream()
         .filter(task -> task.step().equals(next.step()))
         .filter(task -> task.isOverdue(request().now()) == next.isOverdue(request().now()))
-        .map(task -> register.agencyName(task.owes().substring(task.owes().indexOf(':') + 1)))
+        .map(
+            task ->
+                register.agencyName(
+                    task.responsibleParty().substring(task.responsibleParty().indexOf(':') + 1)))
         .sorted()
         .toList();
   }

@@ -38,7 +38,7 @@ record MeetingsAheadQuery(RequestContext request, AccessScope to) {
         .meetings()
         .between(request.partnership(), to, LondonTime.startOf(today), end)
         .stream()
-        .filter(meeting -> !meeting.calledOff())
+        .filter(meeting -> !meeting.cancelled())
         .filter(
             meeting ->
                 to.everyCase()

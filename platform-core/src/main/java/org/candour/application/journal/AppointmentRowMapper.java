@@ -19,10 +19,10 @@ public final class AppointmentRowMapper {
 
   private AppointmentRowMapper() {}
 
-  public static AppointmentRow row(AppointmentStatus held) {
-    Appointment appointment = held.appointment();
+  public static AppointmentRow row(AppointmentStatus status) {
+    Appointment appointment = status.appointment();
     return new AppointmentRow(
-        held.id(),
+        status.id(),
         appointment.person(),
         appointment.agency(),
         kind(appointment.holding()),
@@ -31,7 +31,7 @@ public final class AppointmentRowMapper {
         appointment.from(),
         appointment.until(),
         appointment.left(),
-        held.withdrawn());
+        status.withdrawn());
   }
 
   public static Appointment appointment(AppointmentRow row) {

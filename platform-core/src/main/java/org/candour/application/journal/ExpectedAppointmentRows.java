@@ -28,7 +28,7 @@ public final class ExpectedAppointmentRows {
             Instant.MAX)
         .held()
         .stream()
-        .filter(held -> !held.awaitsAcceptance())
+        .filter(status -> !status.awaitsAcceptance())
         .collect(Collectors.toMap(AppointmentStatus::id, AppointmentRowMapper::row, (a, b) -> b));
   }
 

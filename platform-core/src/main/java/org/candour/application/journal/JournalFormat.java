@@ -81,8 +81,8 @@ public final class JournalFormat {
   /**
    * Serialises a command, to check whether an idempotency key is being reused for the same request.
    */
-  public static byte[] request(Object command, CommandOptions terms) {
-    return bytes(new Object[] {command, terms.basis(), terms.happened(), terms.why()});
+  public static byte[] request(Object command, CommandOptions options) {
+    return bytes(new Object[] {command, options.basis(), options.happened(), options.why()});
   }
 
   private static byte[] bytes(Object content) {

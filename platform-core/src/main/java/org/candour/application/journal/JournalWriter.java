@@ -58,37 +58,37 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
   /** Appends the entries and returns them in stored form. */
   public List<StoredEntry> appendAndReturnStored(
       String id, List<JournalEntry> entries, ByteString head, Framework framework) {
-    PersonalDataSplitter sealing = new PersonalDataSplitter(framework);
+    PersonalDataSplitter splitter = new PersonalDataSplitter(framework);
     ByteString previous = head;
     List<StoredEntry> chained = new ArrayList<>();
     for (JournalEntry entry : entries) {
-      StoredEntry stored = stored(id, sealing.split(entry, id, now), previous);
+      StoredEntry stored = stored(id, splitter.split(entry, id, now), previous);
       chained.add(stored);
       previous = stored.hash();
     }
-    tx.journals().append(p, chained, sealing.values());
+    tx.journals().append(p, chained, splitter.values());
     return chained;
   }
 
   private StoredEntry stored(String id, JournalEntry entry, ByteString previous) {
     byte[] content =
-        JournalFormat.write(new EntryContent(entry.stamp(), entry.what(), entry.verdict()));
+        JournalFormat.write(new EntryContent(entry.metadata(), entry.what(), entry.verdict()));
     byte[] hash =
         HashChain.next(
             previous.array(), p.value(), id, entry.place(), JournalFormat.NUMBER, content);
-    boolean dayOnly = entry.stamp().happened().dayOnly();
+    boolean dayOnly = entry.metadata().happened().dayOnly();
     return new StoredEntry(
         id,
         entry.subject().kind().name().toLowerCase(Locale.ROOT),
         entry.place(),
         StoredNames.of(entry.what().getClass()),
         JournalFormat.NUMBER,
-        entry.stamp().happened().start(),
-        dayOnly ? Optional.of(entry.stamp().happened().day()) : Optional.empty(),
-        entry.stamp().recorded(),
-        entry.stamp().by().person(),
-        entry.stamp().framework(),
-        entry.stamp().calendar(),
+        entry.metadata().happened().start(),
+        dayOnly ? Optional.of(entry.metadata().happened().day()) : Optional.empty(),
+        entry.metadata().recorded(),
+        entry.metadata().by().person(),
+        entry.metadata().framework(),
+        entry.metadata().calendar(),
         ByteString.of(content),
         previous,
         ByteString.of(hash));
@@ -104,11 +104,11 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
       String id,
       Assessment assessment,
       ByteString head,
-      CaseAccessProjection openings,
+      CaseAccessProjection projection,
       WorkingCalendar calendar) {
     CaseRow row = row(id, assessment, due(assessment), head, calendar);
     tx.cases().open(p, row);
-    tx.parties().add(p, id, openings);
+    tx.parties().add(p, id, projection);
     new ProgressProjector(assessment).write(tx, p, row);
     return row;
   }
@@ -117,11 +117,11 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
       String id,
       Assessment assessment,
       ByteString head,
-      CaseAccessProjection openings,
+      CaseAccessProjection projection,
       WorkingCalendar calendar) {
     List<DueRow> due = due(assessment);
     CaseRow row = row(id, assessment, due, head, calendar);
-    tx.cases().update(p, row, openings, due);
+    tx.cases().update(p, row, projection, due);
     new ProgressProjector(assessment).write(tx, p, row);
   }
 
@@ -189,7 +189,7 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
         Optional.of(due.review()).filter(review -> !review.equals(ReviewType.OF_CASE)),
         due.rule().id().value(),
         due.step(),
-        due.owes(),
+        due.responsibleParty(),
         0,
         occurrence(due.anchorPlace(), before),
         before,

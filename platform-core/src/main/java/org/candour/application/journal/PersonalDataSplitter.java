@@ -64,7 +64,7 @@ final class PersonalDataSplitter {
     return new JournalEntry(
         entry.subject(),
         entry.place(),
-        entry.stamp(),
+        entry.metadata(),
         entry.what().withAnswers(sealed),
         entry.verdict());
   }

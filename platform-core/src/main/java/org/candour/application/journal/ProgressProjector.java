@@ -151,7 +151,7 @@ public record ProgressProjector(Assessment assessment) {
     Optional<StepDeadline> deadline =
         kind == Kind.RETURN
             ? task.status().due().stream()
-                .filter(due -> due.isOpen() && due.owes().equals(owed.owner().code()))
+                .filter(due -> due.isOpen() && due.responsibleParty().equals(owed.owner().code()))
                 .min(StepDeadline.SOONEST)
             : task.deadline();
     return new OpenTaskRow(

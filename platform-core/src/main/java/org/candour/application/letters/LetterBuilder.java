@@ -115,7 +115,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
    */
   private String signature() {
     return signOff()
-            .map(entry -> entry.stamp().by())
+            .map(entry -> entry.metadata().by())
             .map(
                 chair ->
                     view.names().getOrDefault(chair.person().value(), chair.person().value())

@@ -18,9 +18,9 @@ import org.candour.domain.time.LondonTime;
 public record LetterService(QueryRunner queries) {
 
   /** Returns the possible recipients. */
-  public Optional<LettersView> of(TenantUser who, String reference) {
+  public Optional<LettersView> of(TenantUser user, String reference) {
     return queries.ofCase(
-        who,
+        user,
         ReadKind.CASE,
         reference,
         (request, opened) ->
@@ -34,7 +34,7 @@ public record LetterService(QueryRunner queries) {
    * @param agency the receiving agency; ignored if the kind determines the recipient
    */
   public Optional<GeneratedPaper> write(
-      TenantUser who, String reference, String review, LetterKind kind, String agency) {
+      TenantUser user, String reference, String review, LetterKind kind, String agency) {
     Function<CaseView, Optional<Addressee>> to =
         view ->
             Addressee.all(view).stream()
@@ -44,7 +44,7 @@ public record LetterService(QueryRunner queries) {
                 .filter(addressee -> kind != LetterKind.AGENCY || addressee.agency().equals(agency))
                 .findFirst();
     return queries.ofCase(
-        who,
+        user,
         ReadKind.PAPER,
         reference,
         (request, opened) ->

@@ -20,7 +20,7 @@ import org.candour.engine.validation.Authority;
 
 /** Notifies an action's owner that it has been assigned to them or reopened. */
 public record ActionNotifier(
-    CommandContext change, String caseId, CaseFile caseFile, Assessment after) {
+    CommandContext commandContext, String caseId, CaseFile caseFile, Assessment after) {
   private static final String ABOUT = "action/";
 
   /** Returns the key that identifies an action in the outbox. */
@@ -67,13 +67,13 @@ public record ActionNotifier(
   }
 
   private void enqueue(ActionStatus action, MailKind kind, long place) {
-    MailEnqueuer context = MailEnqueuer.of(change.request());
+    MailEnqueuer context = MailEnqueuer.of(commandContext.request());
     ActionOwners owners =
         ActionOwners.of(
             caseFile, Authority.at(after.about(), caseFile.frameworks(), caseFile.appointments()));
     List<PersonId> recipients =
         context.reachablePeople().stream()
-            .filter(person -> !person.equals(change.person()))
+            .filter(person -> !person.equals(commandContext.person()))
             .filter(
                 person -> {
                   boolean opens = Engine.checkAccess(caseFile, after, person).open();

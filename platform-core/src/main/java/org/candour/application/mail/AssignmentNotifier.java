@@ -25,7 +25,7 @@ import org.candour.engine.participants.PendingTask;
  * @param all the case journal, including the new entries
  */
 public record AssignmentNotifier(
-    CommandContext change, String caseId, List<JournalEntry> all, Assessment after) {
+    CommandContext context, String caseId, List<JournalEntry> all, Assessment after) {
 
   /**
    * Enqueues the notifications.
@@ -35,7 +35,7 @@ public record AssignmentNotifier(
    */
   public void enqueue(List<JournalEntry> entries, Optional<Assessment> known) {
     boolean noRecipients =
-        mailEnqueuer().reachablePeople().isEmpty() && change.data().directory().all().isEmpty();
+        mailEnqueuer().reachablePeople().isEmpty() && context.data().directory().all().isEmpty();
     if (noRecipients || entries.isEmpty()) {
       return;
     }
@@ -46,9 +46,9 @@ public record AssignmentNotifier(
             .collect(Collectors.toSet());
     String place = Long.toString(entries.get(entries.size() - 1).place());
     PendingTask.in(after).stream()
-        .filter(asked -> !before.contains(asked.code()) && !asked.atMeeting(after))
-        .forEach(asked -> enqueueTask(asked, MailKind.YOURS, place));
-    new ActionNotifier(change, caseId, caseFile(all), after).enqueue(entries);
+        .filter(task -> !before.contains(task.code()) && !task.atMeeting(after))
+        .forEach(task -> enqueueTask(task, MailKind.YOURS, place));
+    new ActionNotifier(context, caseId, caseFile(all), after).enqueue(entries);
     entries.stream()
         .map(JournalEntry::what)
         .filter(SittingPlanned.class::isInstance)
@@ -77,36 +77,36 @@ public record AssignmentNotifier(
   private void reminded(AgenciesAsked agenciesAsked, long place) {
     PendingTask.in(after).stream()
         .filter(
-            asked ->
-                asked.review().equals(agenciesAsked.review())
-                    && asked.step().equals(agenciesAsked.step()))
+            task ->
+                task.review().equals(agenciesAsked.review())
+                    && task.step().equals(agenciesAsked.step()))
         .filter(
-            asked ->
-                asked.owner() instanceof Owner.OfAgency ofAgency
+            task ->
+                task.owner() instanceof Owner.OfAgency ofAgency
                     && agenciesAsked.agencies().contains(ofAgency.agency()))
-        .forEach(asked -> enqueueTask(asked, MailKind.REMINDED, Long.toString(place)));
+        .forEach(task -> enqueueTask(task, MailKind.REMINDED, Long.toString(place)));
   }
 
   private void enqueueTask(PendingTask task, MailKind kind, String occurrence) {
     mailEnqueuer().enqueue(recipients(task), kind, caseId, task.code(), occurrence);
     new TeamMailboxNotifier(mailEnqueuer())
-        .enqueue(task, kind, caseId, occurrence, change.person());
+        .enqueue(task, kind, caseId, occurrence, context.person());
   }
 
   private MailEnqueuer mailEnqueuer() {
-    return MailEnqueuer.of(change.request());
+    return MailEnqueuer.of(context.request());
   }
 
   private CaseFile caseFile(List<JournalEntry> entries) {
-    return change.data().asCaseFile(caseId, entries);
+    return context.data().asCaseFile(caseId, entries);
   }
 
   private Optional<Assessment> before(List<JournalEntry> entries) {
     return entries.stream()
         .reduce((first, second) -> second)
-        .map(last -> last.stamp().recorded())
-        .map(last -> last.isAfter(change.now()) ? last : change.now())
-        .map((Instant latest) -> Engine.assess(caseFile(entries), latest, change.now()));
+        .map(last -> last.metadata().recorded())
+        .map(last -> last.isAfter(context.now()) ? last : context.now())
+        .map((Instant latest) -> Engine.assess(caseFile(entries), latest, context.now()));
   }
 
   /**
@@ -116,25 +116,25 @@ public record AssignmentNotifier(
   private void listed(SittingPlanned sittingPlanned) {
     PendingTask.in(after).stream()
         .filter(
-            asked ->
-                asked.review().equals(sittingPlanned.review())
-                    && asked.step().equals(sittingPlanned.step()))
+            task ->
+                task.review().equals(sittingPlanned.review())
+                    && task.step().equals(sittingPlanned.step()))
         .filter(
-            asked ->
-                asked.owner() instanceof Owner.OfBody ofBody
+            task ->
+                task.owner() instanceof Owner.OfBody ofBody
                     && ofBody.body().equals(sittingPlanned.body()))
         .forEach(
-            asked ->
+            task ->
                 mailEnqueuer()
                     .enqueue(
-                        recipients(asked),
+                        recipients(task),
                         MailKind.AGENDA,
                         caseId,
-                        asked.code(),
+                        task.code(),
                         sittingPlanned.item()));
   }
 
-  private List<PersonId> recipients(PendingTask asked) {
-    return new TaskRecipients(change, caseFile(all), after).of(asked);
+  private List<PersonId> recipients(PendingTask task) {
+    return new TaskRecipients(context, caseFile(all), after).of(task);
   }
 }

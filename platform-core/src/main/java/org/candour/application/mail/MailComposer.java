@@ -100,7 +100,7 @@ record MailComposer(MailEnqueuer context) {
    * was configured.
    */
   private boolean isExpired(OutboxRow row) {
-    return row.putAt().plus(RetrySchedule.MAX_AGE).isBefore(context.now());
+    return row.queuedAt().plus(RetrySchedule.MAX_AGE).isBefore(context.now());
   }
 
   /**
@@ -124,7 +124,8 @@ record MailComposer(MailEnqueuer context) {
       Optional<MailItem> item =
           byMatter.containsValue(row) ? renderer.render(row) : Optional.empty();
       item.ifPresentOrElse(
-          it -> items.putIfAbsent(it.subject() + it.opening(), it), () -> dropped.add(row));
+          mailItem -> items.putIfAbsent(mailItem.subject() + mailItem.opening(), mailItem),
+          () -> dropped.add(row));
     }
     end(dropped, OutboxRow.State.DROPPED, "");
     return items.values().stream()

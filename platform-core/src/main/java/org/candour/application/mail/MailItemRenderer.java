@@ -64,9 +64,9 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
       return action(row, caseRow, loaded);
     }
     CaseFile caseFile = loaded.caseFile();
-    Assessment whole = loaded.assessment();
+    Assessment assessment = loaded.assessment();
     PersonId person = row.person();
-    if (!Engine.checkAccess(caseFile, whole, person).open()) {
+    if (!Engine.checkAccess(caseFile, assessment, person).open()) {
       return Optional.empty();
     }
     if (ReportNotifier.handles(row.about())) {
@@ -76,14 +76,15 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
       return privateTask(row, caseRow);
     }
     Authority authority = authority(caseFile);
-    VisibleCase visible = Engine.visibleTo(caseFile, whole, person);
+    VisibleCase visible = Engine.visibleTo(caseFile, assessment, person);
     boolean mustDeclare = !visible.toDeclare().isEmpty();
-    return PendingTask.in(whole).stream()
+    return PendingTask.in(assessment).stream()
         .filter(task -> task.code().equals(row.about()))
-        .filter(task -> kind == MailKind.AGENDA || !task.atMeeting(whole))
+        .filter(task -> kind == MailKind.AGENDA || !task.atMeeting(assessment))
         .filter(
             task ->
-                context.isFor(person, assignee -> task.isFor(assignee, caseFile, authority, whole)))
+                context.isFor(
+                    person, assignee -> task.isFor(assignee, caseFile, authority, assessment)))
         .filter(
             task ->
                 mustDeclare
@@ -95,13 +96,13 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
         .findFirst()
         .flatMap(
             task ->
-                whole
+                assessment
                     .review(task.review())
                     .flatMap(review -> task(kind, task, review, caseRow.reference()))
                     .map(item -> mustDeclare ? item.withDeclarationFirst() : item)
                     .map(
                         item ->
-                            task.isFor(person, caseFile, authority, whole)
+                            task.isFor(person, caseFile, authority, assessment)
                                 ? item
                                 : item.withOpening(COVER)));
   }
@@ -112,13 +113,13 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
     if (caseRow.isEmpty()) {
       return Optional.empty();
     }
-    Assessment whole = context.data().caseFile(caseRow.get(), context.now()).assessment();
-    return PendingTask.in(whole).stream()
+    Assessment assessment = context.data().caseFile(caseRow.get(), context.now()).assessment();
+    return PendingTask.in(assessment).stream()
         .filter(task -> task.code().equals(code))
         .findFirst()
         .flatMap(
             task ->
-                whole
+                assessment
                     .review(task.review())
                     .flatMap(
                         review ->

@@ -32,13 +32,13 @@ public class MailOutbox {
   private static final LocalTime DIGEST_TIME = LocalTime.of(7, 0);
 
   private final Store store;
-  private final ReferenceDataCache policies;
+  private final ReferenceDataCache cache;
   private final InstantSource clock;
 
   @Inject
-  public MailOutbox(Store store, ReferenceDataCache policies, InstantSource clock) {
+  public MailOutbox(Store store, ReferenceDataCache cache, InstantSource clock) {
     this.store = store;
-    this.policies = policies;
+    this.cache = cache;
     this.clock = clock;
   }
 
@@ -66,7 +66,7 @@ public class MailOutbox {
     return store.inTransactionWithRetry(
         tx -> {
           Instant now = Clocks.now(clock, partnership, tx);
-          PartnershipData data = new PartnershipData(partnership, tx, policies, now);
+          PartnershipData data = new PartnershipData(partnership, tx, cache, now);
           if (data.closed() || SandboxId.isSandbox(partnership)) {
             return Optional.<Optional<RenderedMail>>empty();
           }
@@ -100,8 +100,8 @@ public class MailOutbox {
   }
 
   /** Records a failed delivery. A transient failure is retried. */
-  public void markFailed(RenderedMail mail, MailFailure why) {
-    sending().markFailed(mail.partnership(), mail.id(), why.code(), why.permanent());
+  public void markFailed(RenderedMail mail, MailFailure failure) {
+    sending().markFailed(mail.partnership(), mail.id(), failure.code(), failure.permanent());
   }
 
   private OutboxDelivery sending() {

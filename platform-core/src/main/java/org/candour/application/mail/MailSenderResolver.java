@@ -53,7 +53,7 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
       }
     }
     return entries.stream()
-        .map(entry -> entry.stamp().by().person())
+        .map(entry -> entry.metadata().by().person())
         .filter(members::contains)
         .reduce((earlier, later) -> later)
         .or(

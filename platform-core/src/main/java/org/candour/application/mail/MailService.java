@@ -21,38 +21,38 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
   private static final int BATCH_SIZE = 1_000;
 
   /** Returns the email settings, or empty if the user has no role in the partnership. */
-  public Optional<MailView> view(TenantUser who) {
-    return queries.read(who, request -> new MailViewBuilder(request).view());
+  public Optional<MailView> view(TenantUser user) {
+    return queries.read(user, request -> new MailViewBuilder(request).view());
   }
 
   /**
    * Returns the number of failed emails that need the business unit's attention. Zero for other
    * users.
    */
-  public int failed(TenantUser who) {
-    return queries.read(who, request -> new MailViewBuilder(request).failed()).orElse(0);
+  public int failed(TenantUser user) {
+    return queries.read(user, request -> new MailViewBuilder(request).failed()).orElse(0);
   }
 
   /** Changes the caller's email preference or retries a failed email. */
-  public Outcome<MailView> execute(TenantUser who, MailCommand command, CommandOptions terms) {
+  public Outcome<MailView> execute(TenantUser user, MailCommand command, CommandOptions options) {
     return runner.write(
-        who,
+        user,
         command,
-        terms,
+        options,
         Optional.empty(),
-        change -> {
+        context -> {
           if (command instanceof MailCommand.ChooseMail chooseMail) {
-            change
+            context
                 .tx()
                 .repository(OutboxRepository.class)
-                .setDailyDigest(who.partnership(), who.person(), chooseMail.daily());
+                .setDailyDigest(user.partnership(), user.person(), chooseMail.daily());
           } else {
-            retry(change, (MailCommand.SendAgain) command);
+            retry(context, (MailCommand.SendAgain) command);
           }
-          return new CommandRunner.Written<>(new MailViewBuilder(change.request()).view(), "mail");
+          return new CommandRunner.Written<>(new MailViewBuilder(context.request()).view(), "mail");
         },
         where ->
-            view(who)
+            view(user)
                 .<Outcome<MailView>>map(Outcome.Done::new)
                 .orElseGet(() -> new Outcome.NotFound<>("partnership")));
   }
@@ -75,18 +75,18 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
     }
   }
 
-  private static void retry(CommandContext change, MailCommand.SendAgain sendAgain) {
-    if (!change.caller().runs()) {
+  private static void retry(CommandContext context, MailCommand.SendAgain sendAgain) {
+    if (!context.caller().inBusinessUnit()) {
       throw new RollbackException(
           new Outcome.Refused<>(
               List.of(
                   Reason.authority("Only the business unit can resend an email.")
                       .withRemedy("Ask the business unit to resend it."))));
     }
-    if (!change
+    if (!context
         .tx()
         .repository(OutboxRepository.class)
-        .requeue(change.partnership(), sendAgain.mail(), change.now())) {
+        .requeue(context.partnership(), sendAgain.mail(), context.now())) {
       throw new RollbackException(
           new Outcome.Refused<>(
               List.of(

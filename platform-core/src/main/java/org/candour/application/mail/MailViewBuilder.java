@@ -22,7 +22,7 @@ record MailViewBuilder(RequestContext request) {
   private static final int MAX_UNDELIVERED = 200;
 
   MailView view() {
-    boolean runs = request.caller().runs();
+    boolean runs = request.caller().inBusinessUnit();
     return new MailView(
         address(),
         request
@@ -36,7 +36,7 @@ record MailViewBuilder(RequestContext request) {
 
   /** Returns the number of failed emails that need manual action. */
   int failed() {
-    return request.caller().runs()
+    return request.caller().inBusinessUnit()
         ? (int)
             request
                 .tx()
@@ -74,8 +74,8 @@ record MailViewBuilder(RequestContext request) {
         first.person(),
         recipient(first),
         rows.stream().map(this::about).distinct().toList(),
-        MailFailure.of(first.why()),
-        first.putAt(),
+        MailFailure.of(first.failureCode()),
+        first.queuedAt(),
         Optional.of(first.nextAt()).filter(next -> first.state() == OutboxRow.State.WAITING));
   }
 

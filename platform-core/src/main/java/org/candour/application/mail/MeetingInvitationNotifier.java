@@ -120,7 +120,7 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
                     meeting,
                     body,
                     number,
-                    meetingStatus.calledOff(),
+                    meetingStatus.cancelled(),
                     meetingStatus.startsAt(),
                     meetingStatus.mode(),
                     meetingStatus.bodyName(),

@@ -15,7 +15,7 @@ final class MeetingMailText {
     String title = meeting.what() + ", " + MailDates.brief(meeting.startsAt());
     String when = MailDates.full(meeting.startsAt());
     List<String> path = List.of("meetings", meeting.body(), meeting.uid());
-    if (meeting.calledOff()) {
+    if (meeting.cancelled()) {
       return MailItem.of(
           MailKind.MEETING,
           "Cancelled: " + title,

@@ -83,13 +83,12 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
         .assessment()
         .review(review)
         .flatMap(
-            reviewStatus ->
-                reviewStatus.step(step).flatMap(standing -> of(reviewStatus, standing)));
+            reviewStatus -> reviewStatus.step(step).flatMap(status -> of(reviewStatus, status)));
   }
 
-  private Optional<NoticeView> of(ReviewStatus review, StepStatus standing) {
-    return standing.state() == StepStatus.State.OPEN
-            && standing.step() instanceof Step.Obligation duty
+  private Optional<NoticeView> of(ReviewStatus review, StepStatus status) {
+    return status.state() == StepStatus.State.OPEN
+            && status.step() instanceof Step.Obligation duty
             && !duty.tells().isEmpty()
             && !(duty.owner() instanceof Owner.ByAgency)
         ? Optional.of(of(review, duty))
@@ -97,7 +96,7 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
   }
 
   private NoticeView of(ReviewStatus review, Step.Obligation duty) {
-    NoticeRecipients whom =
+    NoticeRecipients recipients =
         NoticeRecipients.of(
             MailEnqueuer.of(request),
             opened.row().id(),
@@ -111,20 +110,21 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
         duty.id(),
         duty.name(),
         topic(review, duty),
-        named(sending.isPresent() ? whom.byMail() : whom.to()),
-        named(whom.without()),
-        whom.others(),
-        !duty.answers().isEmpty() || duty.asks().stream().anyMatch(ask -> ask.rule().isPresent()),
+        named(sending.isPresent() ? recipients.byMail() : recipients.to()),
+        named(recipients.without()),
+        recipients.others(),
+        !duty.answers().isEmpty()
+            || duty.asks().stream().anyMatch(question -> question.rule().isPresent()),
         sending,
-        sending.isPresent() ? Optional.empty() : alreadyNotified(review, duty, whom));
+        sending.isPresent() ? Optional.empty() : alreadyNotified(review, duty, recipients));
   }
 
   private Optional<NoticeView.Notified> alreadyNotified(
-      ReviewStatus review, Step.Obligation duty, NoticeRecipients whom) {
+      ReviewStatus review, Step.Obligation duty, NoticeRecipients recipients) {
     return NoticeRecipients.sent(opened.caseFile(), opened.assessment(), review, duty).stream()
         .reduce((first, last) -> last)
-        .filter(last -> !whom.told().isEmpty())
-        .map(last -> new NoticeView.Notified(last.happened(), named(whom.told())));
+        .filter(last -> !recipients.told().isEmpty())
+        .map(last -> new NoticeView.Notified(last.happened(), named(recipients.told())));
   }
 
   private Optional<Sending> sending(String about) {
@@ -133,7 +133,7 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
             .filter(row -> row.subject().equals(opened.row().id()) && row.about().equals(about))
             .toList();
     return rows.stream()
-        .map(OutboxRow::putAt)
+        .map(OutboxRow::queuedAt)
         .min(Comparator.naturalOrder())
         .map(
             since ->

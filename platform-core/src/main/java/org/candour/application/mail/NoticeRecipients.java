@@ -38,21 +38,21 @@ public record NoticeRecipients(
       MailEnqueuer context,
       String caseId,
       CaseFile caseFile,
-      Assessment whole,
+      Assessment assessment,
       ReviewStatus review,
       Step.Obligation duty) {
     Comparator<PersonId> byId = Comparator.comparing(PersonId::value);
     Set<PersonId> told = new TreeSet<>(byId);
-    deliveredByMail(context, caseId, sent(caseFile, whole, review, duty)).forEach(told::add);
+    deliveredByMail(context, caseId, sent(caseFile, assessment, review, duty)).forEach(told::add);
     Set<PersonId> reached = context.reachablePeople();
     Set<PersonId> to = new TreeSet<>(byId);
     Set<PersonId> without = new TreeSet<>(byId);
     List<String> others = new ArrayList<>();
     for (Owner who : duty.tells()) {
-      Engine.recipients(caseFile, whole, review, who).stream()
+      Engine.recipients(caseFile, assessment, review, who).stream()
           .filter(person -> !told.contains(person))
           .forEach(person -> (reached.contains(person) ? to : without).add(person));
-      others.addAll(Engine.unreachableRecipients(caseFile, whole, review, who));
+      others.addAll(Engine.unreachableRecipients(caseFile, assessment, review, who));
     }
     return new NoticeRecipients(told, to, without, others.stream().distinct().toList());
   }
@@ -78,9 +78,9 @@ public record NoticeRecipients(
    * given. A new decision is notified to everyone again.
    */
   static List<KnownEntry> sent(
-      CaseFile caseFile, Assessment whole, ReviewStatus review, Step.Obligation duty) {
+      CaseFile caseFile, Assessment assessment, ReviewStatus review, Step.Obligation duty) {
     List<KnownEntry> knowns =
-        new CaseJournalIndex(whole.knownAt(), caseFile)
+        new CaseJournalIndex(assessment.knownAt(), caseFile)
             .review(review.review())
             .map(all -> all.reopened(review.type()).of(duty.id()))
             .orElse(List.of());

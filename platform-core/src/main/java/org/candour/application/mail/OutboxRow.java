@@ -13,10 +13,10 @@ import org.candour.domain.tenancy.PersonId;
  * @param about the ids of the part concerned
  * @param occurrence distinguishes repeats of the same notification
  * @param mail the id of the email that carries it; empty until it is assigned to one
- * @param tries the number of times it has been claimed for sending
- * @param why the caller's code for the last failure; empty for none
+ * @param attempts the number of times it has been claimed for sending
+ * @param failureCode the caller's code for the last failure; empty for none
  * @param endedAt when it was sent, failed permanently or was dropped
- * @param callback the webhook id; empty for an email
+ * @param webhookId the webhook id; empty for an email
  */
 public record OutboxRow(
     String id,
@@ -25,14 +25,14 @@ public record OutboxRow(
     String subject,
     String about,
     String occurrence,
-    Instant putAt,
+    Instant queuedAt,
     String mail,
-    int tries,
+    int attempts,
     State state,
-    String why,
+    String failureCode,
     Instant nextAt,
     Optional<Instant> endedAt,
-    String callback) {
+    String webhookId) {
 
   /** The delivery state. */
   public enum State {
@@ -79,14 +79,14 @@ public record OutboxRow(
         subject,
         about,
         occurrence,
-        putAt,
+        queuedAt,
         id,
-        tries,
+        attempts,
         state,
-        why,
+        failureCode,
         from,
         endedAt,
-        callback);
+        webhookId);
   }
 
   /** Returns a copy that is delivered to a webhook, immediately and without batching. */
@@ -98,11 +98,11 @@ public record OutboxRow(
         subject,
         about,
         occurrence,
-        putAt,
+        queuedAt,
         id,
-        tries,
+        attempts,
         state,
-        why,
+        failureCode,
         nextAt,
         endedAt,
         webhookId);
@@ -117,13 +117,13 @@ public record OutboxRow(
         subject,
         about,
         occurrence,
-        putAt,
+        queuedAt,
         mailId,
-        tries + 1,
+        attempts + 1,
         state,
-        why,
+        failureCode,
         nextAt,
         endedAt,
-        callback);
+        webhookId);
   }
 }

@@ -41,7 +41,7 @@ public record PackNotifier(MailEnqueuer context) {
         context.data().journal(JournalSubject.ofBody(body), row.subject());
     BodyFile bodyFile = context.data().bodyFile(body, journal, Optional.of(meeting), context.now());
     return Engine.assess(bodyFile, meeting, context.now())
-        .filter(status -> !status.calledOff())
+        .filter(status -> !status.cancelled())
         .filter(status -> new Invitees(bodyFile, status).people().contains(row.person()))
         .map(status -> papers(status, row.occurrence()));
   }

@@ -104,7 +104,7 @@ public record RenderedMail(
       String uid,
       String body,
       int number,
-      boolean calledOff,
+      boolean cancelled,
       EventTime startsAt,
       MeetingMode mode,
       String what,

@@ -18,18 +18,18 @@ public final class ReportNotifier {
 
   /** Queues an email for each submission or request for changes that assigns another person. */
   public static void enqueue(
-      CommandContext change,
+      CommandContext context,
       String caseId,
       List<JournalEntry> appended,
       List<JournalEntry> journal) {
     for (JournalEntry entry : appended) {
       if (entry.what() instanceof ReportEvent event
           && !(event instanceof ReportEvent.ReportSectionSaved)) {
-        MailEnqueuer.of(change.request())
+        MailEnqueuer.of(context.request())
             .enqueue(
                 ReportStatus.of(event.review(), journal)
                     .assignee()
-                    .filter(person -> !person.equals(change.person()))
+                    .filter(person -> !person.equals(context.person()))
                     .stream()
                     .toList(),
                 MailKind.YOURS,

@@ -21,9 +21,9 @@ final class RetrySchedule {
   /** Returns the time of the next attempt, or empty once the message has expired. */
   static Optional<Instant> next(OutboxRow row, Instant now) {
     Duration wait =
-        row.tries() <= INITIAL_DELAYS.size()
-            ? INITIAL_DELAYS.get(Math.max(0, row.tries() - 1))
+        row.attempts() <= INITIAL_DELAYS.size()
+            ? INITIAL_DELAYS.get(Math.max(0, row.attempts() - 1))
             : LATER_DELAY;
-    return Optional.of(now.plus(wait)).filter(then -> then.isBefore(row.putAt().plus(MAX_AGE)));
+    return Optional.of(now.plus(wait)).filter(then -> then.isBefore(row.queuedAt().plus(MAX_AGE)));
   }
 }

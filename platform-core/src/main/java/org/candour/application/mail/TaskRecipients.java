@@ -14,13 +14,13 @@ import org.candour.engine.validation.Authority;
  * Selects the people who are emailed about a task: its owners and those who cover for them, if they
  * have an email address and access to the case. The author of the command is left out.
  */
-public record TaskRecipients(CommandContext change, CaseFile caseFile, Assessment assessment) {
+public record TaskRecipients(CommandContext context, CaseFile caseFile, Assessment assessment) {
   public List<PersonId> of(PendingTask task) {
-    MailEnqueuer mail = MailEnqueuer.of(change.request());
+    MailEnqueuer mail = MailEnqueuer.of(context.request());
     Authority authority =
         Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
     return mail.reachablePeople().stream()
-        .filter(person -> !person.equals(change.person()))
+        .filter(person -> !person.equals(context.person()))
         .filter(
             person ->
                 mail.isFor(person, owner -> task.isFor(owner, caseFile, authority, assessment)))

@@ -40,7 +40,7 @@ import org.candour.engine.meetings.MeetingStatus.ItemStanding;
  */
 record AgendaItemCommandHandler(
     MeetingCommandHandler work,
-    MeetingStatus standing,
+    MeetingStatus status,
     BodyFile bodyFile,
     PartnershipData.Journal journal) {
 
@@ -59,15 +59,15 @@ record AgendaItemCommandHandler(
     String item = Ids.next(work.now());
     JournalEvent listed =
         new AgendaEvent.ItemListed(
-            standing.meeting(), item, row.id(), listItem.review(), listItem.step());
+            status.meeting(), item, row.id(), listItem.review(), listItem.step());
     JournalEvent planned =
         new ProgressEvent.SittingPlanned(
             listItem.review(),
             listItem.step(),
             work.body(),
-            standing.meeting(),
+            status.meeting(),
             item,
-            standing.startsAt(),
+            status.startsAt(),
             Map.of());
     List<JournalEntry> inBody = work.accept(bodyFile, journal, listed);
     PartnershipData.Journal after = appendToBoth(row, planned, journal, inBody);
@@ -77,16 +77,16 @@ record AgendaItemCommandHandler(
             work.partnership(),
             new MeetingRow(
                 work.body(),
-                standing.meeting(),
-                standing.startsAt().start(),
+                status.meeting(),
+                status.startsAt().start(),
                 "called",
-                standing.items().size() + 1));
+                status.items().size() + 1));
     work.tx()
         .meetings()
         .upsertItem(
             work.partnership(),
             itemRow(
-                standing.meeting(), item, row.id(), listItem.review(), listItem.step(), "listed"));
+                status.meeting(), item, row.id(), listItem.review(), listItem.step(), "listed"));
     return after;
   }
 
@@ -125,36 +125,31 @@ record AgendaItemCommandHandler(
   }
 
   private ItemStanding item(String item) {
-    return standing.item(item).orElseThrow(MeetingCommandHandler::noSuchItem);
+    return status.item(item).orElseThrow(MeetingCommandHandler::noSuchItem);
   }
 
   PartnershipData.Journal invite(AgendaCommand.Invite invite) {
     ItemStanding item = item(invite.item());
     work.change().requireKnownPerson(invite.person());
-    JournalEvent invited =
-        new AgendaEvent.Invited(standing.meeting(), item.item(), invite.person());
+    JournalEvent invited = new AgendaEvent.Invited(status.meeting(), item.item(), invite.person());
     PartnershipData.Journal after = work.append(journal, work.accept(bodyFile, journal, invited));
     work.tx()
         .meetings()
-        .invite(work.partnership(), work.body(), standing.meeting(), item.item(), invite.person());
+        .invite(work.partnership(), work.body(), status.meeting(), item.item(), invite.person());
     work.invitations()
-        .invite(List.of(invite.person()), work.body(), standing.meeting(), after.entries());
+        .invite(List.of(invite.person()), work.body(), status.meeting(), after.entries());
     return after;
   }
 
   PartnershipData.Journal endInvitation(AgendaCommand.EndInvitation endInvitation) {
     ItemStanding item = item(endInvitation.item());
     JournalEvent ended =
-        new AgendaEvent.InvitationEnded(standing.meeting(), item.item(), endInvitation.person());
+        new AgendaEvent.InvitationEnded(status.meeting(), item.item(), endInvitation.person());
     PartnershipData.Journal after = work.append(journal, work.accept(bodyFile, journal, ended));
     work.tx()
         .meetings()
         .uninvite(
-            work.partnership(),
-            work.body(),
-            standing.meeting(),
-            item.item(),
-            endInvitation.person());
+            work.partnership(), work.body(), status.meeting(), item.item(), endInvitation.person());
     return after;
   }
 
@@ -246,16 +241,18 @@ record AgendaItemCommandHandler(
    */
   private Optional<Integer> nextEscalationLevel(
       ItemStanding item, CaseRow row, PartnershipData.Journal ofCase) {
-    Assessment now = currentAssessment(row, ofCase);
-    return now.review(item.review())
+    Assessment assessment = currentAssessment(row, ofCase);
+    return assessment
+        .review(item.review())
         .flatMap(review -> review.step(item.step()))
-        .filter(step -> isThisBody(step.takenBy(now.facts())))
+        .filter(step -> isThisBody(step.takenBy(assessment.facts())))
         .flatMap(StepStatus::escalationPosition)
         .map(
-            at ->
-                at.next(now.facts())
+            position ->
+                position
+                    .next(assessment.facts())
                     .map(EscalationPath.ReachedLevel::number)
-                    .orElse(at.from() + 1));
+                    .orElse(position.from() + 1));
   }
 
   private boolean isThisBody(Optional<Owner> owner) {
@@ -268,7 +265,7 @@ record AgendaItemCommandHandler(
       JournalEvent inCase,
       String option,
       ItemStanding item) {
-    JournalEvent concluded = new AgendaEvent.ItemConcluded(standing.meeting(), item.item(), option);
+    JournalEvent concluded = new AgendaEvent.ItemConcluded(status.meeting(), item.item(), option);
     List<JournalEntry> inBody = work.accept(bodyFile, journal, concluded);
     PartnershipData.Journal after = appendToBoth(row, ofCase, inCase, journal, inBody);
     work.tx()
@@ -276,7 +273,7 @@ record AgendaItemCommandHandler(
         .upsertItem(
             work.partnership(),
             itemRow(
-                standing.meeting(),
+                status.meeting(),
                 item.item(),
                 item.caseId(),
                 item.review(),

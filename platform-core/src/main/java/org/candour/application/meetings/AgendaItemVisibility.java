@@ -19,23 +19,23 @@ import org.candour.engine.meetings.MeetingStatus.ItemStanding;
  */
 record AgendaItemVisibility(RequestContext request) {
 
-  Set<String> items(MeetingStatus standing) {
-    return standing.items().stream()
-        .filter(item -> isVisible(item, standing))
+  Set<String> items(MeetingStatus status) {
+    return status.items().stream()
+        .filter(item -> isVisible(item, status))
         .map(ItemStanding::item)
         .collect(Collectors.toSet());
   }
 
-  boolean isVisible(ItemStanding item, MeetingStatus standing) {
+  boolean isVisible(ItemStanding item, MeetingStatus status) {
     return request.reads(item.caseId(), item.review())
-        || (invited(item, standing) && !request.isExcluded(item.caseId()));
+        || (invited(item, status) && !request.isExcluded(item.caseId()));
   }
 
-  private boolean invited(ItemStanding item, MeetingStatus standing) {
+  private boolean invited(ItemStanding item, MeetingStatus status) {
     return item.concluded().isEmpty()
-        && !standing.calledOff()
+        && !status.cancelled()
         && item.invited().contains(request.person())
-        && request.now().isBefore(LondonTime.endOf(standing.startsAt().day()));
+        && request.now().isBefore(LondonTime.endOf(status.startsAt().day()));
   }
 
   /** Returns the meeting that an event in a body's journal refers to. */

@@ -130,7 +130,7 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
    */
   private void declareConflict(AgendaEvent.InterestDeclared interest, BodyFile bodyFile) {
     Engine.assess(bodyFile, meeting, work.now())
-        .flatMap(standing -> standing.item(interest.item()))
+        .flatMap(status -> status.item(interest.item()))
         .ifPresent(
             item -> {
               CaseRow row = work.caseOf(item);
@@ -157,7 +157,7 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
   private void requirePermission(ItemStanding item) {
     CaseCommandHandler cases = work.cases();
     boolean may =
-        cases.change().caller().runs()
+        cases.context().caller().inBusinessUnit()
             && work.change().request().open(work.caseOf(item)).isPresent();
     if (!may) {
       throw new RollbackException(
@@ -180,7 +180,7 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
             (item, when) -> {
               if (which.test(item, when)) {
                 Engine.assess(corrected, meeting, work.notAfterNow(when))
-                    .flatMap(standing -> standing.item(item))
+                    .flatMap(status -> status.item(item))
                     .ifPresent(
                         standing -> {
                           first.accept(standing);
@@ -197,7 +197,7 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
     for (JournalEntry entry : journal.entries()) {
       if (entry.what() instanceof ItemConcluded itemConcluded
           && itemConcluded.meeting().equals(meeting)) {
-        concluded.put(itemConcluded.item(), entry.stamp().happened());
+        concluded.put(itemConcluded.item(), entry.metadata().happened());
       }
     }
     return concluded;
@@ -216,7 +216,7 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
     CaseCommandHandler cases = work.cases();
     cases.append(
         row,
-        cases.change().data().journal(JournalSubject.ofCase(row.id()), row.id()),
+        cases.context().data().journal(JournalSubject.ofCase(row.id()), row.id()),
         List.of(told));
   }
 }

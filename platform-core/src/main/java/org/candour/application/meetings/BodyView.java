@@ -16,7 +16,7 @@ import org.candour.engine.meetings.RecurringObligation;
  * @param body the body id; empty for duties that belong to no body
  * @param programme the required meetings, held, scheduled or missing, with their rules
  * @param duties the body's duties
- * @param standing the status of the duties: done, scheduled, open, overdue or missed
+ * @param obligations the status of the duties: done, scheduled, open, overdue or missed
  * @param agenda the framework's agenda items for all months
  * @param done the entries that record a duty as done and have not been withdrawn, newest first
  * @param notCounted the entries that were withdrawn or reported without effect, newest first
@@ -30,7 +30,7 @@ public record BodyView(
     LocalDate day,
     List<RecurringObligation> programme,
     List<RecurringDuty> duties,
-    List<RecurringObligation> standing,
+    List<RecurringObligation> obligations,
     List<AgendaItem> agenda,
     List<JournalEntry> done,
     List<JournalEntry> notCounted,
@@ -40,7 +40,7 @@ public record BodyView(
   public BodyView {
     programme = List.copyOf(programme);
     duties = List.copyOf(duties);
-    standing = List.copyOf(standing);
+    obligations = List.copyOf(obligations);
     agenda = List.copyOf(agenda);
     done = List.copyOf(done);
     notCounted = List.copyOf(notCounted);
@@ -49,8 +49,8 @@ public record BodyView(
   }
 
   /** Returns the status of one duty. */
-  public List<RecurringObligation> standing(String duty) {
-    return standing.stream()
+  public List<RecurringObligation> obligations(String duty) {
+    return obligations.stream()
         .filter(recurringObligation -> recurringObligation.id().equals(duty))
         .toList();
   }

@@ -33,48 +33,48 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
    * Returns a body's meeting programme, duties and agenda. An empty id selects the duties that
    * belong to no body.
    */
-  public Optional<BodyView> of(TenantUser who, String body) {
-    return queries.find(who, ReadKind.CASE, request -> routines(request).of(who.person(), body));
+  public Optional<BodyView> of(TenantUser user, String body) {
+    return queries.find(user, ReadKind.CASE, request -> routines(request).of(user.person(), body));
   }
 
   /**
    * Returns the view of each body that has recurring duties, including the duties that belong to no
    * body.
    */
-  public List<BodyView> all(TenantUser who) {
+  public List<BodyView> all(TenantUser user) {
     return queries
         .read(
-            who,
+            user,
             request ->
                 request.caller().framework().duties().values().stream()
                     .map(duty -> duty.body().orElse(BodyFile.NO_BODY))
                     .distinct()
-                    .flatMap(body -> routines(request).of(who.person(), body).stream())
+                    .flatMap(body -> routines(request).of(user.person(), body).stream())
                     .toList())
         .orElse(List.of());
   }
 
   /** Records that a duty was done. */
   public Outcome<BodyView> recordDone(
-      TenantUser who, DutyCommand.DoDuty command, CommandOptions terms) {
+      TenantUser user, DutyCommand.DoDuty command, CommandOptions options) {
     Map<String, Value> answers = new HashMap<>();
     command.note().ifPresent(note -> answers.put(DutyEvent.DutyDone.NOTE, new Value.Text(note)));
     return write(
-        who,
+        user,
         command,
         command.duty(),
-        terms,
+        options,
         appending(new DutyEvent.DutyDone(command.duty(), answers)));
   }
 
   /** Withdraws the record that a duty was done. */
   public Outcome<BodyView> withdraw(
-      TenantUser who, DutyCommand.TakeBackDuty command, CommandOptions terms) {
+      TenantUser user, DutyCommand.TakeBackDuty command, CommandOptions options) {
     return write(
-        who,
+        user,
         command,
         command.duty(),
-        terms,
+        options,
         appending(
             new CorrectionEvent.Corrected(
                 command.place(),
@@ -84,40 +84,41 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
 
   /** Irreversibly erases the note recorded with a completed duty. */
   public Outcome<BodyView> erase(
-      TenantUser who, String duty, ErasureCommand.Erase command, CommandOptions terms) {
-    return write(who, command, duty, terms, (entries, journal) -> entries.erase(journal, command));
+      TenantUser user, String duty, ErasureCommand.Erase command, CommandOptions options) {
+    return write(
+        user, command, duty, options, (handler, journal) -> handler.erase(journal, command));
   }
 
   private static BiFunction<MeetingCommandHandler, PartnershipData.Journal, PartnershipData.Journal>
       appending(JournalEvent event) {
-    return (entries, journal) ->
-        entries.append(
-            journal, entries.accept(entries.bodyFile(journal, Optional.empty()), journal, event));
+    return (handler, journal) ->
+        handler.append(
+            journal, handler.accept(handler.bodyFile(journal, Optional.empty()), journal, event));
   }
 
   private Outcome<BodyView> write(
-      TenantUser who,
+      TenantUser user,
       Command command,
       String duty,
-      CommandOptions terms,
+      CommandOptions options,
       BiFunction<MeetingCommandHandler, PartnershipData.Journal, PartnershipData.Journal> update) {
     return runner.write(
-        who,
+        user,
         command,
-        terms,
+        options,
         Optional.of("duty/" + duty),
-        act -> {
-          String body = body(act.caller(), duty);
-          MeetingCommandHandler entries =
-              new MeetingCommandHandler(new CaseCommandHandler(act), body);
-          PartnershipData.Journal after = update.apply(entries, entries.journal());
-          RecurringDutyCalculator routines = routines(act.request());
-          routines.rebuildDeadlines(body, after);
+        context -> {
+          String body = body(context.caller(), duty);
+          MeetingCommandHandler handler =
+              new MeetingCommandHandler(new CaseCommandHandler(context), body);
+          PartnershipData.Journal after = update.apply(handler, handler.journal());
+          RecurringDutyCalculator calculator = routines(context.request());
+          calculator.rebuildDeadlines(body, after);
           return new CommandRunner.Written<>(
-              routines.of(act.caller().framework(), who.person(), body, after), body);
+              calculator.of(context.caller().framework(), user.person(), body, after), body);
         },
         body ->
-            of(who, body)
+            of(user, body)
                 .<Outcome<BodyView>>map(Outcome.Done::new)
                 .orElseGet(() -> new Outcome.NotFound<>("body")));
   }

@@ -44,7 +44,7 @@ import org.candour.proof.ByteString;
 record MeetingCommandHandler(CaseCommandHandler cases, String body) {
 
   CommandContext change() {
-    return cases.change();
+    return cases.context();
   }
 
   PartnershipId partnership() {
@@ -131,7 +131,7 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
       throw noSuchItem();
     }
     Optional<Reason> held = Engine.erasureHold(change().data().caseFile(caseId, now()).caseFile());
-    if (held.isPresent() && change().caller().runs()) {
+    if (held.isPresent() && change().caller().inBusinessUnit()) {
       throw new RollbackException(new Outcome.Refused<>(List.of(held.get())));
     }
   }
@@ -148,24 +148,23 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
 
   UpdatedMeeting handle(String meeting, PartnershipData.Journal journal, MeetingCommand command) {
     BodyFile bodyFile = bodyFile(journal, Optional.of(meeting));
-    MeetingStatus standing =
+    MeetingStatus status =
         Engine.assess(bodyFile, meeting, asOf())
             .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("meeting")));
     AttendanceCommandHandler attendance = new AttendanceCommandHandler(this, meeting);
-    AgendaItemCommandHandler items =
-        new AgendaItemCommandHandler(this, standing, bodyFile, journal);
-    MeetingRescheduler changes = new MeetingRescheduler(this, standing, bodyFile, journal);
+    AgendaItemCommandHandler items = new AgendaItemCommandHandler(this, status, bodyFile, journal);
+    MeetingRescheduler rescheduler = new MeetingRescheduler(this, status, bodyFile, journal);
     item(command)
-        .map(id -> standing.item(id).orElseThrow(MeetingCommandHandler::noSuchItem))
-        .ifPresent(item -> requireItemAccess(item, standing, command));
+        .map(id -> status.item(id).orElseThrow(MeetingCommandHandler::noSuchItem))
+        .ifPresent(item -> requireItemAccess(item, status, command));
     if (command instanceof ErasureCommand.Erase erase) {
       return new UpdatedMeeting(erase(journal, erase), meeting);
     }
     if (command instanceof ScheduleCommand.MoveMeeting moveMeeting) {
-      return new UpdatedMeeting(changes.move(moveMeeting), meeting);
+      return new UpdatedMeeting(rescheduler.move(moveMeeting), meeting);
     }
     if (command instanceof ScheduleCommand.CallOffMeeting callOffMeeting) {
-      return new UpdatedMeeting(changes.callOff(callOffMeeting), meeting);
+      return new UpdatedMeeting(rescheduler.cancel(callOffMeeting), meeting);
     }
     if (command instanceof ScheduleCommand.LinkMeeting linkMeeting) {
       return new UpdatedMeeting(setLink(linkMeeting, bodyFile, journal, meeting), meeting);
@@ -257,10 +256,9 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
    * Refuses an item that the caller cannot see as if it did not exist. A person who is only invited
    * to an item may declare an interest in it, and nothing else.
    */
-  private void requireItemAccess(
-      ItemStanding item, MeetingStatus standing, MeetingCommand command) {
+  private void requireItemAccess(ItemStanding item, MeetingStatus status, MeetingCommand command) {
     if (command instanceof AgendaCommand.DeclareInterest
-        && new AgendaItemVisibility(change().request()).isVisible(item, standing)) {
+        && new AgendaItemVisibility(change().request()).isVisible(item, status)) {
       return;
     }
     List<Reason> against =

@@ -39,7 +39,7 @@ record MeetingDateAdvisor(RequestContext request) {
   /** Returns the warnings for every case on the agenda that the caller can access. */
   List<String> of(MeetingView view, LocalDate day) {
     List<String> warnings = new ArrayList<>(closed(day).toList());
-    view.standing().items().stream()
+    view.status().items().stream()
         .filter(item -> item.concluded().isEmpty())
         .forEach(item -> warnings.addAll(of(item, day).toList()));
     return warnings;

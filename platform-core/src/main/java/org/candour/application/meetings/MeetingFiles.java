@@ -38,29 +38,30 @@ public record MeetingFiles(RequestContext request) {
   }
 
   /** Rolls back the command if the file may not be attached to the meeting. */
-  public static void validate(CommandContext change, String body, MeetingFileAttached what) {
-    MeetingCommandHandler entries = entries(change, body, what.meeting());
-    accept(entries, entries.journal(), what);
+  public static void validate(CommandContext context, String body, MeetingFileAttached what) {
+    MeetingCommandHandler handler = entries(context, body, what.meeting());
+    accept(handler, handler.journal(), what);
   }
 
   /** Attaches the file and returns the sequence number of the entry. */
-  public static long attach(CommandContext change, String body, MeetingFileAttached what) {
-    MeetingCommandHandler entries = entries(change, body, what.meeting());
-    PartnershipData.Journal journal = entries.journal();
-    List<JournalEntry> admitted = accept(entries, journal, what);
-    entries.append(journal, admitted);
+  public static long attach(CommandContext context, String body, MeetingFileAttached what) {
+    MeetingCommandHandler handler = entries(context, body, what.meeting());
+    PartnershipData.Journal journal = handler.journal();
+    List<JournalEntry> admitted = accept(handler, journal, what);
+    handler.append(journal, admitted);
     return admitted.get(0).place();
   }
 
-  private static MeetingCommandHandler entries(CommandContext change, String body, String meeting) {
-    if (new MeetingFiles(change.request()).open(body, meeting).isEmpty()) {
+  private static MeetingCommandHandler entries(
+      CommandContext context, String body, String meeting) {
+    if (new MeetingFiles(context.request()).open(body, meeting).isEmpty()) {
       throw new RollbackException(new Outcome.NotFound<>("meeting"));
     }
-    return new MeetingCommandHandler(new CaseCommandHandler(change), body);
+    return new MeetingCommandHandler(new CaseCommandHandler(context), body);
   }
 
   private static List<JournalEntry> accept(
-      MeetingCommandHandler entries, PartnershipData.Journal journal, MeetingFileAttached what) {
-    return entries.accept(entries.bodyFile(journal, Optional.of(what.meeting())), journal, what);
+      MeetingCommandHandler handler, PartnershipData.Journal journal, MeetingFileAttached what) {
+    return handler.accept(handler.bodyFile(journal, Optional.of(what.meeting())), journal, what);
   }
 }

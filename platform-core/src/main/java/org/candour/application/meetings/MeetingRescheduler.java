@@ -35,36 +35,36 @@ import org.candour.engine.meetings.MeetingStatus.ItemStanding;
  */
 record MeetingRescheduler(
     MeetingCommandHandler work,
-    MeetingStatus standing,
+    MeetingStatus status,
     BodyFile bodyFile,
     PartnershipData.Journal journal) {
 
   PartnershipData.Journal move(ScheduleCommand.MoveMeeting moveMeeting) {
     PartnershipData.Journal after =
         appendToAll(
-            new MeetingEvent.MeetingMoved(standing.meeting(), moveMeeting.startsAt()),
+            new MeetingEvent.MeetingMoved(status.meeting(), moveMeeting.startsAt()),
             item ->
                 new ProgressEvent.SittingPlanned(
                     item.review(),
                     item.step(),
                     work.body(),
-                    standing.meeting(),
+                    status.meeting(),
                     item.item(),
                     moveMeeting.startsAt(),
                     Map.of()));
     return updateProjections(after, moveMeeting.startsAt(), "called");
   }
 
-  PartnershipData.Journal callOff(ScheduleCommand.CallOffMeeting callOffMeeting) {
+  PartnershipData.Journal cancel(ScheduleCommand.CallOffMeeting callOffMeeting) {
     PartnershipData.Journal after =
         appendToAll(
             new MeetingEvent.MeetingCalledOff(
-                standing.meeting(), Map.of("reason", new Value.Text(callOffMeeting.reason()))),
+                status.meeting(), Map.of("reason", new Value.Text(callOffMeeting.reason()))),
             item ->
                 new ProgressEvent.SittingCalledOff(
-                    item.review(), item.step(), work.body(), standing.meeting(), item.item()));
+                    item.review(), item.step(), work.body(), status.meeting(), item.item()));
     undecidedItems().forEach(this::noLongerListed);
-    return updateProjections(after, standing.startsAt(), MeetingService.CALLED_OFF);
+    return updateProjections(after, status.startsAt(), MeetingService.CALLED_OFF);
   }
 
   private PartnershipData.Journal updateProjections(
@@ -74,10 +74,10 @@ record MeetingRescheduler(
         .upsert(
             work.partnership(),
             new MeetingRow(
-                work.body(), standing.meeting(), startsAt.start(), state, standing.items().size()));
+                work.body(), status.meeting(), startsAt.start(), state, status.items().size()));
     new RecurringDutyCalculator(work.partnership(), work.tx(), work.change().data(), work.now())
         .rebuildDeadlines(work.body(), after);
-    work.invitations().changed(work.body(), standing.meeting(), after);
+    work.invitations().changed(work.body(), status.meeting(), after);
     return after;
   }
 
@@ -88,7 +88,7 @@ record MeetingRescheduler(
             work.partnership(),
             new MeetingItemRow(
                 work.body(),
-                standing.meeting(),
+                status.meeting(),
                 item.item(),
                 item.caseId(),
                 Optional.of(item.review()),
@@ -98,7 +98,7 @@ record MeetingRescheduler(
 
   /** Returns the undecided items, in case id order. */
   private List<ItemStanding> undecidedItems() {
-    return standing.items().stream()
+    return status.items().stream()
         .filter(item -> item.concluded().isEmpty())
         .sorted(Comparator.comparing(ItemStanding::caseId))
         .toList();
@@ -134,7 +134,7 @@ record MeetingRescheduler(
     CaseRow row = work.caseOf(item);
     CaseCommandHandler cases = work.cases();
     PartnershipData.Journal journal =
-        cases.change().data().journal(JournalSubject.ofCase(row.id()), row.id());
+        cases.context().data().journal(JournalSubject.ofCase(row.id()), row.id());
     if (settledElsewhere(item, row, journal)) {
       cases.appendIfAccepted(row, journal, List.of(event));
       return List.of();
@@ -142,11 +142,11 @@ record MeetingRescheduler(
     try {
       cases.append(row, journal, List.of(event));
       return List.of();
-    } catch (RollbackException undone) {
-      if (undone.outcome() instanceof Outcome.Refused<?> refused) {
+    } catch (RollbackException rollback) {
+      if (rollback.outcome() instanceof Outcome.Refused<?> refused) {
         return refused.reasons().stream().map(reason -> ofCase(row, reason)).toList();
       }
-      throw undone;
+      throw rollback;
     }
   }
 

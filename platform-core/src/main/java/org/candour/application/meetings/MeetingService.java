@@ -38,74 +38,78 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
 
   /** Calls a meeting of a body. */
   public Outcome<MeetingView> call(
-      TenantUser who, String body, EventTime startsAt, MeetingMode mode, CommandOptions terms) {
+      TenantUser user, String body, EventTime startsAt, MeetingMode mode, CommandOptions options) {
     return runner.write(
-        who,
+        user,
         new NewMeetingCommand.CallMeeting(body, startsAt, mode),
-        terms,
+        options,
         Optional.empty(),
-        change -> toResult(change, body, entries(change, body).call(startsAt, mode)),
-        where -> replay(who, body, where));
+        context -> toResult(context, body, entries(context, body).call(startsAt, mode)),
+        where -> replay(user, body, where));
   }
 
   /** Calls a meeting and lists a case's decision on its agenda, atomically. */
   public Outcome<MeetingView> call(
-      TenantUser who,
+      TenantUser user,
       NewMeetingCommand.CallMeeting calls,
       AgendaCommand.ListItem item,
-      CommandOptions terms) {
+      CommandOptions options) {
     return runner.write(
-        who,
+        user,
         calls,
-        terms,
+        options,
         Optional.of(item.reference()),
-        change -> {
-          MeetingCommandHandler entries = entries(change, calls.body());
+        context -> {
+          MeetingCommandHandler handler = entries(context, calls.body());
           MeetingCommandHandler.UpdatedMeeting called =
-              entries.call(calls.startsAt(), calls.mode());
+              handler.call(calls.startsAt(), calls.mode());
           return toResult(
-              change, calls.body(), entries.handle(called.meeting(), called.journal(), item));
+              context, calls.body(), handler.handle(called.meeting(), called.journal(), item));
         },
-        where -> replay(who, calls.body(), where));
+        where -> replay(user, calls.body(), where));
   }
 
   /** Executes a command on a meeting. */
   public Outcome<MeetingView> execute(
-      TenantUser who, String body, String meeting, MeetingCommand command, CommandOptions terms) {
+      TenantUser user,
+      String body,
+      String meeting,
+      MeetingCommand command,
+      CommandOptions options) {
     return runner.write(
-        who,
+        user,
         command,
-        terms,
+        options,
         Optional.of(body + "/" + meeting),
-        change -> {
-          MeetingCommandHandler entries = entries(change, body);
-          PartnershipData.Journal journal = entries.journal();
-          if (change.isStale(command, journal.head())) {
+        context -> {
+          MeetingCommandHandler handler = entries(context, body);
+          PartnershipData.Journal journal = handler.journal();
+          if (context.isStale(command, journal.head())) {
             throw new RollbackException(
                 toOutcome(
-                    new MeetingViewBuilder(change.request()).of(body, meeting, journal),
+                    new MeetingViewBuilder(context.request()).of(body, meeting, journal),
                     Outcome.Changed::new));
           }
-          return toResult(change, body, entries.handle(meeting, journal, command));
+          return toResult(context, body, handler.handle(meeting, journal, command));
         },
-        where -> replay(who, body, where));
+        where -> replay(user, body, where));
   }
 
-  private static MeetingCommandHandler entries(CommandContext change, String body) {
-    return new MeetingCommandHandler(new CaseCommandHandler(change), body);
+  private static MeetingCommandHandler entries(CommandContext context, String body) {
+    return new MeetingCommandHandler(new CaseCommandHandler(context), body);
   }
 
   private static CommandRunner.Written<MeetingView> toResult(
-      CommandContext change, String body, MeetingCommandHandler.UpdatedMeeting grown) {
+      CommandContext context, String body, MeetingCommandHandler.UpdatedMeeting grown) {
     MeetingView view =
-        new MeetingViewBuilder(change.request())
+        new MeetingViewBuilder(context.request())
             .of(body, grown.meeting(), grown.journal())
             .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("meeting")));
     return new CommandRunner.Written<>(view, grown.meeting());
   }
 
-  private Outcome<MeetingView> replay(TenantUser who, String body, String meeting) {
-    return toOutcome(view(who, body, meeting), Outcome.Done::new);
+  private Outcome<MeetingView> replay(TenantUser user, String body, String meeting) {
+    return toOutcome(view(user, body, meeting), Outcome.Done::new);
   }
 
   private static Outcome<MeetingView> toOutcome(
@@ -118,10 +122,10 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
    * omitted.
    */
   public Map<LocalDate, List<String>> dateWarnings(
-      TenantUser who, AgendaCommand.ListItem item, Set<LocalDate> days) {
+      TenantUser user, AgendaCommand.ListItem item, Set<LocalDate> days) {
     return queries
         .read(
-            who,
+            user,
             request ->
                 request
                     .open(item.reference())
@@ -133,34 +137,34 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Returns the ids of the bodies whose meetings the user may book. */
-  public Set<String> bookableBodies(TenantUser who) {
+  public Set<String> bookableBodies(TenantUser user) {
     return queries
         .read(
-            who,
+            user,
             request -> {
-              Authority now =
+              Authority authority =
                   Authority.at(
                       request.now(), request.data().history(), request.data().appointments());
               return request.caller().framework().bodies().keySet().stream()
                   .filter(
                       body ->
                           !request.caller().closed()
-                              && MeetingRecorders.includes(request.person(), body, now))
+                              && MeetingRecorders.includes(request.person(), body, authority))
                   .collect(Collectors.toSet());
             })
         .orElse(Set.of());
   }
 
   /** Returns warnings about a candidate date for a meeting that has no cases yet. */
-  public List<String> dateWarnings(TenantUser who, LocalDate day) {
-    return queries.read(who, request -> new MeetingDateAdvisor(request).of(day)).orElse(List.of());
+  public List<String> dateWarnings(TenantUser user, LocalDate day) {
+    return queries.read(user, request -> new MeetingDateAdvisor(request).of(day)).orElse(List.of());
   }
 
   /** Returns warnings about a candidate date for rescheduling a meeting. */
-  public List<String> dateWarnings(TenantUser who, String body, String meeting, LocalDate day) {
+  public List<String> dateWarnings(TenantUser user, String body, String meeting, LocalDate day) {
     return queries
         .read(
-            who,
+            user,
             request -> {
               PartnershipData.Journal journal =
                   request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
@@ -176,15 +180,15 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
    * Returns the members' attendance over the last twelve months. Available to those who administer
    * the body's meetings and to the scrutineer.
    */
-  public List<MemberAttendanceRow> attendance(TenantUser who, String body) {
-    return queries.read(who, request -> attendance(request, body)).orElse(List.of());
+  public List<MemberAttendanceRow> attendance(TenantUser user, String body) {
+    return queries.read(user, request -> attendance(request, body)).orElse(List.of());
   }
 
   private static List<MemberAttendanceRow> attendance(RequestContext request, String body) {
     PartnershipData data = request.data();
-    Authority now = Authority.at(request.now(), data.history(), data.appointments());
-    if (!request.caller().scrutinises()
-        && !MeetingRecorders.includes(request.person(), body, now)) {
+    Authority authority = Authority.at(request.now(), data.history(), data.appointments());
+    if (!request.caller().scrutineer()
+        && !MeetingRecorders.includes(request.person(), body, authority)) {
       return List.of();
     }
     PartnershipData.Journal journal = data.journal(JournalSubject.ofBody(body), Ids.ofBody(body));
@@ -208,9 +212,9 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
    * Returns a meeting with the items visible to the user, and logs an access for each of their
    * cases.
    */
-  public Optional<MeetingView> view(TenantUser who, String body, String meeting) {
+  public Optional<MeetingView> view(TenantUser user, String body, String meeting) {
     return queries.find(
-        who,
+        user,
         ReadKind.MEETING,
         request -> {
           PartnershipData.Journal journal =

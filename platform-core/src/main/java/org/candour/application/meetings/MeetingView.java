@@ -28,12 +28,12 @@ import org.candour.engine.meetings.MeetingStatus;
  *     the body's meetings
  * @param link the URL for joining online, shown to invitees and administrators; empty if there is
  *     none
- * @param keeps whether the viewer administers or scrutinises the body's meetings
+ * @param canManage whether the viewer administers or scrutinises the body's meetings
  */
 public record MeetingView(
     Caller caller,
     Framework framework,
-    MeetingStatus standing,
+    MeetingStatus status,
     List<Seat> seats,
     List<Candidate> maySit,
     Map<String, CaseLabel> cases,
@@ -47,7 +47,7 @@ public record MeetingView(
     boolean files,
     List<Invitee> expected,
     String link,
-    boolean keeps) {
+    boolean canManage) {
   public MeetingView {
     expected = List.copyOf(expected);
   }

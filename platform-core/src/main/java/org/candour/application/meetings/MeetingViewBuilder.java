@@ -66,15 +66,15 @@ record MeetingViewBuilder(RequestContext request) {
     List<Invitee> expected =
         whole.map(meetingStatus -> expected(meetingStatus, bodyFile)).orElse(List.of());
     return whole
-        .map(standing -> standing.only(new AgendaItemVisibility(request).items(standing)))
-        .map(standing -> standing.withholding(unseen(standing, bodyFile)))
+        .map(status -> status.only(new AgendaItemVisibility(request).items(status)))
+        .map(status -> status.withholding(unseen(status, bodyFile)))
         .flatMap(
-            standing ->
+            status ->
                 request
                     .data()
                     .history()
-                    .on(standing.startsAt().day())
-                    .map(f -> of(f, standing, bodyFile, journal, files, expected)));
+                    .on(status.startsAt().day())
+                    .map(f -> of(f, status, bodyFile, journal, files, expected)));
   }
 
   /**
@@ -89,10 +89,10 @@ record MeetingViewBuilder(RequestContext request) {
   }
 
   private boolean administers(MeetingStatus meeting) {
-    Authority now =
+    Authority authority =
         Authority.at(request.now(), request.data().history(), request.data().appointments());
-    return request.caller().scrutinises()
-        || MeetingRecorders.includes(request.person(), meeting.body(), now);
+    return request.caller().scrutineer()
+        || MeetingRecorders.includes(request.person(), meeting.body(), authority);
   }
 
   /**
@@ -110,7 +110,7 @@ record MeetingViewBuilder(RequestContext request) {
    * Returns the items whose step the caller may not see yet, or whose case requires a declaration
    * from them first.
    */
-  private Set<String> unseen(MeetingStatus standing, BodyFile bodyFile) {
+  private Set<String> unseen(MeetingStatus status, BodyFile bodyFile) {
     boolean declaring =
         request
             .data()
@@ -118,7 +118,7 @@ record MeetingViewBuilder(RequestContext request) {
             .on(LondonTime.dayOf(request.now()))
             .map(f -> !f.access().declarations().isEmpty())
             .orElse(false);
-    return standing.items().stream()
+    return status.items().stream()
         .filter(item -> (declaring || hides(item, bodyFile)) && unseen(item))
         .map(ItemStanding::item)
         .collect(Collectors.toSet());
@@ -149,41 +149,41 @@ record MeetingViewBuilder(RequestContext request) {
 
   private MeetingView of(
       Framework framework,
-      MeetingStatus standing,
+      MeetingStatus status,
       BodyFile bodyFile,
       PartnershipData.Journal journal,
       boolean files,
       List<Invitee> expected) {
-    Body body = framework.body(standing.body()).orElseThrow();
+    Body body = framework.body(status.body()).orElseThrow();
     Map<String, String> names = request.data().names();
     return new MeetingView(
         request.caller(),
         framework,
-        standing,
+        status,
         body.seats(),
-        candidates(framework, body, standing, bodyFile, names),
-        labels(standing, bodyFile, expected),
+        candidates(framework, body, status, bodyFile, names),
+        labels(status, bodyFile, expected),
         names,
-        new BodyVisibility(request.person(), administers(standing))
-            .history(journal.entries(), entry -> isVisible(entry, standing)),
+        new BodyVisibility(request.person(), administers(status))
+            .history(journal.entries(), entry -> isVisible(entry, status)),
         JournalWriter.tag(journal.head()).hex(),
-        Engine.agenda(framework, standing.body(), standing.startsAt().day()),
-        request.data().calendar().closed(standing.startsAt().day()),
-        mayChange(standing, bodyFile),
-        new ItemOutcomeWarnings(request, standing).all(),
+        Engine.agenda(framework, status.body(), status.startsAt().day()),
+        request.data().calendar().closed(status.startsAt().day()),
+        mayChange(status, bodyFile),
+        new ItemOutcomeWarnings(request, status).all(),
         files,
         expected,
-        expected.isEmpty() && !administers(standing)
+        expected.isEmpty() && !administers(status)
             ? ""
-            : MeetingInvitationNotifier.link(standing.meeting(), journal.entries()),
-        administers(standing));
+            : MeetingInvitationNotifier.link(status.meeting(), journal.entries()),
+        administers(status));
   }
 
   /** Returns whether the engine would accept a cancellation from the caller now. */
-  private boolean mayChange(MeetingStatus standing, BodyFile bodyFile) {
+  private boolean mayChange(MeetingStatus status, BodyFile bodyFile) {
     JournalEvent off =
         new MeetingEvent.MeetingCalledOff(
-            standing.meeting(), Map.of("reason", new Value.Text("It is asked about.")));
+            status.meeting(), Map.of("reason", new Value.Text("It is asked about.")));
     Proposal asked =
         new Proposal(
             List.of(off),
@@ -197,16 +197,16 @@ record MeetingViewBuilder(RequestContext request) {
   }
 
   /** Selects this meeting's entries, except those about hidden items. */
-  private static boolean isVisible(JournalEntry entry, MeetingStatus standing) {
-    if (!AgendaItemVisibility.meeting(entry.what()).equals(Optional.of(standing.meeting()))) {
+  private static boolean isVisible(JournalEntry entry, MeetingStatus status) {
+    if (!AgendaItemVisibility.meeting(entry.what()).equals(Optional.of(status.meeting()))) {
       return false;
     }
     return AgendaItemVisibility.item(entry.what())
         .map(
             item ->
-                standing.item(item).isPresent()
+                status.item(item).isPresent()
                     && (!(entry.what() instanceof AgendaEvent.ItemConcluded)
-                        || standing
+                        || status
                             .item(item)
                             .flatMap(ItemStanding::concluded)
                             .filter(MeetingStatus.NOT_SHOWN::equals)
@@ -215,22 +215,22 @@ record MeetingViewBuilder(RequestContext request) {
   }
 
   private Map<String, MeetingView.CaseLabel> labels(
-      MeetingStatus standing, BodyFile bodyFile, List<Invitee> expected) {
+      MeetingStatus status, BodyFile bodyFile, List<Invitee> expected) {
     List<PersonId> attendees =
         Stream.of(
                 Stream.of(request.person()),
                 expected.stream().map(Invitee::person),
-                standing.present().stream()
+                status.present().stream()
                     .map(Attendee::person)
-                    .filter(person -> administers(standing)))
+                    .filter(person -> administers(status)))
             .flatMap(people -> people)
             .distinct()
             .toList();
     Map<String, MeetingView.CaseLabel> labels = new LinkedHashMap<>();
     Map<String, String> references =
-        request.tx().cases().atMeeting(partnership(), standing.body(), standing.meeting()).stream()
+        request.tx().cases().atMeeting(partnership(), status.body(), status.meeting()).stream()
             .collect(Collectors.toMap(CaseRow::id, CaseRow::reference));
-    for (ItemStanding item : standing.items()) {
+    for (ItemStanding item : status.items()) {
       String reference = references.getOrDefault(item.caseId(), "");
       BodyFile.CaseSummary summary =
           bodyFile
@@ -303,7 +303,7 @@ record MeetingViewBuilder(RequestContext request) {
   private List<MeetingView.Candidate> candidates(
       Framework framework,
       Body body,
-      MeetingStatus standing,
+      MeetingStatus status,
       BodyFile bodyFile,
       Map<String, String> names) {
     List<MeetingView.Candidate> candidates = new ArrayList<>();
@@ -313,13 +313,13 @@ record MeetingViewBuilder(RequestContext request) {
     request.data().appointments().all().stream()
         .filter(
             a ->
-                a.isActiveOn(standing.startsAt().day())
+                a.isActiveOn(status.startsAt().day())
                     || a.isActiveOn(LondonTime.dayOf(request.now())))
         .map(Appointment::person)
         .forEach(people::add);
-    standing.present().stream().map(a -> a.person()).forEach(people::add);
+    status.present().stream().map(a -> a.person()).forEach(people::add);
     for (PersonId person : people) {
-      List<String> seats = seats(seating, person, standing, bodyFile);
+      List<String> seats = seats(seating, person, status, bodyFile);
       String name = names.getOrDefault(person.value(), person.value());
       candidates.add(
           new MeetingView.Candidate(
@@ -347,11 +347,11 @@ record MeetingViewBuilder(RequestContext request) {
   }
 
   private static List<String> seats(
-      SeatResolver seating, PersonId person, MeetingStatus standing, BodyFile bodyFile) {
-    return standing.items().stream()
+      SeatResolver seating, PersonId person, MeetingStatus status, BodyFile bodyFile) {
+    return status.items().stream()
         .map(i -> bodyFile.cases().get(i.caseId()))
         .filter(java.util.Objects::nonNull)
-        .map(summary -> seating.of(person, "", standing.startsAt().day(), summary.facts()))
+        .map(summary -> seating.of(person, "", status.startsAt().day(), summary.facts()))
         .map(SeatingResult::offers)
         .flatMap(List::stream)
         .map(

@@ -68,7 +68,7 @@ public record RecurringDutyCalculator(
   }
 
   BodyView of(Framework framework, PersonId by, String body, PartnershipData.Journal journal) {
-    DutyHistory practice = history(framework, body, journal.entries());
+    DutyHistory history = history(framework, body, journal.entries());
     List<RecurringDuty> duties = duties(framework, body).toList();
     Authority authority = Authority.at(now, data.history(), data.appointments());
     boolean member =
@@ -82,9 +82,9 @@ public record RecurringDutyCalculator(
         framework,
         body,
         today(),
-        programme(framework, body, practice),
+        programme(framework, body, history),
         duties,
-        dutyStatuses(framework, body, practice),
+        dutyStatuses(framework, body, history),
         Optional.ofNullable(framework.bodies().get(body))
             .map(constitution -> constitution.agenda().items())
             .orElse(List.of()),
@@ -101,14 +101,14 @@ public record RecurringDutyCalculator(
   }
 
   private List<RecurringObligation> programme(
-      Framework framework, String body, DutyHistory practice) {
-    return Engine.programme(framework, body, practice, today(), data.calendar());
+      Framework framework, String body, DutyHistory history) {
+    return Engine.programme(framework, body, history, today(), data.calendar());
   }
 
   private List<RecurringObligation> dutyStatuses(
-      Framework framework, String body, DutyHistory practice) {
+      Framework framework, String body, DutyHistory history) {
     List<String> dutyIds = duties(framework, body).map(RecurringDuty::id).toList();
-    return Engine.duties(framework, practice, today(), data.calendar()).stream()
+    return Engine.duties(framework, history, today(), data.calendar()).stream()
         .filter(recurring -> dutyIds.contains(recurring.id()))
         .toList();
   }
@@ -117,7 +117,8 @@ public record RecurringDutyCalculator(
   private boolean mayDo(Framework framework, PersonId by, RecurringDuty duty) {
     Authority authority = Authority.at(now, data.history(), data.appointments());
     return authority.isBusinessUnit(by)
-        || duty.owner().isHeldBy(by, today(), framework.seats(authority.held(), Facts.none()));
+        || duty.owner()
+            .isHeldBy(by, today(), framework.seats(authority.appointments(), Facts.none()));
   }
 
   /**
@@ -197,12 +198,12 @@ public record RecurringDutyCalculator(
     if (!hasRecurringWork(framework, body)) {
       return;
     }
-    DutyHistory practice = history(framework, body, journal.entries());
+    DutyHistory history = history(framework, body, journal.entries());
     Stream<DueRow> meetings =
-        programme(framework, body, practice).stream()
+        programme(framework, body, history).stream()
             .flatMap(recurring -> row(recurring, MEETING).stream());
     Stream<DueRow> duties =
-        dutyStatuses(framework, body, practice).stream()
+        dutyStatuses(framework, body, history).stream()
             .flatMap(recurring -> row(recurring, recurring.id()).stream());
     tx.journals().begin(p, Ids.ofBody(body), "body");
     tx.dueDates().replace(p, Ids.ofBody(body), Stream.concat(meetings, duties).distinct().toList());
@@ -225,7 +226,7 @@ public record RecurringDutyCalculator(
             Optional.empty(),
             recurring.rule().id().value(),
             step,
-            recurring.owes(),
+            recurring.responsibleParty(),
             0,
             JournalWriter.occurrence(0, before),
             before,

@@ -25,13 +25,13 @@ public class RecurringDutyProjector {
   private static final String LEASE = "coming-round";
 
   private final Store store;
-  private final ReferenceDataCache policies;
+  private final ReferenceDataCache cache;
   private final InstantSource clock;
 
   @Inject
-  public RecurringDutyProjector(Store store, ReferenceDataCache policies, InstantSource clock) {
+  public RecurringDutyProjector(Store store, ReferenceDataCache cache, InstantSource clock) {
     this.store = store.withLongTimeout();
-    this.policies = policies;
+    this.cache = cache;
     this.clock = clock;
   }
 
@@ -55,7 +55,7 @@ public class RecurringDutyProjector {
         tx -> {
           Instant now = Clocks.now(clock, partnership, tx);
           new RecurringDutyCalculator(
-                  partnership, tx, new PartnershipData(partnership, tx, policies, now), now)
+                  partnership, tx, new PartnershipData(partnership, tx, cache, now), now)
               .rebuildAll();
           return partnership;
         });

@@ -33,10 +33,10 @@ import org.candour.engine.retention.RetentionStatus;
 import org.candour.proof.ByteString;
 
 /** Handles the commands that edit, send, confirm or return minutes, each in one transaction. */
-record MinutesCommandHandler(CommandContext change, String body, String meeting) {
+record MinutesCommandHandler(CommandContext context, String body, String meeting) {
 
   private MinutesViewBuilder views() {
-    return new MinutesViewBuilder(change.request(), body, meeting);
+    return new MinutesViewBuilder(context.request(), body, meeting);
   }
 
   private String subject() {
@@ -96,10 +96,10 @@ record MinutesCommandHandler(CommandContext change, String body, String meeting)
             meeting,
             part.id(),
             number + 1,
-            change.person(),
-            change.now(),
+            context.person(),
+            context.now(),
             ByteString.utf8(writeMinutes.text().strip()));
-    if (!change.tx().repository(DraftMinutesRepository.class).put(change.partnership(), row)) {
+    if (!context.tx().repository(DraftMinutesRepository.class).put(context.partnership(), row)) {
       throw new WriteConflictException(
           "this part of the minutes", new IllegalStateException("written before"));
     }
@@ -108,11 +108,11 @@ record MinutesCommandHandler(CommandContext change, String body, String meeting)
   /** Retention has finished with an erased case, so it would never reach a new note about it. */
   private void refuseIfCaseErased(String part) {
     for (JournalEntry entry :
-        change.data().journal(JournalSubject.ofBody(body), subject()).entries()) {
+        context.data().journal(JournalSubject.ofBody(body), subject()).entries()) {
       if (entry.what() instanceof AgendaEvent.ItemListed item
           && item.item().equals(part)
           && RetentionStatus.ended(
-                  change.data().caseFile(item.caseId(), change.now()).journal().entries())
+                  context.data().caseFile(item.caseId(), context.now()).journal().entries())
               .isPresent()) {
         throw refused(
             Reason.integrity(
@@ -122,13 +122,13 @@ record MinutesCommandHandler(CommandContext change, String body, String meeting)
   }
 
   private void send(MinutesCommand.SendMinutes sendMinutes) {
-    MinutesGenerator today =
-        MinutesGenerator.of(change.request(), body, meeting, Optional.empty())
+    MinutesGenerator generator =
+        MinutesGenerator.of(context.request(), body, meeting, Optional.empty())
             .orElseThrow(MinutesCommandHandler::notFound);
     PersonId chair =
         sendMinutes
             .chair()
-            .or(() -> MinutesViewBuilder.chairs(today, change.now()).stream().findFirst())
+            .or(() -> MinutesViewBuilder.chairs(generator, context.now()).stream().findFirst())
             .orElseThrow(
                 () ->
                     refused(
@@ -146,14 +146,14 @@ record MinutesCommandHandler(CommandContext change, String body, String meeting)
           }
         });
     JournalEntry entry =
-        new BodyJournal(change, body).add(meeting, new MinutesSent(meeting, chair, answers));
+        new BodyJournal(context, body).add(meeting, new MinutesSent(meeting, chair, answers));
     rows.keySet()
         .forEach(
             part ->
-                change
+                context
                     .tx()
                     .repository(DraftMinutesRepository.class)
-                    .remove(change.partnership(), body, meeting, part));
+                    .remove(context.partnership(), body, meeting, part));
     assignTo(Optional.of(chair), entry);
   }
 
@@ -180,14 +180,14 @@ record MinutesCommandHandler(CommandContext change, String body, String meeting)
     String hash =
         sent.flatMap(
                 waiting ->
-                    change.tx().journals().of(change.partnership(), subject()).stream()
+                    context.tx().journals().of(context.partnership(), subject()).stream()
                         .filter(entry -> entry.place() == waiting.place())
                         .findFirst())
             .map(StoredEntry::hash)
             .map(ByteString::hex)
             .orElse("");
     JournalEntry entry =
-        new BodyJournal(change, body)
+        new BodyJournal(context, body)
             .add(
                 meeting,
                 new MinutesAnswered(
@@ -203,13 +203,13 @@ record MinutesCommandHandler(CommandContext change, String body, String meeting)
 
   /** Puts the minutes on the person's work list and notifies them by email. */
   private void assignTo(Optional<PersonId> person, JournalEntry entry) {
-    change
+    context
         .tx()
         .repository(DraftMinutesRepository.class)
-        .assignTo(change.partnership(), body, meeting, person);
-    MailEnqueuer.of(change.request())
+        .assignTo(context.partnership(), body, meeting, person);
+    MailEnqueuer.of(context.request())
         .enqueue(
-            person.filter(who -> !who.equals(change.person())).stream().toList(),
+            person.filter(who -> !who.equals(context.person())).stream().toList(),
             MailKind.YOURS,
             subject(),
             MinutesMailRenderer.outboxKey(body, meeting),

@@ -63,13 +63,14 @@ record MinutesGenerator(
         new PartnershipData.Journal(
             whole.entries().stream()
                 .filter(
-                    entry -> knownAt.map(at -> !entry.stamp().recorded().isAfter(at)).orElse(true))
+                    entry ->
+                        knownAt.map(at -> !entry.metadata().recorded().isAfter(at)).orElse(true))
                 .toList(),
             whole.head());
     BodyFile bodyFile = request.data().bodyFile(body, known, Optional.of(meeting), request.now());
     return Engine.assess(bodyFile, meeting, request.now())
-        .filter(standing -> !standing.calledOff())
-        .map(standing -> new MinutesGenerator(request, bodyFile, standing, knownAt));
+        .filter(status -> !status.cancelled())
+        .map(status -> new MinutesGenerator(request, bodyFile, status, knownAt));
   }
 
   /** Returns the parts the caller may read, in order. Items of inaccessible cases are omitted. */

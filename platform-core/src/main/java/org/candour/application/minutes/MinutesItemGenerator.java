@@ -129,7 +129,9 @@ record MinutesItemGenerator(MinutesGenerator of) {
     JournalEntry as = known.entry();
     FormattedEntry words =
         view.words()
-            .of(new JournalEntry(as.subject(), as.place(), as.stamp(), known.what(), as.verdict()));
+            .of(
+                new JournalEntry(
+                    as.subject(), as.place(), as.metadata(), known.what(), as.verdict()));
     List<Passage> says = new ArrayList<>();
     says.add(
         new Passage.Answer(

@@ -23,23 +23,23 @@ public record MinutesService(CommandRunner runner, QueryRunner queries) {
    * @param version the version; if empty, the newest available to the caller
    */
   public Optional<MinutesView> view(
-      TenantUser who, String body, String meeting, Optional<Integer> version) {
+      TenantUser user, String body, String meeting, Optional<Integer> version) {
     return queries.find(
-        who,
+        user,
         ReadKind.MEETING,
         request -> new MinutesViewBuilder(request, body, meeting).viewAndLog(version));
   }
 
   /** Returns the minutes that await the caller. */
-  public List<MinutesView.Waiting> waiting(TenantUser who) {
+  public List<MinutesView.Waiting> waiting(TenantUser user) {
     return queries
         .read(
-            who,
+            user,
             request ->
                 request
                     .tx()
                     .repository(DraftMinutesRepository.class)
-                    .assignedTo(request.partnership(), who.person())
+                    .assignedTo(request.partnership(), user.person())
                     .stream()
                     .map(row -> waiting(request, row))
                     .toList())
@@ -57,22 +57,26 @@ public record MinutesService(CommandRunner runner, QueryRunner queries) {
 
   /** Edits, sends, confirms or returns the minutes. */
   public Outcome<MinutesView> execute(
-      TenantUser who, String body, String meeting, MinutesCommand command, CommandOptions terms) {
+      TenantUser user,
+      String body,
+      String meeting,
+      MinutesCommand command,
+      CommandOptions options) {
     return runner.write(
-        who,
+        user,
         command,
-        terms,
+        options,
         Optional.of(body + "/" + meeting),
-        change -> {
-          new MinutesCommandHandler(change, body, meeting).execute(command);
+        context -> {
+          new MinutesCommandHandler(context, body, meeting).execute(command);
           return new CommandRunner.Written<>(
-              new MinutesViewBuilder(change.request(), body, meeting)
+              new MinutesViewBuilder(context.request(), body, meeting)
                   .of(Optional.empty())
                   .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("minutes"))),
               meeting);
         },
         where ->
-            view(who, body, where, Optional.empty())
+            view(user, body, where, Optional.empty())
                 .<Outcome<MinutesView>>map(Outcome.Done::new)
                 .orElseGet(() -> new Outcome.NotFound<>("minutes")));
   }

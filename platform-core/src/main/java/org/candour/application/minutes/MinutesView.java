@@ -91,7 +91,9 @@ public record MinutesView(
 
   /** Returns whether the viewer may erase any of the notes. */
   public boolean erases() {
-    return caller.runs() && sent.isPresent() && parts.stream().anyMatch(MinutesPart::kept);
+    return caller.inBusinessUnit()
+        && sent.isPresent()
+        && parts.stream().anyMatch(MinutesPart::kept);
   }
 
   public Optional<MinutesPart> part(String id) {

@@ -34,11 +34,12 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
    * @param version the version; if empty, the newest available to the caller
    */
   Optional<MinutesView> of(Optional<Integer> version) {
-    Authority now =
+    Authority authority =
         Authority.at(request.now(), request.data().history(), request.data().appointments());
-    return request.caller().scrutinises() || MeetingRecorders.includes(request.person(), body, now)
+    return request.caller().scrutineer()
+            || MeetingRecorders.includes(request.person(), body, authority)
         ? MinutesGenerator.of(request, body, meeting, Optional.empty())
-            .flatMap(today -> of(today, status(), version))
+            .flatMap(generator -> of(generator, status(), version))
         : Optional.empty();
   }
 
@@ -49,13 +50,13 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
   }
 
   private Optional<MinutesView> of(
-      MinutesGenerator today, MinutesStatus minutes, Optional<Integer> version) {
+      MinutesGenerator generator, MinutesStatus minutes, Optional<Integer> version) {
     List<Submission> confirmed = minutes.confirmed();
     int next = confirmed.size() + 1;
-    boolean begun = !request.now().isBefore(today.meeting().startsAt().start());
+    boolean begun = !request.now().isBefore(generator.meeting().startsAt().start());
     Optional<Submission> submission =
         minutes.waiting().filter(sent -> sent.chair().equals(request.person()));
-    boolean opensNext = submission.isPresent() || (request.caller().runs() && begun);
+    boolean opensNext = submission.isPresent() || (request.caller().inBusinessUnit() && begun);
     boolean comes =
         confirmed.isEmpty()
             || !minutes.last().map(Submission::isConfirmed).orElse(false)
@@ -66,23 +67,24 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
     }
     if (wanted == 0) {
       return Optional.of(
-          view(today, 0, 0, State.NONE, Optional.empty(), Optional.empty(), List.of()));
+          view(generator, 0, 0, State.NONE, Optional.empty(), Optional.empty(), List.of()));
     }
     if (wanted < next) {
       Submission sent = confirmed.get(wanted - 1);
-      return Optional.of(asSent(today, wanted, next - 1, State.CONFIRMED, sent));
+      return Optional.of(asSent(generator, wanted, next - 1, State.CONFIRMED, sent));
     }
     return Optional.of(
         submission
-            .map(sent -> asSent(today, wanted, next - 1, State.SENT, sent))
-            .orElseGet(() -> draft(today, wanted, minutes)));
+            .map(sent -> asSent(generator, wanted, next - 1, State.SENT, sent))
+            .orElseGet(() -> draft(generator, wanted, minutes)));
   }
 
   /** Returns the minutes as sent to the chair, with any later corrections to the journal. */
   private MinutesView asSent(
-      MinutesGenerator today, int version, int confirmed, State state, Submission sent) {
+      MinutesGenerator generator, int version, int confirmed, State state, Submission sent) {
     Map<String, MinutesGenerator.Part> now =
-        today.parts().stream().collect(Collectors.toMap(MinutesGenerator.Part::id, part -> part));
+        generator.parts().stream()
+            .collect(Collectors.toMap(MinutesGenerator.Part::id, part -> part));
     List<MinutesPart> parts =
         MinutesGenerator.of(request, body, meeting, Optional.of(sent.at()))
             .map(MinutesGenerator::parts)
@@ -90,7 +92,7 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
             .stream()
             .map(part -> asSent(part, Optional.ofNullable(now.get(part.id())), sent))
             .toList();
-    return view(today, version, confirmed, state, Optional.of(sent), Optional.empty(), parts);
+    return view(generator, version, confirmed, state, Optional.of(sent), Optional.empty(), parts);
   }
 
   private static MinutesPart asSent(
@@ -108,11 +110,11 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
         text instanceof Value.Text && !text.words().isEmpty());
   }
 
-  private MinutesView draft(MinutesGenerator today, int version, MinutesStatus minutes) {
+  private MinutesView draft(MinutesGenerator generator, int version, MinutesStatus minutes) {
     Map<String, MinutesTextRow> rows = texts();
     Map<String, String> before = lastSentTexts(minutes);
     List<MinutesPart> parts =
-        today.parts().stream()
+        generator.parts().stream()
             .map(
                 part -> {
                   Optional<MinutesTextRow> row = Optional.ofNullable(rows.get(part.id()));
@@ -123,13 +125,13 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
                       List.of(),
                       row.map(minutesTextRow -> minutesTextRow.content().utf8())
                           .orElse(before.getOrDefault(part.id(), "")),
-                      row.map(minutesTextRow -> today.name(minutesTextRow.person())).orElse(""),
+                      row.map(minutesTextRow -> generator.name(minutesTextRow.person())).orElse(""),
                       row.isEmpty() && before.containsKey(part.id()));
                 })
             .toList();
     Optional<Submission> waiting = minutes.waiting();
     return view(
-        today,
+        generator,
         version,
         version - 1,
         waiting.isPresent() ? State.SENT : State.DRAFT,
@@ -167,7 +169,7 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
   }
 
   private MinutesView view(
-      MinutesGenerator today,
+      MinutesGenerator generator,
       int version,
       int confirmed,
       State state,
@@ -176,36 +178,37 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
       List<MinutesPart> parts) {
     boolean writes =
         version > confirmed
-            && request.caller().runs()
+            && request.caller().inBusinessUnit()
             && !request.caller().closed()
             && !awaitsCaller(sent, state);
-    int leftOut = version == 0 ? 0 : leftOut(today, parts.stream().map(MinutesPart::id).toList());
-    List<String> undeclared = leftOut == 0 ? List.of() : undeclared(today);
+    int leftOut =
+        version == 0 ? 0 : leftOut(generator, parts.stream().map(MinutesPart::id).toList());
+    List<String> undeclared = leftOut == 0 ? List.of() : undeclared(generator);
     return new MinutesView(
         request.caller(),
         body,
-        today.meeting().bodyName(),
+        generator.meeting().bodyName(),
         meeting,
-        today.meeting().startsAt(),
+        generator.meeting().startsAt(),
         version,
         confirmed,
         state,
-        sent.map(submission -> sending(submission, today)),
-        back.map(answer -> comment(answer, today)).orElse(""),
+        sent.map(submission -> sending(submission, generator)),
+        back.map(answer -> comment(answer, generator)).orElse(""),
         parts,
         leftOut,
         writes,
         awaitsCaller(sent, state),
-        writes ? chairs(today) : List.of(),
+        writes ? chairs(generator) : List.of(),
         undeclared,
         leftOut == 0
             || (undeclared.isEmpty()
-                && leftOut < today.meeting().items().size()
-                && everyMemberHasAConflict(today)));
+                && leftOut < generator.meeting().items().size()
+                && everyMemberHasAConflict(generator)));
   }
 
-  private List<String> undeclared(MinutesGenerator today) {
-    return today.meeting().items().stream()
+  private List<String> undeclared(MinutesGenerator generator) {
+    return generator.meeting().items().stream()
         .filter(item -> request.reads(item.caseId(), item.review()))
         .flatMap(item -> request.tx().cases().byId(request.partnership(), item.caseId()).stream())
         .filter(
@@ -218,17 +221,18 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
   /**
    * The minutes could then never be confirmed, so the chair confirms the items that they can read.
    */
-  private boolean everyMemberHasAConflict(MinutesGenerator today) {
-    return !new MinutesConfirmers(today.bodyFile(), today.meeting())
+  private boolean everyMemberHasAConflict(MinutesGenerator generator) {
+    return !new MinutesConfirmers(generator.bodyFile(), generator.meeting())
         .anyWithoutConflict(request.now());
   }
 
   /** A comment can be about any case on the agenda, so reading it needs access to all of them. */
-  private String comment(ChairResponse answer, MinutesGenerator today) {
+  private String comment(ChairResponse answer, MinutesGenerator generator) {
     if (answer.reason().isEmpty()) {
       return "The chair’s comment has been erased.";
     }
-    return leftOut(today, today.parts().stream().map(MinutesGenerator.Part::id).toList()) == 0
+    return leftOut(generator, generator.parts().stream().map(MinutesGenerator.Part::id).toList())
+            == 0
         ? answer.reason()
         : "You cannot see the chair’s comment because it may be about a case that you cannot see.";
   }
@@ -238,29 +242,29 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
         && sent.filter(submission -> submission.chair().equals(request.person())).isPresent();
   }
 
-  private static int leftOut(MinutesGenerator today, List<String> parts) {
+  private static int leftOut(MinutesGenerator generator, List<String> parts) {
     return (int)
-        today.meeting().items().stream().filter(item -> !parts.contains(item.item())).count();
+        generator.meeting().items().stream().filter(item -> !parts.contains(item.item())).count();
   }
 
-  private static MinutesView.Sending sending(Submission sent, MinutesGenerator today) {
+  private static MinutesView.Sending sending(Submission sent, MinutesGenerator generator) {
     Optional<ChairResponse> confirmed = sent.answer().filter(ChairResponse::confirmed);
     return new MinutesView.Sending(
         sent.place(),
         sent.at(),
-        today.name(sent.chair()),
+        generator.name(sent.chair()),
         confirmed.map(ChairResponse::at),
         confirmed.map(ChairResponse::hash).orElse(""));
   }
 
-  private List<MinutesView.Person> chairs(MinutesGenerator today) {
-    return chairs(today, request.now()).stream()
-        .map(person -> new MinutesView.Person(person.value(), today.name(person)))
+  private List<MinutesView.Person> chairs(MinutesGenerator generator) {
+    return chairs(generator, request.now()).stream()
+        .map(person -> new MinutesView.Person(person.value(), generator.name(person)))
         .toList();
   }
 
-  static List<PersonId> chairs(MinutesGenerator today, Instant now) {
-    return new MinutesConfirmers(today.bodyFile(), today.meeting()).at(now);
+  static List<PersonId> chairs(MinutesGenerator generator, Instant now) {
+    return new MinutesConfirmers(generator.bodyFile(), generator.meeting()).at(now);
   }
 
   /** Returns the view and logs an access for each case shown. */
@@ -269,7 +273,7 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
     view.ifPresent(
         minutesView ->
             MinutesGenerator.of(request, body, meeting, Optional.empty()).stream()
-                .flatMap(today -> today.meeting().items().stream())
+                .flatMap(generator -> generator.meeting().items().stream())
                 .filter(item -> minutesView.part(item.item()).isPresent())
                 .map(item -> item.caseId())
                 .distinct()

@@ -48,9 +48,9 @@ public record NoteService(QueryRunner queries) {
    * Returns the user's notes on a case: open tasks by due date, then the newest notes. Empty if
    * they have no access or must make a declaration first.
    */
-  public Optional<List<PrivateNote>> list(TenantUser who, String reference) {
+  public Optional<List<PrivateNote>> list(TenantUser user, String reference) {
     return queries.ofCase(
-        who,
+        user,
         ReadKind.CASE,
         reference,
         (request, opened) ->
@@ -81,14 +81,14 @@ public record NoteService(QueryRunner queries) {
    * read-only, the id is invalid or the note limit is reached.
    */
   public Optional<List<PrivateNote>> save(
-      TenantUser who,
+      TenantUser user,
       String reference,
       String id,
       String text,
       Optional<LocalDate> by,
       boolean done) {
     return queries.ofCase(
-        who,
+        user,
         ReadKind.CASE,
         reference,
         (request, opened) -> {
@@ -124,13 +124,13 @@ public record NoteService(QueryRunner queries) {
   }
 
   /** Returns the user's open tasks across all cases, earliest due first. */
-  public List<PrivateTask> tasks(TenantUser who) {
-    return queries.read(who, NoteService::tasks).orElse(List.of());
+  public List<PrivateTask> tasks(TenantUser user) {
+    return queries.read(user, NoteService::tasks).orElse(List.of());
   }
 
   /** Returns the caller's open tasks within an existing request. */
   public static List<PrivateTask> tasks(RequestContext request) {
-    AccessScope to =
+    AccessScope scope =
         AccessScope.of(
             Engine.accessProfile(
                 request.data().history(),
@@ -140,7 +140,7 @@ public record NoteService(QueryRunner queries) {
     return request
         .tx()
         .repository(NoteRepository.class)
-        .tasks(request.partnership(), to, Integer.MAX_VALUE)
+        .tasks(request.partnership(), scope, Integer.MAX_VALUE)
         .stream()
         .map(PrivateTask::of)
         .toList();

@@ -40,10 +40,10 @@ public record Contact(
     Roster roster = Engine.roster(PartnershipJournal.of(request).journal().entries(), Instant.MAX);
     Map<String, List<Contact>> all = new HashMap<>();
     for (AppointmentStatus status : roster.held()) {
-      Appointment held = status.appointment();
-      if (!status.withdrawn() && held.isActiveAt(request.now())) {
-        all.computeIfAbsent(held.agency(), agency -> new ArrayList<>())
-            .add(of(held.person(), roster));
+      Appointment appointment = status.appointment();
+      if (!status.withdrawn() && appointment.isActiveAt(request.now())) {
+        all.computeIfAbsent(appointment.agency(), agency -> new ArrayList<>())
+            .add(of(appointment.person(), roster));
       }
     }
     all.replaceAll(

@@ -27,60 +27,60 @@ public record OrganisationService(CommandRunner runner, QueryRunner queries) {
   public record Saved(String organisation, Optional<EnrolledContact> contact) {}
 
   /** Returns the directory. Empty unless the user is in the business unit or is the scrutineer. */
-  public Optional<DirectoryView> view(TenantUser who) {
-    return queries.read(who, OrganisationService::view).flatMap(view -> view);
+  public Optional<DirectoryView> view(TenantUser user) {
+    return queries.read(user, OrganisationService::view).flatMap(view -> view);
   }
 
   private static Optional<DirectoryView> view(RequestContext request) {
     Caller caller = request.caller();
-    return caller.runs() || caller.scrutinises()
+    return caller.inBusinessUnit() || caller.scrutineer()
         ? Optional.of(
             new DirectoryView(caller, request.data().directory().all(), Contact.byAgency(request)))
         : Optional.empty();
   }
 
   public Outcome<Saved> execute(
-      TenantUser who, OrganisationCommand command, CommandOptions options) {
+      TenantUser user, OrganisationCommand command, CommandOptions options) {
     return runner.write(
-        who,
+        user,
         command,
         options,
         Optional.empty(),
-        change -> {
-          Saved saved = apply(change, command);
+        context -> {
+          Saved saved = apply(context, command);
           return new CommandRunner.Written<>(saved, saved.organisation());
         },
         organisation -> new Outcome.Done<>(new Saved(organisation, Optional.empty())));
   }
 
-  private static Saved apply(CommandContext change, OrganisationCommand command) {
+  private static Saved apply(CommandContext context, OrganisationCommand command) {
     if (command instanceof OrganisationCommand.AddOrganisation add) {
-      String id = new OrganisationWriter(change).add(add.details());
+      String id = new OrganisationWriter(context).add(add.details());
       return new Saved(
           id,
           add.contact()
               .map(
                   contact ->
-                      new ContactEnroller(change.reloaded(), add.handOver())
+                      new ContactEnroller(context.reloaded(), add.handOver())
                           .enrol(id, contact, CONTACT)));
     }
     if (command instanceof OrganisationCommand.ChangeOrganisation update) {
-      requireOrganisation(change, update.organisation());
-      new OrganisationWriter(change)
+      requireOrganisation(context, update.organisation());
+      new OrganisationWriter(context)
           .change(update.organisation(), update.details(), update.archived());
       return new Saved(update.organisation(), Optional.empty());
     }
     OrganisationCommand.AddContact add = (OrganisationCommand.AddContact) command;
-    requireOrganisation(change, add.organisation());
+    requireOrganisation(context, add.organisation());
     return new Saved(
         add.organisation(),
         Optional.of(
-            new ContactEnroller(change, add.handOver())
+            new ContactEnroller(context, add.handOver())
                 .enrol(add.organisation(), add.contact(), CONTACT)));
   }
 
-  private static void requireOrganisation(CommandContext change, String id) {
-    if (!change.caller().runs() || change.data().directory().find(id).isEmpty()) {
+  private static void requireOrganisation(CommandContext context, String id) {
+    if (!context.caller().inBusinessUnit() || context.data().directory().find(id).isEmpty()) {
       throw new RollbackException(new Outcome.NotFound<>("organisation"));
     }
   }

@@ -15,17 +15,17 @@ import org.candour.engine.people.Directory;
 import org.candour.engine.people.WorkEmailAddress;
 
 /** Records organisations in the partnership's journal, within a command's transaction. */
-public record OrganisationWriter(CommandContext change) {
+public record OrganisationWriter(CommandContext context) {
   /** Adds an organisation and returns its id. */
   public String add(OrganisationDetails details) {
-    PartnershipData.Journal journal = PartnershipJournal.of(change.request()).journal();
-    String id = Directory.in(journal.entries()).nextId(change.caller().framework());
+    PartnershipData.Journal journal = PartnershipJournal.of(context.request()).journal();
+    String id = Directory.in(journal.entries()).nextId(context.caller().framework());
     append(journal, id, details, false);
     return id;
   }
 
   void change(String id, OrganisationDetails details, boolean archived) {
-    append(PartnershipJournal.of(change.request()).journal(), id, details, archived);
+    append(PartnershipJournal.of(context.request()).journal(), id, details, archived);
   }
 
   private void append(
@@ -44,8 +44,8 @@ public record OrganisationWriter(CommandContext change) {
             oneLine(details.location()),
             archived,
             answers);
-    PartnershipJournal.of(change.request())
-        .append(journal, change.proposal(List.of(event)), false, change.caller().framework());
+    PartnershipJournal.of(context.request())
+        .append(journal, context.proposal(List.of(event)), false, context.caller().framework());
   }
 
   private static void put(Map<String, Value> answers, String key, Optional<String> text) {

@@ -24,9 +24,9 @@ public record CaseOverviewService(QueryRunner queries) {
   public record CaseOverview(CaseView view, boolean intact, Map<String, Respondents> respondents) {}
 
   /** Returns the current view of a case with its journal verified, and logs the access. */
-  public Optional<CaseOverview> view(TenantUser who, String reference) {
+  public Optional<CaseOverview> view(TenantUser user, String reference) {
     return queries.ofCase(
-        who,
+        user,
         ReadKind.CASE,
         reference,
         (request, opened) ->

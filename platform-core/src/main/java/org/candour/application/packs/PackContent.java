@@ -49,22 +49,23 @@ record PackContent(
   private static final String AGENDA = "agenda";
 
   /** Assembles the content, or returns empty if the caller has no access. */
-  static Optional<PackContent> of(RequestContext request, PackTarget of, Instant made) {
-    return of instanceof PackTarget.OfMeeting ofMeeting
+  static Optional<PackContent> of(RequestContext request, PackTarget target, Instant made) {
+    return target instanceof PackTarget.OfMeeting ofMeeting
         ? new MeetingViewLoader(request)
             .of(ofMeeting.body(), ofMeeting.meeting())
             .map(view -> ofMeeting(request, ofMeeting, view, made))
         : request
-            .open(((PackTarget.OfReview) of).reference())
+            .open(((PackTarget.OfReview) target).reference())
             .map(opened -> new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
-            .flatMap(view -> ofReview(request, view, ((PackTarget.OfReview) of).review(), made));
+            .flatMap(
+                view -> ofReview(request, view, ((PackTarget.OfReview) target).review(), made));
   }
 
   /** Returns the subject id under which the packs are stored, or empty if there is no such case. */
-  static Optional<String> subject(RequestContext request, PackTarget of) {
-    return of instanceof PackTarget.OfMeeting ofMeeting
+  static Optional<String> subject(RequestContext request, PackTarget target) {
+    return target instanceof PackTarget.OfMeeting ofMeeting
         ? Optional.of(Ids.ofBody(ofMeeting.body()))
-        : request.data().caseOf(((PackTarget.OfReview) of).reference()).map(CaseRow::id);
+        : request.data().caseOf(((PackTarget.OfReview) target).reference()).map(CaseRow::id);
   }
 
   private static Optional<PackContent> ofReview(
@@ -122,7 +123,7 @@ record PackContent(
     agenda(view).ifPresent(parts::add);
     parts.addAll(files(request, of, made));
     Set<String> seen = new LinkedHashSet<>();
-    for (ItemStanding item : view.standing().items()) {
+    for (ItemStanding item : view.status().items()) {
       if (seen.add(item.caseId() + "/" + item.review())) {
         parts.addAll(item(request, view, item, made));
       }
@@ -132,7 +133,7 @@ record PackContent(
         Optional.empty(),
         Optional.of(view),
         Ids.ofBody(of.body()),
-        view.standing().bodyName() + ", " + view.standing().startsAt().words(),
+        view.status().bodyName() + ", " + view.status().startsAt().words(),
         List.of(),
         parts);
   }
@@ -166,7 +167,7 @@ record PackContent(
       passages.add(new Passage.Answer("Standing items", String.join("\n", own)));
     }
     List<List<String>> cases =
-        view.standing().items().stream()
+        view.status().items().stream()
             .flatMap(item -> Stream.ofNullable(view.cases().get(item.caseId())))
             .map(label -> List.of(named(label.title(), label.reference()), label.stepName()))
             .toList();
@@ -174,7 +175,7 @@ record PackContent(
       passages.add(new Passage.Table("Cases", List.of("Case", "Decision required"), cases));
     }
     String items =
-        view.standing().items().stream().map(ItemStanding::item).collect(Collectors.joining(","));
+        view.status().items().stream().map(ItemStanding::item).collect(Collectors.joining(","));
     return passages.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -219,10 +220,10 @@ record PackContent(
    * Returns an audience key, shared by exactly those users who may read the same content of the
    * pack.
    */
-  String audienceKey(PackLayout laid) {
+  String audienceKey(PackLayout layout) {
     Map<String, PackedPart> visibleParts = byKey();
     return ByteString.of(
-            laid.slots().stream()
+            layout.slots().stream()
                 .map(PackLayout.Slot::key)
                 .map(
                     key ->

@@ -43,9 +43,18 @@ public record PackCopyRow(
   }
 
   /** This request, failed. */
-  public PackCopyRow failed(PackFailure why) {
+  public PackCopyRow failed(PackFailure failure) {
     return new PackCopyRow(
-        pack, readers, person, asked, State.FAILED, 0, 0, 0, Optional.of(why), Optional.empty());
+        pack,
+        readers,
+        person,
+        asked,
+        State.FAILED,
+        0,
+        0,
+        0,
+        Optional.of(failure),
+        Optional.empty());
   }
 
   /** This request, completed with a file for these readers. */

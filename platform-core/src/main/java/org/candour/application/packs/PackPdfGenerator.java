@@ -46,19 +46,19 @@ public class PackPdfGenerator {
   private final Store store;
   private final QueryRunner queries;
   private final StoredFileService files;
-  private final PackWorkTrigger errands;
+  private final PackWorkTrigger trigger;
 
   @Inject
   public PackPdfGenerator(
       Store store,
-      ReferenceDataCache policies,
+      ReferenceDataCache cache,
       InstantSource clock,
-      FileStorageConfig vault,
-      PackWorkTrigger errands) {
+      FileStorageConfig storage,
+      PackWorkTrigger trigger) {
     this.store = store;
-    this.queries = new QueryRunner(store, policies, clock);
-    this.files = new StoredFileService(store, vault);
-    this.errands = errands;
+    this.queries = new QueryRunner(store, cache, clock);
+    this.files = new StoredFileService(store, storage);
+    this.trigger = trigger;
   }
 
   /** Lazy holder, so that the fonts are loaded only when the first pack is generated. */
@@ -76,11 +76,11 @@ public class PackPdfGenerator {
     if (everywhere) {
       store
           .inTransactionWithRetry(tx -> tx.partnerships().all())
-          .forEach(row -> errands.trigger(row.id()));
+          .forEach(row -> trigger.trigger(row.id()));
     }
     List<PartnershipId> busy = new ArrayList<>();
     try {
-      for (Optional<PartnershipId> next = errands.next(); next.isPresent(); next = errands.next()) {
+      for (Optional<PartnershipId> next = trigger.next(); next.isPresent(); next = trigger.next()) {
         PartnershipId partnership = next.get();
         if (firstWaiting(partnership).isEmpty()) {
           continue;
@@ -95,10 +95,10 @@ public class PackPdfGenerator {
         } finally {
           lease(partnership, worker, Duration.ZERO);
         }
-        errands.trigger(partnership); // at the back of the queue, in case it has more
+        trigger.trigger(partnership); // at the back of the queue, in case it has more
       }
     } finally {
-      busy.forEach(errands::trigger);
+      busy.forEach(trigger::trigger);
     }
   }
 
@@ -164,9 +164,9 @@ public class PackPdfGenerator {
     if (found.isEmpty()) {
       return asked.failed(PackFailure.NO_ACCESS);
     }
-    PackContent all = found.get().generateAll();
-    Optional<PackLayout> before = pack.laid().map(PackLayout::read);
-    List<PackedPart> parts = before.isPresent() ? List.of() : newParts(partnership, pack, all);
+    PackContent content = found.get().generateAll();
+    Optional<PackLayout> before = pack.layout().map(PackLayout::read);
+    List<PackedPart> parts = before.isPresent() ? List.of() : newParts(partnership, pack, content);
     if (PackLimits.excess(parts).isPresent()) { // an earlier release accepted the request
       return asked.failed(PackFailure.TOO_LARGE);
     }
@@ -175,7 +175,7 @@ public class PackPdfGenerator {
             found.get().cover(),
             before.map(PackLayout::frontPages).orElse(0),
             before
-                .map(laid -> withExistingLayout(partnership, laid, all))
+                .map(layout -> withExistingLayout(partnership, layout, content))
                 .orElseGet(() -> withNewLayout(partnership, parts)));
     Consumer<PdfPrinter.Progress> progress =
         reporter(partnership, asked, booklet.parts().size(), worker);
@@ -186,12 +186,12 @@ public class PackPdfGenerator {
             partnership,
             queries.now(),
             out -> printed.add(PrinterHolder.PRINTER.print(booklet, out, progress)));
-    PackLayout laid = before.orElseGet(() -> PackLayout.of(parts, printed.get(0)));
+    PackLayout layout = before.orElseGet(() -> PackLayout.of(parts, printed.get(0)));
     if (before.isEmpty()
         && !store.inTransactionWithRetry(
             tx ->
                 tx.repository(PackRepository.class)
-                    .saveLayout(partnership, pack.id(), laid.serialise()))) {
+                    .saveLayout(partnership, pack.id(), layout.serialise()))) {
       // another node fixed the page numbers first, and this file has to agree with them
       files.remove(partnership, file);
       PackRow laidOut =
@@ -203,7 +203,7 @@ public class PackPdfGenerator {
               .get(pack.number() - 1);
       return generate(partnership, laidOut, asked, worker);
     }
-    return asked.made(all.audienceKey(laid), booklet.parts().size(), file);
+    return asked.made(content.audienceKey(layout), booklet.parts().size(), file);
   }
 
   private record Found(PackContent generateAll, PackCover cover) {}
@@ -218,14 +218,15 @@ public class PackPdfGenerator {
             .orElse("");
     return PackContent.of(request, PackTarget.of(pack, reference), pack.made())
         .map(
-            all ->
+            content ->
                 new Found(
-                    all, PackCover.of(all, pack, PackViewBuilder.creatorName(request, pack))));
+                    content,
+                    PackCover.of(content, pack, PackViewBuilder.creatorName(request, pack))));
   }
 
-  private List<PackedPart> newParts(PartnershipId partnership, PackRow pack, PackContent all) {
+  private List<PackedPart> newParts(PartnershipId partnership, PackRow pack, PackContent content) {
     return PackService.newParts(
-        all,
+        content,
         store.inTransactionWithRetry(
             tx ->
                 tx.repository(PackRepository.class).of(partnership, pack.subject(), pack.about())));
@@ -241,9 +242,9 @@ public class PackPdfGenerator {
 
   /** Lays the parts out on their existing pages. A file that is not printed has no pages. */
   private List<Booklet.Part> withExistingLayout(
-      PartnershipId partnership, PackLayout laid, PackContent all) {
-    Map<String, PackedPart> visibleParts = all.byKey();
-    return laid.slots().stream()
+      PartnershipId partnership, PackLayout layout, PackContent content) {
+    Map<String, PackedPart> visibleParts = content.byKey();
+    return layout.slots().stream()
         .filter(slot -> slot.place().pages() > 0 || visibleParts.containsKey(slot.key()))
         .map(
             slot ->

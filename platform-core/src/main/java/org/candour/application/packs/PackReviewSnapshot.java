@@ -34,7 +34,7 @@ record PackReviewSnapshot(
   static PackReviewSnapshot of(CaseView view, ReviewStatus review, String heading, Instant made) {
     Map<Long, Long> corrected = new HashMap<>();
     view.history().stream()
-        .filter(entry -> entry.effective() && !entry.stamp().recorded().isAfter(made))
+        .filter(entry -> entry.effective() && !entry.metadata().recorded().isAfter(made))
         .forEach(
             entry -> {
               if (entry.what() instanceof Corrected correction) {

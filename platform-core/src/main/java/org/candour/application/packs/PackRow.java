@@ -11,7 +11,7 @@ import org.candour.proof.ByteString;
  * @param subject the id of the case or body
  * @param about the review or meeting
  * @param number 1 for the first pack; later ones are supplements
- * @param laid the page-by-page layout; empty while the pack is being built
+ * @param layout the page-by-page layout; empty while the pack is being built
  * @param sent when it was first sent to the members of its meeting
  */
 public record PackRow(
@@ -21,7 +21,7 @@ public record PackRow(
     int number,
     PersonId person,
     Instant made,
-    Optional<ByteString> laid,
+    Optional<ByteString> layout,
     Optional<Instant> sent) {
   /** Creates a pack that has not been sent. */
   public PackRow(
@@ -37,6 +37,6 @@ public record PackRow(
 
   /** Returns the page count, which is 0 while the pack is being built. */
   int pages() {
-    return laid.map(PackLayout::read).map(PackLayout::pages).orElse(0);
+    return layout.map(PackLayout::read).map(PackLayout::pages).orElse(0);
   }
 }

@@ -88,9 +88,9 @@ record PackSender(
   }
 
   /** Sending again emails only those who have not had the latest pack. */
-  void send(CommandContext change, Map<String, Value> answers) {
+  void send(CommandContext context, Map<String, Value> answers) {
     PackStatus status = PackStatus.of(packs);
-    if (meeting().standing().calledOff()) {
+    if (meeting().status().cancelled()) {
       throw refused("This meeting is cancelled.", "Book another meeting and create its pack.");
     }
     if (status.packs() == 0) {
@@ -109,7 +109,7 @@ record PackSender(
     }
     tasks().stream()
         .filter(task -> task.obstacle().isEmpty())
-        .forEach(task -> complete(change, task, answers));
+        .forEach(task -> complete(context, task, answers));
     // The latest pack goes with any earlier ones that are unsent, or that it was first sent with.
     List<PackRow> together =
         packs.subList(0, status.packs()).stream()
@@ -137,7 +137,7 @@ record PackSender(
   }
 
   /** A sender who does not own the task reports it on the owner's behalf. */
-  private void complete(CommandContext change, PapersTask task, Map<String, Value> answers) {
+  private void complete(CommandContext context, PapersTask task, Map<String, Value> answers) {
     Map<String, Value> own = new HashMap<>(answers);
     own.keySet()
         .retainAll(questions(task).stream().map(question -> question.field().id()).toList());
@@ -155,7 +155,7 @@ record PackSender(
         new CommandOptions(
             owns ? EntryBasis.ACT : EntryBasis.REPORT,
             Optional.empty(),
-            change.terms().why(),
+            context.terms().why(),
             Optional.empty(),
             Optional.empty());
     new CaseCommandHandler(new CommandContext(request, options))
@@ -176,7 +176,7 @@ record PackSender(
 
   /** Returns the tasks in case id order, which keeps the lock order consistent. */
   private List<PapersTask> tasks() {
-    return meeting().standing().items().stream()
+    return meeting().status().items().stream()
         .filter(item -> request.reads(item.caseId(), item.review()))
         .sorted(Comparator.comparing(MeetingStatus.ItemStanding::caseId))
         .flatMap(this::tasks)
@@ -204,7 +204,7 @@ record PackSender(
 
   private boolean isInPack(MeetingStatus.ItemStanding item) {
     return packs.stream()
-        .flatMap(pack -> pack.laid().stream())
+        .flatMap(pack -> pack.layout().stream())
         .flatMap(layout -> PackLayout.read(layout).slots().stream())
         .anyMatch(slot -> slot.key().startsWith(item.caseId() + "/"));
   }

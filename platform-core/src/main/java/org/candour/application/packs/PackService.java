@@ -41,46 +41,48 @@ public class PackService {
   private final CommandRunner runner;
   private final QueryRunner queries;
   private final StoredFileService files;
-  private final PackWorkTrigger errands;
+  private final PackWorkTrigger trigger;
 
   @Inject
   public PackService(
       Store store,
-      ReferenceDataCache policies,
+      ReferenceDataCache cache,
       InstantSource clock,
-      FileStorageConfig vault,
-      PackWorkTrigger errands) {
-    this.runner = new CommandRunner(store, policies, clock);
-    this.queries = new QueryRunner(store, policies, clock);
-    this.files = new StoredFileService(store, vault);
-    this.errands = errands;
+      FileStorageConfig storage,
+      PackWorkTrigger trigger) {
+    this.runner = new CommandRunner(store, cache, clock);
+    this.queries = new QueryRunner(store, cache, clock);
+    this.files = new StoredFileService(store, storage);
+    this.trigger = trigger;
   }
 
   /** Lists the packs of a meeting or review. Empty if the caller has no access. */
-  public Optional<PackListView> list(TenantUser who, PackTarget of) {
-    return withContent(who, of, (request, all) -> Optional.of(list(request, of, all)));
+  public Optional<PackListView> list(TenantUser user, PackTarget target) {
+    return withContent(
+        user, target, (request, content) -> Optional.of(list(request, target, content)));
   }
 
-  private static PackListView list(RequestContext request, PackTarget of, PackContent all) {
-    List<PackRow> rows = rows(request, of, all);
+  private static PackListView list(RequestContext request, PackTarget target, PackContent content) {
+    List<PackRow> rows = rows(request, target, content);
     boolean makes = mayCreate(request);
-    all.inCase()
+    content
+        .inCase()
         .ifPresent(
             caseView ->
                 request.accessLog().logAccess(request.caller(), ReadKind.CASE, caseView.id()));
     return new PackListView(
         request.caller(),
-        of,
-        all.inCase(),
-        all.atMeeting(),
-        all.title(),
+        target,
+        content.inCase(),
+        content.atMeeting(),
+        content.title(),
         rows.stream().map(row -> line(request, row)).toList(),
-        makes ? newParts(all, rows).size() : 0,
+        makes ? newParts(content, rows).size() : 0,
         makes);
   }
 
   private static PackListView.Line line(RequestContext request, PackRow row) {
-    Optional<PackLayout> laid = row.laid().map(PackLayout::read);
+    Optional<PackLayout> laid = row.layout().map(PackLayout::read);
     return new PackListView.Line(
         row.number(),
         row.made(),
@@ -91,56 +93,58 @@ public class PackService {
   }
 
   private static boolean mayCreate(RequestContext request) {
-    return request.caller().runs() && !request.caller().closed();
+    return request.caller().inBusinessUnit() && !request.caller().closed();
   }
 
-  private static List<PackRow> rows(RequestContext request, PackTarget of, PackContent all) {
+  private static List<PackRow> rows(
+      RequestContext request, PackTarget target, PackContent content) {
     return request
         .tx()
         .repository(PackRepository.class)
-        .of(request.partnership(), all.subject(), of.about());
+        .of(request.partnership(), content.subject(), target.about());
   }
 
   /** Returns the parts that are not yet in any of the given packs. */
-  static List<PackedPart> newParts(PackContent all, List<PackRow> packs) {
+  static List<PackedPart> newParts(PackContent content, List<PackRow> packs) {
     Set<String> known = new HashSet<>();
     packs.stream()
-        .flatMap(row -> row.laid().stream())
-        .forEach(laid -> PackLayout.read(laid).slots().forEach(slot -> known.add(slot.key())));
-    return all.parts().stream().filter(part -> !known.contains(part.key())).toList();
+        .flatMap(row -> row.layout().stream())
+        .forEach(layout -> PackLayout.read(layout).slots().forEach(slot -> known.add(slot.key())));
+    return content.parts().stream().filter(part -> !known.contains(part.key())).toList();
   }
 
   /**
    * Starts a full pack, or a supplement with what has been added since the last one. It is
    * generated in the background.
    */
-  public Outcome<PackListView> make(TenantUser who, PackTarget of) {
+  public Outcome<PackListView> make(TenantUser user, PackTarget target) {
     Optional<Outcome<PackListView>> outcome =
-        withContent(who, of, (request, all) -> startPack(request, of, all));
-    errands.trigger(who.partnership());
+        withContent(user, target, (request, content) -> startPack(request, target, content));
+    trigger.trigger(user.partnership());
     return outcome.orElseGet(() -> new Outcome.NotFound<>("pack"));
   }
 
   private static Optional<Outcome<PackListView>> startPack(
-      RequestContext request, PackTarget of, PackContent all) {
-    List<PackRow> before = rows(request, of, all);
+      RequestContext request, PackTarget target, PackContent content) {
+    List<PackRow> before = rows(request, target, content);
     if (!mayCreate(request)) {
       return refused(
           "Only the business unit can create a pack.",
           "Ask them to create it or to add late papers.");
     }
-    Optional<PackRow> unfinished = before.stream().filter(row -> row.laid().isEmpty()).findFirst();
-    Optional<String> excess = PackLimits.excess(newParts(all, before));
+    Optional<PackRow> unfinished =
+        before.stream().filter(row -> row.layout().isEmpty()).findFirst();
+    Optional<String> excess = PackLimits.excess(newParts(content, before));
     if (unfinished.isEmpty() && excess.isPresent()) {
       return refused(
           "The pack is too large to create. " + excess.get(),
-          of instanceof PackTarget.OfMeeting
+          target instanceof PackTarget.OfMeeting
               ? "Create a pack for each review instead, or move a case to another meeting."
               : "Read the returns in the case, or ask the agencies to send shorter ones.");
     }
     if (unfinished.isPresent()) { // retry the unfinished pack
       requestPdf(request, unfinished.get(), "");
-    } else if (newParts(all, before).isEmpty()) {
+    } else if (newParts(content, before).isEmpty()) {
       return refused(
           "There are no new papers since the last pack was created.",
           "Try again when a return or file has been added.");
@@ -148,8 +152,8 @@ public class PackService {
       PackRow row =
           new PackRow(
               Ids.next(request.now()),
-              all.subject(),
-              of.about(),
+              content.subject(),
+              target.about(),
               before.size() + 1,
               request.person(),
               request.now(),
@@ -157,7 +161,7 @@ public class PackService {
       request.tx().repository(PackRepository.class).begin(request.partnership(), row);
       requestPdf(request, row, "");
     }
-    return Optional.of(new Outcome.Done<>(list(request, of, all)));
+    return Optional.of(new Outcome.Done<>(list(request, target, content)));
   }
 
   private static Optional<Outcome<PackListView>> refused(String says, String remedy) {
@@ -175,10 +179,10 @@ public class PackService {
   }
 
   /** Returns how far a meeting's papers have got. The caller has already opened the meeting. */
-  public PackStatus status(TenantUser who, PackTarget.OfMeeting of) {
+  public PackStatus status(TenantUser user, PackTarget.OfMeeting of) {
     return queries
         .read(
-            who,
+            user,
             request ->
                 PackStatus.of(
                     request
@@ -189,61 +193,61 @@ public class PackService {
   }
 
   /** Returns what sending a meeting's pack would do. Empty for users outside the business unit. */
-  public Optional<PackDispatch> dispatch(TenantUser who, PackTarget.OfMeeting of) {
-    return query(who, of, request -> sender(request, of).map(PackSender::preview));
+  public Optional<PackDispatch> dispatch(TenantUser user, PackTarget.OfMeeting of) {
+    return query(user, of, request -> sender(request, of).map(PackSender::preview));
   }
 
   /** Sends a meeting's finished packs to its members, and returns the state afterwards. */
   public Outcome<PackDispatch> send(
-      TenantUser who,
+      TenantUser user,
       PackTarget.OfMeeting of,
       PackCommand.SendPack command,
       CommandOptions options) {
     return runner.write(
-        who,
+        user,
         command,
         options,
         Optional.of(of.about()),
-        change -> {
-          sender(change.request(), of)
+        context -> {
+          sender(context.request(), of)
               .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("pack")))
-              .send(change, command.answers());
+              .send(context, command.answers());
           return new CommandRunner.Written<>(
-              sender(change.request(), of).orElseThrow().preview(), of.meeting());
+              sender(context.request(), of).orElseThrow().preview(), of.meeting());
         },
         meeting ->
-            dispatch(who, of)
+            dispatch(user, of)
                 .<Outcome<PackDispatch>>map(Outcome.Done::new)
                 .orElseGet(() -> new Outcome.NotFound<>("pack")));
   }
 
   private static Optional<PackSender> sender(RequestContext request, PackTarget.OfMeeting of) {
-    return request.caller().runs()
+    return request.caller().inBusinessUnit()
         ? PackContent.of(request, of, request.now())
             .map(content -> new PackSender(request, of, content, rows(request, of, content)))
         : Optional.empty();
   }
 
   /** Returns a pack as the user may read it, and logs the access in each of its cases. */
-  public Optional<PackView> view(TenantUser who, PackTarget of, int number) {
-    return withPack(who, of, number, PackViewBuilder::viewAndLog);
+  public Optional<PackView> view(TenantUser user, PackTarget target, int number) {
+    return withPack(user, target, number, PackViewBuilder::viewAndLog);
   }
 
   /**
    * Requests the PDF of what the user may read, unless it already exists. This also counts as an
    * access.
    */
-  public Optional<PackView> requestPdf(TenantUser who, PackTarget of, int number) {
+  public Optional<PackView> requestPdf(TenantUser user, PackTarget target, int number) {
     Optional<PackView> asked =
         withPack(
-            who,
-            of,
+            user,
+            target,
             number,
             views -> {
               requestPdf(views.request(), views.row(), views.audienceKey());
               return views.viewAndLog();
             });
-    errands.trigger(who.partnership());
+    trigger.trigger(user.partnership());
     return asked;
   }
 
@@ -266,17 +270,18 @@ public class PackService {
    * Opens the PDF of what the user may read, and logs the access. Empty until it has been
    * generated.
    */
-  public Optional<OpenedPack> open(TenantUser who, PackTarget of, int number) {
+  public Optional<OpenedPack> open(TenantUser user, PackTarget target, int number) {
     return withPack(
-            who,
-            of,
+            user,
+            target,
             number,
-            views -> views.file().map(file -> new OpenedPack(views.viewAndLog(), write(who, file))))
+            views ->
+                views.file().map(file -> new OpenedPack(views.viewAndLog(), write(user, file))))
         .flatMap(opened -> opened);
   }
 
-  private ContentWriter write(TenantUser who, String file) {
-    return out -> files.writeTo(who.partnership(), file, out);
+  private ContentWriter write(TenantUser user, String file) {
+    return out -> files.writeTo(user.partnership(), file, out);
   }
 
   /**
@@ -285,8 +290,8 @@ public class PackService {
    * @return empty if the user may not see the part
    */
   public Optional<PackView> note(
-      TenantUser who, PackTarget of, int number, String key, String text) {
-    return withPack(who, of, number, views -> noted(views, key, text)).flatMap(noted -> noted);
+      TenantUser user, PackTarget target, int number, String key, String text) {
+    return withPack(user, target, number, views -> noted(views, key, text)).flatMap(noted -> noted);
   }
 
   private static Optional<PackView> noted(PackViewBuilder views, String key, String text) {
@@ -318,57 +323,59 @@ public class PackService {
     T in(PackViewBuilder views);
   }
 
-  private <T> Optional<T> withPack(TenantUser who, PackTarget of, int number, PackQuery<T> wanted) {
+  private <T> Optional<T> withPack(
+      TenantUser user, PackTarget target, int number, PackQuery<T> wanted) {
     return query(
-        who,
-        of,
+        user,
+        target,
         request ->
-            PackContent.subject(request, of)
+            PackContent.subject(request, target)
                 .map(
                     subject ->
                         request
                             .tx()
                             .repository(PackRepository.class)
-                            .of(request.partnership(), subject, of.about()))
+                            .of(request.partnership(), subject, target.about()))
                 .filter(rows -> number > 0 && number <= rows.size())
-                .flatMap(rows -> views(request, of, rows, number))
+                .flatMap(rows -> views(request, target, rows, number))
                 .map(wanted::in));
   }
 
   private static Optional<PackViewBuilder> views(
-      RequestContext request, PackTarget of, List<PackRow> rows, int number) {
+      RequestContext request, PackTarget target, List<PackRow> rows, int number) {
     PackRow row = rows.get(number - 1);
-    return PackContent.of(request, of, row.made())
-        .filter(all -> all.inCase().isPresent() || !all.parts().isEmpty())
-        .map(all -> new PackViewBuilder(request, of, all, row, rows.size()));
+    return PackContent.of(request, target, row.made())
+        .filter(content -> content.inCase().isPresent() || !content.parts().isEmpty())
+        .map(content -> new PackViewBuilder(request, target, content, row, rows.size()));
   }
 
   /** A query on all the content that the user may read. */
   @FunctionalInterface
   private interface ContentQuery<T> {
-    Optional<T> in(RequestContext request, PackContent all);
+    Optional<T> in(RequestContext request, PackContent content);
   }
 
-  private <T> Optional<T> withContent(TenantUser who, PackTarget of, ContentQuery<T> wanted) {
+  private <T> Optional<T> withContent(TenantUser user, PackTarget target, ContentQuery<T> wanted) {
     return query(
-        who,
-        of,
+        user,
+        target,
         request ->
-            PackContent.of(request, of, request.now()).flatMap(all -> wanted.in(request, all)));
+            PackContent.of(request, target, request.now())
+                .flatMap(content -> wanted.in(request, content)));
   }
 
   /**
    * Runs a query without logging access, because the query itself logs it for each case it shows.
    */
   private <T> Optional<T> query(
-      TenantUser who, PackTarget of, Function<RequestContext, Optional<T>> wanted) {
-    return of instanceof PackTarget.OfReview ofReview
+      TenantUser user, PackTarget target, Function<RequestContext, Optional<T>> wanted) {
+    return target instanceof PackTarget.OfReview ofReview
         ? queries.ofCase(
-            who,
+            user,
             ReadKind.PAPER,
             ofReview.reference(),
             (request, opened) -> wanted.apply(request),
             (request, row, shown) -> {})
-        : queries.find(who, ReadKind.MEETING, wanted);
+        : queries.find(user, ReadKind.MEETING, wanted);
   }
 }

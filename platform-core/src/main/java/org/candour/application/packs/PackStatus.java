@@ -15,7 +15,7 @@ public record PackStatus(int packs, Optional<Instant> sent) {
 
   static PackStatus of(List<PackRow> rows) {
     return rows.stream()
-        .filter(row -> row.laid().isPresent())
+        .filter(row -> row.layout().isPresent())
         .reduce((earlier, later) -> later)
         .map(latest -> new PackStatus(latest.number(), latest.sent()))
         .orElse(NONE);

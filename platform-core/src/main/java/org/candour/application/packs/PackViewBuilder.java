@@ -20,7 +20,7 @@ record PackViewBuilder(
     RequestContext request, PackTarget of, PackContent all, PackRow row, int last) {
 
   private Optional<PackLayout> layout() {
-    return row.laid().map(PackLayout::read);
+    return row.layout().map(PackLayout::read);
   }
 
   /**
@@ -89,11 +89,11 @@ record PackViewBuilder(
                         copy.state(), copy.done(), copy.parts(), copy.percent(), copy.failure())));
   }
 
-  private List<Part> parts(PackLayout laid) {
+  private List<Part> parts(PackLayout layout) {
     Map<String, PackedPart> visibleParts = all.byKey();
     Map<String, Map<String, String>> notes = new HashMap<>();
     List<Part> parts = new ArrayList<>();
-    for (PackLayout.Slot slot : laid.slots()) {
+    for (PackLayout.Slot slot : layout.slots()) {
       parts.add(
           Optional.ofNullable(visibleParts.get(slot.key()))
               .map(part -> shown(slot, part, notes))

@@ -73,7 +73,7 @@ record AppointmentBackfill(PartnershipJournal work) {
 
   private void add(List<JournalEntry> entries, Framework framework, JournalEvent event) {
     Instant now = work.now();
-    EntryMetadata stamp =
+    EntryMetadata metadata =
         new EntryMetadata(
             new AtInstant(now),
             now,
@@ -85,7 +85,7 @@ record AppointmentBackfill(PartnershipJournal work) {
         new JournalEntry(
             JournalSubject.ofPartnership(work.p().value()),
             entries.size() + 1L,
-            stamp,
+            metadata,
             event,
             AS_FOUND));
   }

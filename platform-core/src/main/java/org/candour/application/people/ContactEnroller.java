@@ -32,7 +32,7 @@ import org.candour.engine.people.WorkEmailAddress;
  *
  * @param handOver whether an invitation link is returned to pass on, instead of being emailed
  */
-public record ContactEnroller(CommandContext change, boolean handOver) {
+public record ContactEnroller(CommandContext context, boolean handOver) {
   /** Enrols the contact, or rolls back with reasons whose fields start with the given prefix. */
   public EnrolledContact enrol(String agency, NewContact contact, String fieldPrefix) {
     return FieldPrefix.apply(fieldPrefix, () -> enrol(agency, contact));
@@ -80,12 +80,12 @@ public record ContactEnroller(CommandContext change, boolean handOver) {
         invitee.person(),
         name,
         true,
-        PeopleService.deliver(change, invitee, name, handOver));
+        PeopleService.deliver(context, invitee, name, handOver));
   }
 
   private EnrolledContact addKnown(
       Roster roster, PersonId person, String agency, NewContact contact) {
-    if (current(roster, person).noneMatch(held -> held.agency().equals(agency))) {
+    if (current(roster, person).noneMatch(appointment -> appointment.agency().equals(agency))) {
       append(
           new AppointmentCommand.Appoint(
               person, agency, new WorksFor(agency), today(), Optional.empty(), Map.of()));
@@ -101,7 +101,7 @@ public record ContactEnroller(CommandContext change, boolean handOver) {
     boolean linkExpired =
         roster
             .invitation(person)
-            .filter(invitee -> !change.now().isBefore(invitee.until()))
+            .filter(invitee -> !context.now().isBefore(invitee.until()))
             .isPresent();
     return linkExpired
         ? inviteAgain(agency, person)
@@ -125,16 +125,21 @@ public record ContactEnroller(CommandContext change, boolean handOver) {
     return roster.people().stream()
         .filter(person -> roster.address(person).isEmpty())
         .filter(person -> name(roster, person).equalsIgnoreCase(name.strip()))
-        .filter(person -> current(roster, person).anyMatch(held -> held.agency().equals(agency)))
+        .filter(
+            person ->
+                current(roster, person)
+                    .anyMatch(appointment -> appointment.agency().equals(agency)))
         .min(Comparator.comparing(PersonId::value));
   }
 
   /** Returns the person's current appointments, including those reserved for an invitee. */
   private Stream<Appointment> current(Roster roster, PersonId person) {
     return roster.held().stream()
-        .filter(held -> !held.withdrawn())
+        .filter(status -> !status.withdrawn())
         .map(AppointmentStatus::appointment)
-        .filter(held -> held.person().equals(person) && held.isActiveAt(change.now()));
+        .filter(
+            appointment ->
+                appointment.person().equals(person) && appointment.isActiveAt(context.now()));
   }
 
   private static String name(Roster roster, PersonId person) {
@@ -142,21 +147,21 @@ public record ContactEnroller(CommandContext change, boolean handOver) {
   }
 
   private Roster append(PeopleCommand command) {
-    PartnershipJournal own = journal();
+    PartnershipJournal journal = journal();
     PartnershipData.Journal after =
-        own.append(
-            own.journal(),
-            change.proposal(own.toEvents(command)),
+        journal.append(
+            journal.journal(),
+            context.proposal(journal.toEvents(command)),
             false,
-            change.caller().framework());
+            context.caller().framework());
     return Engine.roster(after.entries(), Instant.MAX);
   }
 
   private PartnershipJournal journal() {
-    return PartnershipJournal.of(change.request());
+    return PartnershipJournal.of(context.request());
   }
 
   private LocalDate today() {
-    return LondonTime.dayOf(change.now());
+    return LondonTime.dayOf(context.now());
   }
 }

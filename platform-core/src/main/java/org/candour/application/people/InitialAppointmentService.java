@@ -50,8 +50,8 @@ public class InitialAppointmentService {
   private final CommandRunner runner;
 
   @Inject
-  public InitialAppointmentService(Store store, ReferenceDataCache policies, InstantSource clock) {
-    this.runner = new CommandRunner(store, policies, clock);
+  public InitialAppointmentService(Store store, ReferenceDataCache cache, InstantSource clock) {
+    this.runner = new CommandRunner(store, cache, clock);
   }
 
   /** A person and their initial appointment. */
@@ -83,12 +83,12 @@ public class InitialAppointmentService {
             }
             return appointed;
           });
-    } catch (RollbackException undone) {
+    } catch (RollbackException rollback) {
       throw new IllegalStateException(
           partnership
               + ": the initial administrators cannot be appointed. "
-              + reasons(undone.outcome()),
-          undone);
+              + reasons(rollback.outcome()),
+          rollback);
     }
   }
 

@@ -69,7 +69,7 @@ public record InvitationAcceptance(CommandRunner runner) {
    */
   public record Found(
       PersonId invited,
-      LinkStatus standing,
+      LinkStatus status,
       String partnership,
       String name,
       Optional<PersonId> account,
@@ -83,41 +83,42 @@ public record InvitationAcceptance(CommandRunner runner) {
   }
 
   /** The same for a signed-in account, which may be waiting or have been declined. */
-  public Optional<Found> find(TenantUser who, AccountProfile profile, Secret secret) {
-    PartnershipId partnership = who.partnership();
+  public Optional<Found> find(TenantUser user, AccountProfile profile, Secret secret) {
+    PartnershipId partnership = user.partnership();
     return runner.found(
         partnership,
         (data, tx, now) ->
-            found(secret, new PartnershipJournal(partnership, tx, data, now), who, profile));
+            found(secret, new PartnershipJournal(partnership, tx, data, now), user, profile));
   }
 
-  private static Optional<Found> found(Secret secret, PartnershipJournal own) {
-    return link(secret, own).map(link -> found(link, own, own.roster()));
+  private static Optional<Found> found(Secret secret, PartnershipJournal journal) {
+    return link(secret, journal).map(link -> found(link, journal, journal.roster()));
   }
 
   private static Optional<Found> found(
-      Secret secret, PartnershipJournal own, TenantUser who, AccountProfile profile) {
-    return link(secret, own)
+      Secret secret, PartnershipJournal journal, TenantUser user, AccountProfile profile) {
+    return link(secret, journal)
         .map(
             link -> {
-              Roster roster = own.roster();
-              return forAccount(found(link, own, roster), roster, who.person(), profile);
+              Roster roster = journal.roster();
+              return forAccount(found(link, journal, roster), roster, user.person(), profile);
             });
   }
 
-  private static Optional<PersonLinkRow> link(Secret secret, PartnershipJournal own) {
-    return own.tx()
+  private static Optional<PersonLinkRow> link(Secret secret, PartnershipJournal journal) {
+    return journal
+        .tx()
         .repository(ProvisioningRepository.class)
-        .link(own.p(), secret.hash())
-        .filter(link -> !own.data().closed());
+        .link(journal.p(), secret.hash())
+        .filter(link -> !journal.data().closed());
   }
 
-  private static Found found(PersonLinkRow link, PartnershipJournal own, Roster roster) {
+  private static Found found(PersonLinkRow link, PartnershipJournal journal, Roster roster) {
     InvitedPerson invitedPerson = roster.invitation(link.person()).orElseThrow();
     return new Found(
         invitedPerson.person(),
-        status(link, invitedPerson, own.now()),
-        own.data().history().on(LondonTime.dayOf(own.now())).map(f -> f.name()).orElse(""),
+        status(link, invitedPerson, journal.now()),
+        journal.data().history().on(LondonTime.dayOf(journal.now())).map(f -> f.name()).orElse(""),
         Optional.ofNullable(roster.names().get(invitedPerson.person()))
             .map(PartnershipJournal::displayName)
             .orElse(""),
@@ -132,11 +133,11 @@ public record InvitationAcceptance(CommandRunner runner) {
   private static Found forAccount(
       Found link, Roster roster, PersonId account, AccountProfile profile) {
     boolean matches = profile.matches(roster.address(link.invited()));
-    boolean open = link.standing() == LinkStatus.OPEN;
+    boolean open = link.status() == LinkStatus.OPEN;
     boolean accepted = link.account().equals(Optional.of(account));
     Optional<Status> request =
         roster.accountRequest(link.invited(), account).map(AccountRequest::status);
-    LinkStatus standing = link.standing();
+    LinkStatus standing = link.status();
     if (request.equals(Optional.of(Status.PENDING)) && !(open && matches)) {
       standing = LinkStatus.WAITING;
     } else if (request.equals(Optional.of(Status.DECLINED)) && !open && !accepted) {
@@ -161,24 +162,24 @@ public record InvitationAcceptance(CommandRunner runner) {
    * {@link LinkStatus#WAITING}. Refusals are recorded, and the business unit is told if the link
    * had been used before.
    */
-  public Outcome<Found> acceptInvitation(TenantUser who, AccountProfile profile, Secret secret) {
-    Optional<Found> found = find(who, profile, secret);
+  public Outcome<Found> acceptInvitation(TenantUser user, AccountProfile profile, Secret secret) {
+    Optional<Found> found = find(user, profile, secret);
     if (found.isEmpty()) {
       return new Outcome.NotFound<>("link");
     }
     Outcome<Found> outcome =
         runner.runForNewUser(
-            who,
+            user,
             new JoinCommand.ComeIn(found.get().invited()),
             (data, tx, now) ->
                 use(
                     secret,
-                    new PartnershipJournal(who.partnership(), tx, data, now),
-                    who,
+                    new PartnershipJournal(user.partnership(), tx, data, now),
+                    user,
                     profile));
-    if (found.get().standing() == LinkStatus.USED) {
+    if (found.get().status() == LinkStatus.USED) {
       runner.found(
-          who.partnership(), (data, tx, now) -> recordReuse(who.partnership(), secret, tx, now));
+          user.partnership(), (data, tx, now) -> recordReuse(user.partnership(), secret, tx, now));
     }
     return outcome;
   }
@@ -191,46 +192,52 @@ public record InvitationAcceptance(CommandRunner runner) {
 
   /** Reads the link again, so that the address is compared in the transaction that writes. */
   private static Found use(
-      Secret secret, PartnershipJournal own, TenantUser who, AccountProfile profile) {
+      Secret secret, PartnershipJournal journal, TenantUser user, AccountProfile profile) {
     Found link =
-        found(secret, own, who, profile)
+        found(secret, journal, user, profile)
             .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("link")));
-    if (link.standing() == LinkStatus.REPLACED || link.standing() == LinkStatus.DECLINED) {
+    if (link.status() == LinkStatus.REPLACED || link.status() == LinkStatus.DECLINED) {
       throw new RollbackException(
           new Outcome.Refused<>(
               List.of(Reason.integrity("link", "This link has been replaced by a newer one."))));
     }
-    if (link.standing() == LinkStatus.WAITING) {
+    if (link.status() == LinkStatus.WAITING) {
       return link;
     }
-    PersonId account = who.person();
+    PersonId account = user.person();
     if (!link.needsConfirmation()) {
-      append(own, new InvitationAccepted(link.invited(), account), account);
+      append(journal, new InvitationAccepted(link.invited(), account), account);
       return link;
     }
-    PartnershipData.Journal after = append(own, profile.request(link.invited(), account), account);
+    PartnershipData.Journal after =
+        append(journal, profile.request(link.invited(), account), account);
     Roster roster = Engine.roster(after.entries(), Instant.MAX);
-    new AccountRequestNotifier(new MailEnqueuer(own.p(), own.tx(), own.data(), own.now()))
+    new AccountRequestNotifier(
+            new MailEnqueuer(journal.p(), journal.tx(), journal.data(), journal.now()))
         .requested(roster.accountRequest(link.invited(), account).orElseThrow());
     return forAccount(link, roster, account, profile);
   }
 
   private static PartnershipData.Journal append(
-      PartnershipJournal own, JournalEvent event, PersonId person) {
-    PartnershipData.Journal journal = own.journal();
-    return own.append(
+      PartnershipJournal partnershipJournal, JournalEvent event, PersonId person) {
+    PartnershipData.Journal journal = partnershipJournal.journal();
+    return partnershipJournal.append(
         journal,
         new Proposal(
             List.of(event),
-            new AtInstant(own.now()),
-            own.now(),
+            new AtInstant(partnershipJournal.now()),
+            partnershipJournal.now(),
             new Actor(person, INVITED),
             EntryBasis.ACT,
             Optional.empty()),
         false,
-        own.data()
+        partnershipJournal
+            .data()
             .history()
-            .on(LondonTime.dayOf(own.now()))
-            .orElseThrow(() -> new IllegalStateException(own.p() + " has no framework in force")));
+            .on(LondonTime.dayOf(partnershipJournal.now()))
+            .orElseThrow(
+                () ->
+                    new IllegalStateException(
+                        partnershipJournal.p() + " has no framework in force")));
   }
 }

@@ -129,26 +129,27 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
             });
     // an appointment for a pending invitation is in no list and grants no permissions
     after.held().stream()
-        .filter(held -> !held.awaitsAcceptance())
+        .filter(status -> !status.awaitsAcceptance())
         .forEach(
-            held ->
+            status ->
                 project(
-                    before.appointment(held.id()).filter(was -> !was.awaitsAcceptance()), held));
+                    before.appointment(status.id()).filter(was -> !was.awaitsAcceptance()),
+                    status));
   }
 
-  private void project(Optional<AppointmentStatus> was, AppointmentStatus held) {
+  private void project(Optional<AppointmentStatus> was, AppointmentStatus status) {
     if (was.isEmpty()) {
-      tx.appointments().appoint(p, AppointmentRowMapper.row(held));
+      tx.appointments().appoint(p, AppointmentRowMapper.row(status));
     } else if (!Objects.equals(
-        AppointmentRowMapper.row(was.get()), AppointmentRowMapper.row(held))) {
-      tx.appointments().change(p, AppointmentRowMapper.row(held));
+        AppointmentRowMapper.row(was.get()), AppointmentRowMapper.row(status))) {
+      tx.appointments().change(p, AppointmentRowMapper.row(status));
     }
   }
 
   private static PersonRow row(Roster roster, PersonId person, Value name) {
-    ContactDetails reach = roster.contactDetails(person);
+    ContactDetails details = roster.contactDetails(person);
     return new PersonRow(
-        person, displayName(name), roster.address(person), reach.telephone(), reach.cover());
+        person, displayName(name), roster.address(person), details.telephone(), details.cover());
   }
 
   /**

@@ -38,75 +38,80 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
    * Returns the people and their appointments, with the seats on the given day or today. Empty if
    * the user has no role in the partnership.
    */
-  public Optional<PeopleView> view(TenantUser who, Optional<LocalDate> day) {
-    return queries.read(who, request -> new PeopleViewBuilder(request).on(day));
+  public Optional<PeopleView> view(TenantUser user, Optional<LocalDate> day) {
+    return queries.read(user, request -> new PeopleViewBuilder(request).on(day));
   }
 
   /** How many accounts are waiting for this user's decision; 0 outside the business unit. */
-  public int accountsToConfirm(TenantUser who) {
+  public int accountsToConfirm(TenantUser user) {
     return queries
         .read(
-            who,
+            user,
             request ->
-                request.caller().runs()
+                request.caller().inBusinessUnit()
                     ? PartnershipJournal.of(request).roster().pendingAccounts().size()
                     : 0)
         .orElse(0);
   }
 
   /** Executes a command on the partnership's people. */
-  public Outcome<PeopleView> execute(TenantUser who, PeopleCommand command, CommandOptions terms) {
+  public Outcome<PeopleView> execute(
+      TenantUser user, PeopleCommand command, CommandOptions options) {
     return runner.write(
-        who,
+        user,
         command,
-        terms,
+        options,
         Optional.empty(),
-        change -> {
-          PartnershipJournal own = PartnershipJournal.of(change.request());
-          PeopleViewBuilder views = new PeopleViewBuilder(change.request());
-          PartnershipData.Journal journal = own.journal();
-          LocalDate today = LondonTime.dayOf(change.now());
-          if (change.isStale(command, journal.head())) {
+        context -> {
+          PartnershipJournal partnershipJournal = PartnershipJournal.of(context.request());
+          PeopleViewBuilder views = new PeopleViewBuilder(context.request());
+          PartnershipData.Journal journal = partnershipJournal.journal();
+          LocalDate today = LondonTime.dayOf(context.now());
+          if (context.isStale(command, journal.head())) {
             throw new RollbackException(new Outcome.Changed<>(views.of(journal, today)));
           }
-          PartnershipData.Journal after = apply(own, change, journal, command);
-          change.data().invalidateNames();
+          PartnershipData.Journal after = apply(partnershipJournal, context, journal, command);
+          context.data().invalidateNames();
           PeopleView view = views.of(after, today);
           if (command instanceof InvitationCommand.ConfirmAccount confirm) {
-            notifyConfirmed(change, view.roster(), confirm.request());
+            notifyConfirmed(context, view.roster(), confirm.request());
           }
           return new CommandRunner.Written<>(
-              deliverInvitation(change, view, command).map(view::withLink).orElse(view), "people");
+              deliverInvitation(context, view, command).map(view::withLink).orElse(view), "people");
         },
         where ->
-            view(who, Optional.empty())
+            view(user, Optional.empty())
                 .<Outcome<PeopleView>>map(Outcome.Done::new)
                 .orElseGet(() -> new Outcome.NotFound<>("partnership")));
   }
 
   private static PartnershipData.Journal apply(
-      PartnershipJournal own,
-      CommandContext change,
+      PartnershipJournal partnershipJournal,
+      CommandContext context,
       PartnershipData.Journal journal,
       PeopleCommand command) {
     if (command instanceof ErasureCommand.Erase erase) {
       ValuesErased what = PersonalValueEraser.toEvent(erase, journal.entries());
-      return own.erase(journal, change.proposal(List.of(what)), change.caller().framework());
+      return partnershipJournal.erase(
+          journal, context.proposal(List.of(what)), context.caller().framework());
     }
-    return own.append(
-        journal, change.proposal(own.toEvents(command)), false, change.caller().framework());
+    return partnershipJournal.append(
+        journal,
+        context.proposal(partnershipJournal.toEvents(command)),
+        false,
+        context.caller().framework());
   }
 
-  private static void notifyConfirmed(CommandContext change, Roster roster, long place) {
+  private static void notifyConfirmed(CommandContext context, Roster roster, long place) {
     roster
         .accountRequest(place)
         .filter(request -> roster.address(request.account()).isPresent())
-        .ifPresent(new AccountRequestNotifier(MailEnqueuer.of(change.request()))::confirmed);
+        .ifPresent(new AccountRequestNotifier(MailEnqueuer.of(context.request()))::confirmed);
   }
 
   /** Emails the link to a new invitee, or returns it for the inviter to pass on. */
   private static Optional<IssuedInvitationLink> deliverInvitation(
-      CommandContext change, PeopleView view, PeopleCommand command) {
+      CommandContext context, PeopleView view, PeopleCommand command) {
     boolean handsOver =
         (command instanceof InvitationCommand.InvitePerson first && first.handOver())
             || (command instanceof InvitationCommand.InviteAgain again && again.handOver())
@@ -118,7 +123,7 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
     }
     InvitedPerson invitee = latestInvitee(view.roster());
     return deliver(
-        change, invitee, view.names().getOrDefault(invitee.person().value(), ""), handsOver);
+        context, invitee, view.names().getOrDefault(invitee.person().value(), ""), handsOver);
   }
 
   static InvitedPerson latestInvitee(Roster roster) {
@@ -128,11 +133,11 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
   }
 
   static Optional<IssuedInvitationLink> deliver(
-      CommandContext change, InvitedPerson invitee, String name, boolean handsOver) {
-    if (SandboxId.isSandbox(change.partnership())) {
+      CommandContext context, InvitedPerson invitee, String name, boolean handsOver) {
+    if (SandboxId.isSandbox(context.partnership())) {
       throw new RollbackException(new Outcome.Refused<>(List.of(SANDBOX_INVITATION_REFUSED)));
     }
-    InvitationLinkIssuer links = new InvitationLinkIssuer(MailEnqueuer.of(change.request()));
+    InvitationLinkIssuer links = new InvitationLinkIssuer(MailEnqueuer.of(context.request()));
     if (handsOver) {
       return Optional.of(links.issue(invitee, name));
     }

@@ -46,7 +46,7 @@ public record PeopleView(
   }
 
   /** Returns a copy with an invitation link, which is shown only once. */
-  PeopleView withLink(IssuedInvitationLink made) {
+  PeopleView withLink(IssuedInvitationLink issued) {
     return new PeopleView(
         framework,
         on,
@@ -58,7 +58,7 @@ public record PeopleView(
         manages,
         audits,
         tried,
-        Optional.of(made),
+        Optional.of(issued),
         tag);
   }
 }

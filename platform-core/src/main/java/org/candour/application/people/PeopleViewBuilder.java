@@ -25,17 +25,17 @@ public record PeopleViewBuilder(RequestContext request) {
     Framework framework = request.data().history().on(day).orElse(request.caller().framework());
     Roster roster = Engine.roster(journal.entries(), Instant.MAX);
     Instant moment = latest(journal);
-    Appointments held = roster.appointments().at(moment);
+    Appointments appointments = roster.appointments().at(moment);
     return new PeopleView(
         framework,
         day,
         moment,
         roster,
-        Engine.vacancies(framework, held, day),
-        Engine.vacantPosts(framework, held, day),
+        Engine.vacancies(framework, appointments, day),
+        Engine.vacantPosts(framework, appointments, day),
         names(roster),
         manages(),
-        manages() || request.caller().scrutinises(),
+        manages() || request.caller().scrutineer(),
         manages() ? reusedLinks(roster) : Map.of(),
         Optional.empty(),
         JournalWriter.tag(journal.head()).hex());
@@ -69,7 +69,7 @@ public record PeopleViewBuilder(RequestContext request) {
   private Instant latest(PartnershipData.Journal journal) {
     return journal.entries().stream()
         .reduce((first, second) -> second)
-        .map(e -> e.stamp().recorded())
+        .map(e -> e.metadata().recorded())
         .filter(request.now()::isBefore)
         .orElse(request.now());
   }
@@ -88,7 +88,7 @@ public record PeopleViewBuilder(RequestContext request) {
   }
 
   private boolean manages() {
-    return request.caller().runs()
+    return request.caller().inBusinessUnit()
         || request.caller().framework().appointing().stream().anyMatch(posts()::contains);
   }
 }

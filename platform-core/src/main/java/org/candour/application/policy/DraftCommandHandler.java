@@ -25,14 +25,14 @@ import org.candour.domain.rule.Reason;
  * <p>Each save is merged section by section into the newest text, so two users can edit at once.
  * The later writer is asked only if both changed the same section.
  */
-record DraftCommandHandler(DraftQueries desk) {
+record DraftCommandHandler(DraftQueries queries) {
   private static final int MAX_LENGTH = 1_048_576;
 
   /** How long a draft's revisions are retained after it is published. */
   private static final Duration REVISION_RETENTION = Duration.ofDays(90);
 
   DraftView execute(PolicyDraftCommand command) {
-    if (!desk.request().caller().runs()) {
+    if (!queries.request().caller().inBusinessUnit()) {
       throw refused(
           Reason.authority("Only the business unit can change the policy.")
               .withRemedy("Tell the business unit what you would change."));
@@ -73,15 +73,16 @@ record DraftCommandHandler(DraftQueries desk) {
   }
 
   private DraftView begin(PolicyDraftCommand.BeginDraft beginDraft) {
-    int version = beginDraft.version().orElseGet(desk::inForce);
+    int version = beginDraft.version().orElseGet(queries::inForce);
     PolicyText from =
-        desk.published(version)
+        queries
+            .published(version)
             .orElseThrow(
                 () ->
                     refused(
                         Reason.integrity("version", "There is no version " + version + ".")
                             .withRemedy("Select a published version.")));
-    int base = desk.madeFrom(version).orElseGet(() -> Math.max(version, desk.inForce()));
+    int base = queries.madeFrom(version).orElseGet(() -> Math.max(version, queries.inForce()));
     return begin(
         beginDraft.text().map(own -> new PolicyText(own, "")).orElse(from),
         base,
@@ -90,7 +91,7 @@ record DraftCommandHandler(DraftQueries desk) {
 
   private DraftView begin(PolicyDraftCommand.BeginWithTemplate beginWithTemplate) {
     TemplateView template =
-        desk.templates().stream()
+        queries.templates().stream()
             .filter(templateView -> templateView.id().equals(beginWithTemplate.template()))
             .findFirst()
             .orElseThrow(
@@ -99,7 +100,9 @@ record DraftCommandHandler(DraftQueries desk) {
                         Reason.integrity("template", "That template could not be found.")
                             .withRemedy("Select a template from the list.")));
     return begin(
-        template.policy(), desk.inForce(), "Started from the template “" + template.name() + "”");
+        template.policy(),
+        queries.inForce(),
+        "Started from the template “" + template.name() + "”");
   }
 
   /** The update is the draft's second revision, so that the draft lists what it changed. */
@@ -108,10 +111,11 @@ record DraftCommandHandler(DraftQueries desk) {
         Reason.integrity(
                 "bundled", "Update " + bundledVersion + " is not available for your policy.")
             .withRemedy("Check which update is available, if any.");
-    OutdatedPolicy outdated = OutdatedPolicy.of(desk).orElseThrow(() -> refused(notOffered));
+    OutdatedPolicy outdated = OutdatedPolicy.of(queries).orElseThrow(() -> refused(notOffered));
     BundledUpdate update =
-        desk.texts()
-            .bundledUpdate(desk.partnership(), outdated.bundledVersion(), outdated.policy());
+        queries
+            .texts()
+            .bundledUpdate(queries.partnership(), outdated.bundledVersion(), outdated.policy());
     if (update.version() != bundledVersion) {
       throw refused(notOffered);
     }
@@ -124,10 +128,10 @@ record DraftCommandHandler(DraftQueries desk) {
     requireNoOpenDraft();
     checkSize(text);
     DraftRow draft = new DraftRow(Ids.next(now()), title, base, State.OPEN, 1);
-    desk.store().purgeRevisions(desk.partnership(), now().minus(REVISION_RETENTION));
-    desk.store().begin(desk.partnership(), draft);
+    queries.store().purgeRevisions(queries.partnership(), now().minus(REVISION_RETENTION));
+    queries.store().begin(queries.partnership(), draft);
     storeRevision(draft, Kind.BEGUN, 0, text, text);
-    return desk.view(draft);
+    return queries.view(draft);
   }
 
   /**
@@ -136,16 +140,17 @@ record DraftCommandHandler(DraftQueries desk) {
    */
   DraftRow createFromExternalText(int base, PolicyText text) {
     checkSize(text);
-    PolicyText from = desk.published(base).orElseThrow();
+    PolicyText from = queries.published(base).orElseThrow();
     DraftRow draft =
         new DraftRow(Ids.next(now()), "Changes to version " + base, base, State.ASIDE, 1);
-    desk.store().begin(desk.partnership(), draft);
+    queries.store().begin(queries.partnership(), draft);
     storeRevision(draft, Kind.BEGUN, 0, from, from);
     return save(draft, Kind.CHANGED, 0, text).draft();
   }
 
   private void requireNoOpenDraft() {
-    desk.open()
+    queries
+        .open()
         .ifPresent(
             open -> {
               throw refused(
@@ -159,33 +164,34 @@ record DraftCommandHandler(DraftQueries desk) {
     PolicyText policyText = new PolicyText(reviseDraft.text(), reviseDraft.examples());
     checkSize(policyText);
     PolicyText seen =
-        desk.text(draft.id(), reviseDraft.seen())
+        queries
+            .text(draft.id(), reviseDraft.seen())
             .orElseThrow(
                 () ->
                     refused(
                         Reason.integrity("seen", "That revision of the draft could not be found.")
                             .withRemedy("Open the draft again and make your change there.")));
-    PolicyText newest = desk.newest(draft);
+    PolicyText newest = queries.newest(draft);
     return save(
         draft,
         Kind.CHANGED,
         0,
-        merge(draft, seen, newest, desk.renumberNewRules(seen, newest, policyText)));
+        merge(draft, seen, newest, queries.renumberNewRules(seen, newest, policyText)));
   }
 
   private DraftView undo(PolicyDraftCommand.UndoRevision undoRevision) {
     DraftRow draft = requireOpenDraft(undoRevision.draft());
-    Optional<PolicyText> after = desk.text(draft.id(), undoRevision.revision());
-    Optional<PolicyText> before = desk.text(draft.id(), undoRevision.revision() - 1);
+    Optional<PolicyText> after = queries.text(draft.id(), undoRevision.revision());
+    Optional<PolicyText> before = queries.text(draft.id(), undoRevision.revision() - 1);
     if (after.isEmpty() || before.isEmpty()) {
       throw refused(
           Reason.integrity("revision", "That change could not be found.")
               .withRemedy("Select a change from this draft’s history."));
     }
     // a restored rule keeps its published number, unless another rule in the draft has taken it
-    PolicyText newest = desk.newest(draft);
+    PolicyText newest = queries.newest(draft);
     PolicyText back =
-        desk.texts().renumber(after.get().text(), newest.text(), before.get(), List.of());
+        queries.texts().renumber(after.get().text(), newest.text(), before.get(), List.of());
     return save(
         draft, Kind.UNDONE, undoRevision.revision(), merge(draft, after.get(), newest, back));
   }
@@ -202,7 +208,7 @@ record DraftCommandHandler(DraftQueries desk) {
       Outcome<DraftView> outcome = asked.outcome();
       if (outcome instanceof Outcome.Changed<DraftView> since
           && draft.revision() == undoUpTo.upTo()) {
-        return save(draft, Kind.UNDONE, undoUpTo.revision(), since.now().policy());
+        return save(draft, Kind.UNDONE, undoUpTo.revision(), since.current().policy());
       }
       throw asked;
     }
@@ -213,7 +219,7 @@ record DraftCommandHandler(DraftQueries desk) {
     List<DraftRow> drafts =
         throwAwayDrafts.drafts().keySet().stream()
             .sorted()
-            .flatMap(id -> desk.find(id).stream())
+            .flatMap(id -> queries.find(id).stream())
             .toList();
     if (drafts.isEmpty()) {
       throw new RollbackException(new Outcome.NotFound<>("draft"));
@@ -232,8 +238,8 @@ record DraftCommandHandler(DraftQueries desk) {
                 .withRemedy("Check the drafts again before you delete them."));
       }
     }
-    DraftView last = desk.view(drafts.get(drafts.size() - 1));
-    drafts.forEach(draftRow -> desk.store().deleteDraft(desk.partnership(), draftRow.id()));
+    DraftView last = queries.view(drafts.get(drafts.size() - 1));
+    drafts.forEach(draftRow -> queries.store().deleteDraft(queries.partnership(), draftRow.id()));
     return last;
   }
 
@@ -251,21 +257,21 @@ record DraftCommandHandler(DraftQueries desk) {
   /** Rebases onto the version that the caller was shown, or else onto the last published one. */
   private DraftView rebase(String id, Optional<Boolean> keeps, Optional<Integer> shown) {
     DraftRow draft = requireOpenDraft(id);
-    Optional<Integer> following = desk.nextRebaseTarget(draft);
-    int version = following.isEmpty() ? desk.base(draft) : shown.orElseGet(desk::last);
+    Optional<Integer> following = queries.nextRebaseTarget(draft);
+    int version = following.isEmpty() ? queries.base(draft) : shown.orElseGet(queries::last);
     boolean seen = shown.isEmpty() || shown.equals(following);
     if (!seen || draft.basedOn() == version) {
-      return desk.view(draft);
+      return queries.view(draft);
     }
-    PolicyText old = desk.published(draft.basedOn()).orElseThrow();
-    PolicyText policyText = desk.published(version).orElseThrow();
-    PolicyText newest = desk.newest(draft);
+    PolicyText old = queries.published(draft.basedOn()).orElseThrow();
+    PolicyText policyText = queries.published(version).orElseThrow();
+    PolicyText newest = queries.newest(draft);
     PolicyText otherPolicyText =
-        desk.renumberNewRules(
+        queries.renumberNewRules(
             old,
             policyText,
             new PolicyText(
-                desk.texts().withoutSubmissionFields(newest.text(), old.text()),
+                queries.texts().withoutSubmissionFields(newest.text(), old.text()),
                 newest.examples()));
     PolicyText text =
         keeps.isEmpty()
@@ -274,43 +280,43 @@ record DraftCommandHandler(DraftQueries desk) {
                 ? forceMerge(old, policyText, otherPolicyText)
                 : forceMerge(old, otherPolicyText, policyText);
     DraftRow next = draft.rebasedOn(version);
-    desk.store().update(desk.partnership(), next);
+    queries.store().update(queries.partnership(), next);
     return save(next, Kind.UPDATED, 0, text);
   }
 
   private PolicyText forceMerge(PolicyText base, PolicyText newest, PolicyText wins) {
     return new PolicyText(
-        desk.texts().merge(base.text(), newest.text(), wins.text()).text(),
-        desk.texts().merge(base.examples(), newest.examples(), wins.examples()).text());
+        queries.texts().merge(base.text(), newest.text(), wins.text()).text(),
+        queries.texts().merge(base.examples(), newest.examples(), wins.examples()).text());
   }
 
   /** Performs a three-way merge. On a conflict, rolls back and reports both sides. */
   private PolicyText merge(
       DraftRow draft, PolicyText base, PolicyText newest, PolicyText policyText) {
     PolicyTextService.Merged text =
-        desk.texts().merge(base.text(), newest.text(), policyText.text());
+        queries.texts().merge(base.text(), newest.text(), policyText.text());
     PolicyTextService.Merged examples =
-        desk.texts().merge(base.examples(), newest.examples(), policyText.examples());
+        queries.texts().merge(base.examples(), newest.examples(), policyText.examples());
     PolicyText both = new PolicyText(text.text(), examples.text());
     List<MergeConflict> clashes = new ArrayList<>(text.clashes());
     clashes.addAll(examples.clashes());
     if (!clashes.isEmpty()) {
       throw new RollbackException(
-          new Outcome.Changed<>(desk.view(draft).withConflicts(both, clashes)));
+          new Outcome.Changed<>(queries.view(draft).withConflicts(both, clashes)));
     }
     return both;
   }
 
   /** Saves a new revision, unless the text is unchanged. */
   private DraftView save(DraftRow draft, Kind kind, int undoes, PolicyText text) {
-    PolicyText newest = desk.newest(draft);
+    PolicyText newest = queries.newest(draft);
     if (text.equals(newest)) {
-      return desk.view(draft);
+      return queries.view(draft);
     }
     DraftRow next = draft.nextRevision();
-    desk.store().update(desk.partnership(), next);
+    queries.store().update(queries.partnership(), next);
     storeRevision(next, kind, undoes, newest, text);
-    return desk.view(next);
+    return queries.view(next);
   }
 
   private void storeRevision(
@@ -318,22 +324,24 @@ record DraftCommandHandler(DraftQueries desk) {
     RevisionRow revision =
         new RevisionRow(
             draft.revision(),
-            desk.request().person(),
+            queries.request().person(),
             now(),
             kind,
             undoes,
-            desk.texts().changed(before.text(), text.text()));
-    desk.store().revise(desk.partnership(), draft.id(), revision, text);
+            queries.texts().changed(before.text(), text.text()));
+    queries.store().revise(queries.partnership(), draft.id(), revision, text);
   }
 
   private DraftView changeState(State state, DraftRow draft) {
     DraftRow next = draft.withState(state);
-    desk.store().update(desk.partnership(), next);
-    return desk.view(next);
+    queries.store().update(queries.partnership(), next);
+    return queries.view(next);
   }
 
   private DraftRow requireDraft(String id) {
-    return desk.find(id).orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("draft")));
+    return queries
+        .find(id)
+        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("draft")));
   }
 
   /** Returns the draft with the given id, which must be open. */
@@ -359,7 +367,7 @@ record DraftCommandHandler(DraftQueries desk) {
   }
 
   private Instant now() {
-    return desk.request().now();
+    return queries.request().now();
   }
 
   private static RollbackException refused(Reason reason) {

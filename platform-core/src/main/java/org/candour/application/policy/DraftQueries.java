@@ -28,8 +28,8 @@ import org.candour.proof.ByteString;
 /** Queries on a partnership's drafts and published policy texts within one request. */
 record DraftQueries(RequestContext request, PolicyTextService texts) {
 
-  static DraftQueries of(RequestContext request, ReferenceDataCache policies) {
-    return new DraftQueries(request, policies.texts());
+  static DraftQueries of(RequestContext request, ReferenceDataCache cache) {
+    return new DraftQueries(request, cache.texts());
   }
 
   PartnershipId partnership() {

@@ -21,14 +21,14 @@ import org.candour.application.store.policy.PolicyText;
 public record DraftService(CommandRunner runner, QueryRunner queries) {
 
   /** Returns the open draft, or empty if there is none or the user may not see it. */
-  public Optional<DraftView> open(TenantUser who) {
-    return read(who, drafts -> drafts.open().map(drafts::view));
+  public Optional<DraftView> open(TenantUser user) {
+    return read(user, drafts -> drafts.open().map(drafts::view));
   }
 
   /** Returns a draft by id, while its text is retained. */
-  public Optional<DraftView> draft(TenantUser who, String id) {
+  public Optional<DraftView> draft(TenantUser user, String id) {
     return read(
-        who,
+        user,
         drafts ->
             drafts
                 .find(id)
@@ -37,23 +37,23 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Returns all drafts, newest first. */
-  public List<DraftRow> all(TenantUser who) {
-    return read(who, drafts -> Optional.of(drafts.all())).orElse(List.of());
+  public List<DraftRow> all(TenantUser user) {
+    return read(user, drafts -> Optional.of(drafts.all())).orElse(List.of());
   }
 
   /** Returns the set-aside drafts, newest first. */
-  public List<SetAsideDraftView> aside(TenantUser who) {
-    return read(who, drafts -> Optional.of(SetAsideDraftView.all(drafts))).orElse(List.of());
+  public List<SetAsideDraftView> aside(TenantUser user) {
+    return read(user, drafts -> Optional.of(SetAsideDraftView.all(drafts))).orElse(List.of());
   }
 
   /** Returns whether the caller may see drafts. */
-  public boolean maySeeDrafts(TenantUser who) {
-    return read(who, drafts -> Optional.of(true)).orElse(false);
+  public boolean maySeeDrafts(TenantUser user) {
+    return read(user, drafts -> Optional.of(true)).orElse(false);
   }
 
   /** Returns the text of one revision of a draft. */
-  public Optional<PolicyText> text(TenantUser who, String id, int revision) {
-    return read(who, drafts -> drafts.text(id, revision));
+  public Optional<PolicyText> text(TenantUser user, String id, int revision) {
+    return read(user, drafts -> drafts.text(id, revision));
   }
 
   /**
@@ -62,9 +62,9 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
    * @param made substitutes the file into a text; returns empty if the text has no place for it
    */
   public PolicyImportResult mergeImport(
-      TenantUser who, DraftView draft, Function<PolicyText, Optional<PolicyText>> made) {
+      TenantUser user, DraftView draft, Function<PolicyText, Optional<PolicyText>> made) {
     return read(
-            who, drafts -> Optional.of(new PolicyFileImporter(drafts).merge(draft.draft(), made)))
+            user, drafts -> Optional.of(new PolicyFileImporter(drafts).merge(draft.draft(), made)))
         .orElseThrow();
   }
 
@@ -75,9 +75,12 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
    * @param shown the revision shown in the form
    */
   public Optional<PolicyImportResult> mergeImport(
-      TenantUser who, DraftView draft, int shown, Function<PolicyText, Optional<PolicyText>> made) {
+      TenantUser user,
+      DraftView draft,
+      int shown,
+      Function<PolicyText, Optional<PolicyText>> made) {
     return read(
-        who, drafts -> new PolicyFileImporter(drafts).mergeOverForm(draft.draft(), shown, made));
+        user, drafts -> new PolicyFileImporter(drafts).mergeOverForm(draft.draft(), shown, made));
   }
 
   /** A query on the drafts. */
@@ -86,13 +89,13 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
     Optional<T> of(DraftQueries drafts);
   }
 
-  private <T> Optional<T> read(TenantUser who, DraftQuery<T> wanted) {
+  private <T> Optional<T> read(TenantUser user, DraftQuery<T> wanted) {
     return queries
         .read(
-            who,
+            user,
             request -> {
-              DraftQueries desk = DraftQueries.of(request, queries.policies());
-              return desk.maySeeDrafts() ? wanted.of(desk) : Optional.<T>empty();
+              DraftQueries draftQueries = DraftQueries.of(request, queries.cache());
+              return draftQueries.maySeeDrafts() ? wanted.of(draftQueries) : Optional.<T>empty();
             })
         .flatMap(found -> found);
   }
@@ -103,20 +106,20 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
    * conflicts.
    */
   public Outcome<DraftView> execute(
-      TenantUser who, PolicyDraftCommand command, CommandOptions terms) {
+      TenantUser user, PolicyDraftCommand command, CommandOptions options) {
     return runner.write(
-        who,
+        user,
         command,
-        terms,
+        options,
         Optional.empty(),
-        change -> {
+        context -> {
           DraftView after =
-              new DraftCommandHandler(DraftQueries.of(change.request(), queries.policies()))
+              new DraftCommandHandler(DraftQueries.of(context.request(), queries.cache()))
                   .execute(command);
           return new CommandRunner.Written<>(after, after.draft().id());
         },
         where ->
-            draft(who, where)
+            draft(user, where)
                 .<Outcome<DraftView>>map(Outcome.Done::new)
                 .orElseGet(() -> new Outcome.NotFound<>("draft")));
   }

@@ -9,14 +9,14 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 
 /** Checks that a draft's effective date is consistent with the other versions. */
-record EffectiveDateValidator(DraftQueries desk) {
+record EffectiveDateValidator(DraftQueries queries) {
   /**
    * Refuses a date on which the draft would silently revert the preceding version's changes, or
    * bring forward those of a later version.
    */
   Optional<Reason> validate(DraftRow draft, LocalDate from) {
-    FrameworkHistory history = desk.request().data().history();
-    int base = desk.base(draft);
+    FrameworkHistory history = queries.request().data().history();
+    int base = queries.base(draft);
     Optional<Framework> later =
         history.version(base).filter(framework -> !framework.inForceFrom().isBefore(from));
     return history

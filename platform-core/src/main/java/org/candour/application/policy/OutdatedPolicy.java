@@ -16,22 +16,23 @@ import org.candour.application.store.policy.PolicyText;
  * @param bundledVersion the bundled version that it derives from
  */
 record OutdatedPolicy(int version, PolicyText policy, int bundledVersion) {
-  static Optional<OutdatedPolicy> of(DraftQueries desk) {
-    PartnershipRepository partnerships = desk.request().tx().partnerships();
-    Set<Integer> withdrawn = partnerships.withdrawn(desk.partnership());
+  static Optional<OutdatedPolicy> of(DraftQueries queries) {
+    PartnershipRepository partnerships = queries.request().tx().partnerships();
+    Set<Integer> withdrawn = partnerships.withdrawn(queries.partnership());
     List<StoredFramework> latestFirst =
-        partnerships.frameworks(desk.partnership()).stream()
+        partnerships.frameworks(queries.partnership()).stream()
             .filter(stored -> !withdrawn.contains(stored.version()))
             .sorted(Comparator.comparing(StoredFramework::inForceFrom).reversed())
             .toList();
     List<String> texts = latestFirst.stream().map(stored -> stored.text().utf8()).toList();
-    return desk.texts()
-        .outdatedBundledVersion(desk.partnership(), texts)
+    return queries
+        .texts()
+        .outdatedBundledVersion(queries.partnership(), texts)
         .map(
             bundledVersion -> {
               StoredFramework latest = latestFirst.get(0);
               return new OutdatedPolicy(
-                  latest.version(), desk.withExamples(latest), bundledVersion);
+                  latest.version(), queries.withExamples(latest), bundledVersion);
             });
   }
 }

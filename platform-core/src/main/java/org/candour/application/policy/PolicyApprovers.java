@@ -23,7 +23,7 @@ public record PolicyApprovers(RequestContext request) {
   boolean isApprover() {
     Set<String> posts = request.caller().framework().approving();
     return posts.isEmpty()
-        ? request.caller().runs()
+        ? request.caller().inBusinessUnit()
         : request
             .data()
             .appointments()
@@ -36,11 +36,12 @@ public record PolicyApprovers(RequestContext request) {
   /** Returns the approvers who are not among the given authors. */
   List<PersonId> eligible(Set<PersonId> writers) {
     Framework current = request.caller().framework();
-    Set<String> posts = current.approving().isEmpty() ? current.running() : current.approving();
+    Set<String> posts =
+        current.approving().isEmpty() ? current.businessUnitPosts() : current.approving();
     LocalDate today = LondonTime.dayOf(request.now());
-    Appointments held = request.data().appointments().at(request.now());
+    Appointments appointments = request.data().appointments().at(request.now());
     return posts.stream()
-        .flatMap(post -> held.holdersOf(post, today).stream())
+        .flatMap(post -> appointments.holdersOf(post, today).stream())
         .distinct()
         .filter(person -> !writers.contains(person))
         .toList();

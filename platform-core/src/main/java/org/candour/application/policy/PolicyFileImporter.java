@@ -22,7 +22,7 @@ import org.candour.domain.time.LondonTime;
  * <p>The base text may be unknown, so it is inferred by similarity. Otherwise a stale file would
  * silently revert other people's changes.
  */
-record PolicyFileImporter(DraftQueries desk) {
+record PolicyFileImporter(DraftQueries queries) {
   private static final Pattern VERSION = Pattern.compile("(?m)^version:\\s*[\"']?([0-9]{1,6})\\b");
 
   /**
@@ -32,7 +32,7 @@ record PolicyFileImporter(DraftQueries desk) {
    * @param made substitutes the file into a text; returns empty if the text has no place for it
    */
   PolicyImportResult merge(DraftRow draft, Function<PolicyText, Optional<PolicyText>> made) {
-    PolicyText newest = desk.newest(draft);
+    PolicyText newest = queries.newest(draft);
     PolicyText alone = made.apply(newest).orElseThrow();
     List<PolicyText> before =
         before(draft, draft.revision() + 1)
@@ -50,7 +50,7 @@ record PolicyFileImporter(DraftQueries desk) {
   private PolicyImportResult mergeWithBase(
       PolicyText base, PolicyText newest, PolicyText policyText, PolicyText alone) {
     return PolicyImportResult.of(
-        desk.texts(), base, newest, desk.renumberNewRules(base, newest, policyText), alone);
+        queries.texts(), base, newest, queries.renumberNewRules(base, newest, policyText), alone);
   }
 
   /**
@@ -61,7 +61,7 @@ record PolicyFileImporter(DraftQueries desk) {
    */
   Optional<PolicyImportResult> mergeOverForm(
       DraftRow draft, int shown, Function<PolicyText, Optional<PolicyText>> made) {
-    Optional<PolicyText> policyText = desk.text(draft.id(), shown);
+    Optional<PolicyText> policyText = queries.text(draft.id(), shown);
     if (policyText.isEmpty()) {
       return Optional.empty();
     }
@@ -76,7 +76,8 @@ record PolicyFileImporter(DraftQueries desk) {
     if (others == 0) {
       // users may revert their own changes
       bases.add(
-          desk.text(draft.id(), 1)
+          queries
+              .text(draft.id(), 1)
               .filter(otherPolicyText -> made.apply(otherPolicyText).isPresent())
               .orElse(seen));
     }
@@ -88,13 +89,13 @@ record PolicyFileImporter(DraftQueries desk) {
                 bases.subList(0, free).stream()
                     .noneMatch(
                         currentPolicyText ->
-                            desk.texts().same(otherPolicyText.text(), currentPolicyText.text())))
+                            queries.texts().same(otherPolicyText.text(), currentPolicyText.text())))
         .toList()
         .forEach(bases::add);
     List<PolicyText> policyTexts =
         bases.stream().flatMap(otherPolicyText -> made.apply(otherPolicyText).stream()).toList();
     int nearest = nearest(bases, policyTexts, changedDocument(seen, own.get()));
-    PolicyText newest = desk.newest(draft);
+    PolicyText newest = queries.newest(draft);
     return nearest < free
         ? Optional.empty()
         : made.apply(newest)
@@ -107,11 +108,11 @@ record PolicyFileImporter(DraftQueries desk) {
    * Returns the last revision up to the given one that another user saved, or 0 if there is none.
    */
   private int lastOfOthers(DraftRow draft, int shown) {
-    return desk.store().revisions(desk.partnership(), draft.id()).stream()
+    return queries.store().revisions(queries.partnership(), draft.id()).stream()
         .filter(
             revisionRow ->
                 revisionRow.revision() <= shown && revisionRow.kind() != RevisionRow.Kind.BEGUN)
-        .filter(revisionRow -> !revisionRow.by().equals(desk.request().person()))
+        .filter(revisionRow -> !revisionRow.by().equals(queries.request().person()))
         .mapToInt(RevisionRow::revision)
         .max()
         .orElse(0);
@@ -120,9 +121,9 @@ record PolicyFileImporter(DraftQueries desk) {
   /** Returns the texts of all versions and of the revisions before the given one. */
   private Stream<PolicyText> before(DraftRow draft, int revision) {
     return Stream.concat(
-        published().stream().map(desk::withExamples),
+        published().stream().map(queries::withExamples),
         IntStream.range(1, revision)
-            .mapToObj(number -> desk.text(draft.id(), number))
+            .mapToObj(number -> queries.text(draft.id(), number))
             .flatMap(Optional::stream));
   }
 
@@ -133,12 +134,13 @@ record PolicyFileImporter(DraftQueries desk) {
 
   private int nearest(
       List<PolicyText> bases, List<PolicyText> made, Function<PolicyText, String> which) {
-    return desk.texts()
+    return queries
+        .texts()
         .nearest(bases.stream().map(which).toList(), made.stream().map(which).toList());
   }
 
   private List<StoredFramework> published() {
-    return desk.request().tx().partnerships().frameworks(desk.partnership());
+    return queries.request().tx().partnerships().frameworks(queries.partnership());
   }
 
   /**
@@ -146,9 +148,9 @@ record PolicyFileImporter(DraftQueries desk) {
    * amends.
    */
   int before(LocalDate from) {
-    LocalDate today = LondonTime.dayOf(desk.request().now());
-    int version = VersionQueries.of(desk).before(from.isAfter(today) ? from : today.plusDays(1));
-    return version == 0 ? desk.inForce() : version;
+    LocalDate today = LondonTime.dayOf(queries.request().now());
+    int version = VersionQueries.of(queries).before(from.isAfter(today) ? from : today.plusDays(1));
+    return version == 0 ? queries.inForce() : version;
   }
 
   /**
@@ -163,30 +165,33 @@ record PolicyFileImporter(DraftQueries desk) {
         all.stream().map(storedFramework -> storedFramework.text().utf8()).toList();
     StoredFramework like =
         all.get(
-            desk.texts()
+            queries
+                .texts()
                 .nearest(texts, texts.stream().map(publishedText -> proposeText.text()).toList()));
     StoredFramework named =
         all.stream()
             .filter(storedFramework -> storedFramework.version() == version(proposeText.text()))
             .findFirst()
             .orElse(like);
-    PolicyText base = desk.withExamples(named);
-    PolicyText newest = desk.published(before(proposeText.from())).orElseThrow();
+    PolicyText base = queries.withExamples(named);
+    PolicyText newest = queries.published(before(proposeText.from())).orElseThrow();
     PolicyText policyText =
         new PolicyText(
-            desk.texts().withoutSubmissionFields(proposeText.text(), base.text()),
+            queries.texts().withoutSubmissionFields(proposeText.text(), base.text()),
             proposeText.examples().orElse(base.examples()));
     PolicyImportResult text =
         PolicyImportResult.of(
-            desk.texts(),
+            queries.texts(),
             base,
             newest,
-            desk.renumberNewRules(base, newest, policyText),
+            queries.renumberNewRules(base, newest, policyText),
             policyText);
-    return desk.texts().same(like.text().utf8(), base.text())
+    return queries.texts().same(like.text().utf8(), base.text())
         ? text
         : text.lacking(
-            desk.texts().revertedChanges(like.text().utf8(), newest.text(), text.policy().text()));
+            queries
+                .texts()
+                .revertedChanges(like.text().utf8(), newest.text(), text.policy().text()));
   }
 
   private static int version(String text) {

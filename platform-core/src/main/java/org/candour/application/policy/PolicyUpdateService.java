@@ -30,19 +30,19 @@ public record PolicyUpdateService(QueryRunner queries) {
   }
 
   /** Whether there is an offer. This compares texts without parsing them, so it is cheap. */
-  public boolean isAvailable(TenantUser who) {
-    return outdated(who).isPresent();
+  public boolean isAvailable(TenantUser user) {
+    return outdated(user).isPresent();
   }
 
   /** The offer with its differences, which are worked out outside the transaction. */
-  public Optional<Offer> offer(TenantUser who) {
-    PolicyTextService texts = queries.policies().texts();
-    return outdated(who)
+  public Optional<Offer> offer(TenantUser user) {
+    PolicyTextService texts = queries.cache().texts();
+    return outdated(user)
         .map(
             outdated -> {
               PolicyText current = outdated.policy();
               BundledUpdate update =
-                  texts.bundledUpdate(who.partnership(), outdated.bundledVersion(), current);
+                  texts.bundledUpdate(user.partnership(), outdated.bundledVersion(), current);
               return new Offer(
                   outdated.version(),
                   current,
@@ -51,12 +51,12 @@ public record PolicyUpdateService(QueryRunner queries) {
             });
   }
 
-  private Optional<OutdatedPolicy> outdated(TenantUser who) {
+  private Optional<OutdatedPolicy> outdated(TenantUser user) {
     return queries
         .read(
-            who,
+            user,
             request ->
-                Optional.of(DraftQueries.of(request, queries.policies()))
+                Optional.of(DraftQueries.of(request, queries.cache()))
                     .filter(DraftQueries::maySeeDrafts)
                     .flatMap(OutdatedPolicy::of))
         .flatMap(found -> found);

@@ -28,34 +28,39 @@ public record SetAsideDraftView(
   }
 
   /** Returns a partnership's set-aside drafts, newest first. */
-  static List<SetAsideDraftView> all(DraftQueries desk) {
+  static List<SetAsideDraftView> all(DraftQueries queries) {
     List<DraftRow> aside =
-        desk.all().stream().filter(draftRow -> draftRow.state() == DraftRow.State.ASIDE).toList();
+        queries.all().stream()
+            .filter(draftRow -> draftRow.state() == DraftRow.State.ASIDE)
+            .toList();
     List<StoredFramework> versions =
         aside.isEmpty()
             ? List.of()
-            : desk.request().tx().partnerships().frameworks(desk.partnership());
-    return aside.stream().map(draftRow -> of(desk, draftRow, versions)).toList();
+            : queries.request().tx().partnerships().frameworks(queries.partnership());
+    return aside.stream().map(draftRow -> of(queries, draftRow, versions)).toList();
   }
 
   private static SetAsideDraftView of(
-      DraftQueries desk, DraftRow draft, List<StoredFramework> versions) {
-    List<RevisionRow> saves = desk.store().revisions(desk.partnership(), draft.id());
+      DraftQueries queries, DraftRow draft, List<StoredFramework> versions) {
+    List<RevisionRow> saves = queries.store().revisions(queries.partnership(), draft.id());
     RevisionRow last = saves.get(saves.size() - 1);
     return new SetAsideDraftView(
         draft,
-        desk.request().data().names().getOrDefault(last.by().value(), last.by().value()),
+        queries.request().data().names().getOrDefault(last.by().value(), last.by().value()),
         last.at(),
         saves.stream().flatMap(revisionRow -> revisionRow.changes().stream()).toList(),
-        left(desk, draft, saves, versions));
+        left(queries, draft, saves, versions));
   }
 
   private static String left(
-      DraftQueries desk, DraftRow draft, List<RevisionRow> saves, List<StoredFramework> versions) {
+      DraftQueries queries,
+      DraftRow draft,
+      List<RevisionRow> saves,
+      List<StoredFramework> versions) {
     if (saves.size() == 1) {
       return "It has no changes.";
     }
-    Optional<Integer> same = identicalVersion(desk, desk.newest(draft), versions);
+    Optional<Integer> same = identicalVersion(queries, queries.newest(draft), versions);
     if (same.isPresent()) {
       return "It is the same as version " + same.get() + ".";
     }
@@ -68,12 +73,13 @@ public record SetAsideDraftView(
   }
 
   private static Optional<Integer> identicalVersion(
-      DraftQueries desk, PolicyText draft, List<StoredFramework> versions) {
+      DraftQueries queries, PolicyText draft, List<StoredFramework> versions) {
     return versions.stream()
-        .filter(storedFramework -> desk.texts().same(storedFramework.text().utf8(), draft.text()))
+        .filter(
+            storedFramework -> queries.texts().same(storedFramework.text().utf8(), draft.text()))
         .filter(
             storedFramework ->
-                desk.withExamples(storedFramework).examples().equals(draft.examples()))
+                queries.withExamples(storedFramework).examples().equals(draft.examples()))
         .map(StoredFramework::version)
         .max(Comparator.naturalOrder());
   }

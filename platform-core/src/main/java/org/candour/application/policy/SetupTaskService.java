@@ -11,17 +11,17 @@ import org.candour.proof.ByteString;
 public record SetupTaskService(QueryRunner queries) {
 
   /** Returns empty unless the caller is in the business unit. */
-  public Optional<SetupTaskState> of(TenantUser who) {
-    return queries.read(who, SetupTaskService::load).flatMap(left -> left);
+  public Optional<SetupTaskState> of(TenantUser user) {
+    return queries.read(user, SetupTaskService::load).flatMap(left -> left);
   }
 
   private static Optional<SetupTaskState> load(RequestContext request) {
-    ProvisioningRepository openings = request.tx().repository(ProvisioningRepository.class);
-    return request.caller().runs()
+    ProvisioningRepository repository = request.tx().repository(ProvisioningRepository.class);
+    return request.caller().inBusinessUnit()
         ? Optional.of(
             new SetupTaskState(
-                openings.template(request.partnership()).isPresent(),
-                openings.reviewedSentences(request.partnership())))
+                repository.template(request.partnership()).isPresent(),
+                repository.reviewedSentences(request.partnership())))
         : Optional.empty();
   }
 
@@ -29,12 +29,12 @@ public record SetupTaskService(QueryRunner queries) {
    * Dismisses a setup task, leaving the policy as it is. Returns false if the caller lacks
    * permission or the partnership is closed.
    */
-  public boolean dismiss(TenantUser who, ByteString sentence) {
+  public boolean dismiss(TenantUser user, ByteString sentence) {
     return queries
         .read(
-            who,
+            user,
             request -> {
-              boolean may = request.caller().runs() && !request.caller().closed();
+              boolean may = request.caller().inBusinessUnit() && !request.caller().closed();
               if (may) {
                 request
                     .tx()

@@ -7,11 +7,11 @@ import org.candour.proof.ByteString;
  * The state of a partnership's policy setup tasks.
  *
  * @param begun whether the partnership started from a template, which leaves choices to it
- * @param asItIs the hashes of the sentences that have been reviewed and left unchanged
+ * @param acceptedUnchanged the hashes of the sentences that have been reviewed and left unchanged
  */
-public record SetupTaskState(boolean begun, Set<ByteString> asItIs) {
+public record SetupTaskState(boolean begun, Set<ByteString> acceptedUnchanged) {
   public SetupTaskState {
-    asItIs = Set.copyOf(asItIs);
+    acceptedUnchanged = Set.copyOf(acceptedUnchanged);
   }
 
   /** Returns the hash that identifies a sentence. A reworded sentence has to be reviewed again. */

@@ -12,13 +12,13 @@ import org.candour.application.request.QueryRunner;
 public record TemplateService(QueryRunner queries) {
 
   /** Returns all templates, starting with the one the policy was created from. */
-  public List<TemplateView> all(TenantUser who) {
+  public List<TemplateView> all(TenantUser user) {
     return queries
-        .read(who, request -> DraftQueries.of(request, queries.policies()).templates())
+        .read(user, request -> DraftQueries.of(request, queries.cache()).templates())
         .orElse(List.of());
   }
 
-  public Optional<TemplateView> find(TenantUser who, String id) {
-    return all(who).stream().filter(templateView -> templateView.id().equals(id)).findFirst();
+  public Optional<TemplateView> find(TenantUser user, String id) {
+    return all(user).stream().filter(templateView -> templateView.id().equals(id)).findFirst();
   }
 }

@@ -38,7 +38,7 @@ import org.candour.proof.ByteString;
  * Submits drafts for approval and publishes exactly the text that was approved. Each step is an
  * entry in the partnership's journal, validated by the engine.
  */
-record VersionCommandHandler(DraftQueries desk, CommandContext change) {
+record VersionCommandHandler(DraftQueries queries, CommandContext context) {
 
   /** Executes the command and returns the number of the affected version. */
   int execute(PolicyVersionCommand command) {
@@ -55,12 +55,13 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
       write(
           new PolicyReturned(
               returnVersion.version(), returnVersion.text(), reason(returnVersion.reason())));
-      desk.sent()
+      queries
+          .sent()
           .ifPresent(
               draft -> {
                 reopen(draft);
                 notifyPeople(
-                    desk.writers(draft),
+                    queries.writers(draft),
                     News.RETURNED,
                     returnVersion.version(),
                     returnVersion.text());
@@ -83,11 +84,12 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
             withdrawVersion.version(),
             hash(withdrawVersion.version()),
             reason(withdrawVersion.reason())));
-    desk.request()
+    queries
+        .request()
         .tx()
         .partnerships()
-        .withdraw(desk.partnership(), withdrawVersion.version(), change.now());
-    VersionQueries.of(desk).all().stream()
+        .withdraw(queries.partnership(), withdrawVersion.version(), context.now());
+    VersionQueries.of(queries).all().stream()
         .filter(
             versionView ->
                 versionView.isAhead() && versionView.madeFrom() == withdrawVersion.version())
@@ -103,14 +105,16 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
 
   /** Records the confirmation once per interpretation. An earlier confirmation remains valid. */
   private int confirmInterpretation(PolicyVersionCommand.ConfirmReading confirmReading) {
-    Framework current = change.caller().framework();
+    Framework current = context.caller().framework();
     Optional<Rule> rule = Optional.ofNullable(current.rules().get(confirmReading.rule()));
     String reading = rule.flatMap(Rule::assumed).orElse("");
     ByteString sentence = SetupTaskState.sentenceHash(rule.map(Rule::says).orElse(""), reading);
-    ProvisioningRepository openings = desk.request().tx().repository(ProvisioningRepository.class);
-    if (!openings.reviewedSentences(desk.partnership()).contains(sentence)) {
+    ProvisioningRepository repository =
+        queries.request().tx().repository(ProvisioningRepository.class);
+    if (!repository.reviewedSentences(queries.partnership()).contains(sentence)) {
       write(new PolicyEvent.ReadingConfirmed(confirmReading.rule(), reading));
-      openings.markReviewed(desk.partnership(), sentence, desk.request().person(), change.now());
+      repository.markReviewed(
+          queries.partnership(), sentence, queries.request().person(), context.now());
     }
     return current.version();
   }
@@ -122,7 +126,7 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
   }
 
   private String hash(int version) {
-    return desk.request().tx().partnerships().frameworks(desk.partnership()).stream()
+    return queries.request().tx().partnerships().frameworks(queries.partnership()).stream()
         .filter(storedFramework -> storedFramework.version() == version)
         .findFirst()
         .map(storedFramework -> storedFramework.sha256().hex())
@@ -130,16 +134,17 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
   }
 
   private void write(JournalEvent event) {
-    PartnershipJournal own = PartnershipJournal.of(change.request());
-    own.append(own.journal(), change.proposal(List.of(event)), false, change.caller().framework());
+    PartnershipJournal journal = PartnershipJournal.of(context.request());
+    journal.append(
+        journal.journal(), context.proposal(List.of(event)), false, context.caller().framework());
   }
 
   /** Notifies the given people, except the user who acted. */
   private void notifyPeople(
       Collection<PersonId> people, News news, int version, String occurrence) {
-    new PolicyNotifier(MailEnqueuer.of(change.request()))
+    new PolicyNotifier(MailEnqueuer.of(context.request()))
         .enqueue(
-            people.stream().filter(person -> !person.equals(change.person())).toList(),
+            people.stream().filter(person -> !person.equals(context.person())).toList(),
             news,
             version,
             occurrence);
@@ -147,7 +152,8 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
 
   private int submit(PolicyVersionCommand.SendDraft sendDraft) {
     DraftRow draft =
-        desk.find(sendDraft.draft())
+        queries
+            .find(sendDraft.draft())
             .filter(draftRow -> draftRow.state() == State.OPEN)
             .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("draft")));
     if (draft.revision() != sendDraft.seen()) {
@@ -155,9 +161,10 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
           Reason.integrity("seen", "The draft has changed since you opened this page.")
               .withRemedy("Review the changes, then send it again."));
     }
-    if (desk.changesNothing(draft)) {
+    if (queries.changesNothing(draft)) {
       throw refused(
-          Reason.integrity("draft", "This draft is the same as version " + desk.base(draft) + ".")
+          Reason.integrity(
+                  "draft", "This draft is the same as version " + queries.base(draft) + ".")
               .withRemedy("Make a change first, or set the draft aside if you do not need it."));
     }
     return submit(draft, sendDraft.from(), sendDraft.summary());
@@ -165,24 +172,24 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
 
   /** Creates and submits a draft from the text. A refusal rolls back the draft too. */
   private int propose(PolicyVersionCommand.ProposeText proposeText) {
-    if (!desk.request().caller().runs()) {
+    if (!queries.request().caller().inBusinessUnit()) {
       throw refused(
           Reason.authority("Only the business unit can change the policy.")
               .withRemedy("Ask the business unit to do it."));
     }
     requireValid(proposeText.text());
-    PolicyFileImporter files = new PolicyFileImporter(desk);
+    PolicyFileImporter files = new PolicyFileImporter(queries);
     PolicyImportResult older = files.merge(proposeText);
     if (older.asks() && !proposeText.undoes()) {
       // report a date clash first, or the other version's changes would be reported as reverted
       List<Reason> taken =
-          EffectiveDateCheck.of(desk.request().data().history(), proposeText.from());
+          EffectiveDateCheck.of(queries.request().data().history(), proposeText.from());
       throw new RollbackException(new Outcome.Refused<>(taken.isEmpty() ? older.reasons() : taken));
     }
     DraftRow draft =
-        new DraftCommandHandler(desk)
+        new DraftCommandHandler(queries)
             .createFromExternalText(files.before(proposeText.from()), older.policy());
-    if (desk.changesNothing(draft)) {
+    if (queries.changesNothing(draft)) {
       throw refused(
           Reason.integrity("text", "This text is the same as version " + draft.basedOn() + ".")
               .withRemedy("Make a change first."));
@@ -196,14 +203,14 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
    */
   private String ownSummary(DraftRow draft, String given) {
     boolean old =
-        desk.request().data().history().versions().stream()
+        queries.request().data().history().versions().stream()
             .anyMatch(earlier -> earlier.changes().strip().equals(given.strip()));
     if (!old) {
       return given;
     }
-    String base = desk.published(desk.base(draft)).map(PolicyText::text).orElse("");
+    String base = queries.published(queries.base(draft)).map(PolicyText::text).orElse("");
     List<String> chapters =
-        desk.texts().changed(base, desk.newest(draft).text()).stream()
+        queries.texts().changed(base, queries.newest(draft).text()).stream()
             .map(sentence -> "“" + sentence.chapter() + "”")
             .distinct()
             .toList();
@@ -213,46 +220,48 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
   }
 
   private int submit(DraftRow draft, LocalDate from, String summary) {
-    new EffectiveDateValidator(desk)
+    new EffectiveDateValidator(queries)
         .validate(draft, from)
         .ifPresent(
             reason -> {
               throw refused(reason);
             });
-    int version = desk.request().data().history().newest() + 1;
-    PolicyText written = desk.newest(draft);
+    int version = queries.request().data().history().newest() + 1;
+    PolicyText written = queries.newest(draft);
     requireValid(written.text());
     // a version published during drafting may have taken a new rule's number
     PolicyText newest =
-        desk.published(desk.base(draft))
-            .map(base -> desk.renumberNewRules(base, written, written))
+        queries
+            .published(queries.base(draft))
+            .map(base -> queries.renumberNewRules(base, written, written))
             .orElse(written);
-    String text = desk.texts().released(newest.text(), version, from, summary.strip());
+    String text = queries.texts().released(newest.text(), version, from, summary.strip());
     DraftRow next = draft.nextRevision().withState(State.SENT);
-    desk.store().update(desk.partnership(), next);
-    desk.store()
+    queries.store().update(queries.partnership(), next);
+    queries
+        .store()
         .revise(
-            desk.partnership(),
+            queries.partnership(),
             draft.id(),
             new RevisionRow(
                 next.revision(),
-                desk.request().person(),
-                change.now(),
+                queries.request().person(),
+                context.now(),
                 RevisionRow.Kind.SENT,
                 0,
                 List.of()),
             new PolicyText(text, newest.examples()));
-    Set<PersonId> writers = desk.writers(draft);
+    Set<PersonId> writers = queries.writers(draft);
     String hash = ByteString.utf8(text).sha256().hex();
     write(new PolicyEvent.PolicySent(version, from, hash, writers));
     notifyPeople(
-        new PolicyApprovers(desk.request()).eligible(writers), News.APPROVE, version, hash);
+        new PolicyApprovers(queries.request()).eligible(writers), News.APPROVE, version, hash);
     return version;
   }
 
   /** Rejects an invalid text, because its version number and date cannot be set. */
   private void requireValid(String text) {
-    List<Reason> defects = desk.texts().defects(desk.partnership(), text);
+    List<Reason> defects = queries.texts().errors(queries.partnership(), text);
     if (!defects.isEmpty()) {
       throw new RollbackException(new Outcome.Refused<>(defects));
     }
@@ -260,36 +269,41 @@ record VersionCommandHandler(DraftQueries desk, CommandContext change) {
 
   private int approve(PolicyVersionCommand.ApproveVersion approveVersion) {
     Optional<ProposedVersion> waiting =
-        Engine.proposedVersions(PartnershipJournal.of(change.request()).journal().entries())
+        Engine.proposedVersions(PartnershipJournal.of(context.request()).journal().entries())
             .stream()
             .filter(ProposedVersion::isPending)
             .findFirst();
     write(new PolicyEvent.PolicyApproved(approveVersion.version(), approveVersion.text()));
     LocalDate from = waiting.orElseThrow().sent().from();
-    DraftRow draft = desk.sent().orElseThrow();
-    PolicyText policy = desk.newest(draft);
+    DraftRow draft = queries.sent().orElseThrow();
+    PolicyText policy = queries.newest(draft);
     ByteString text = ByteString.utf8(policy.text());
     if (!text.sha256().hex().equals(approveVersion.text())) {
       throw new IllegalStateException("The submitted policy text differs from the stored text");
     }
-    desk.texts().framework(text); // check that it still parses, in case the service was upgraded
-    desk.request()
+    queries.texts().framework(text); // check that it still parses, in case the service was upgraded
+    queries
+        .request()
         .tx()
         .partnerships()
         .publish(
-            desk.partnership(),
-            new StoredFramework(approveVersion.version(), from, text, text.sha256(), change.now()));
-    desk.store().saveExamples(desk.partnership(), approveVersion.version(), policy.examples());
-    desk.store().update(desk.partnership(), draft.withState(State.PUBLISHED));
+            queries.partnership(),
+            new StoredFramework(
+                approveVersion.version(), from, text, text.sha256(), context.now()));
+    queries
+        .store()
+        .saveExamples(queries.partnership(), approveVersion.version(), policy.examples());
+    queries.store().update(queries.partnership(), draft.withState(State.PUBLISHED));
     return approveVersion.version();
   }
 
   /** Reopens a returned draft, or sets it aside if another draft has been opened since. */
   private void reopen(DraftRow draft) {
-    desk.store()
+    queries
+        .store()
         .update(
-            desk.partnership(),
-            draft.withState(desk.open().isPresent() ? State.ASIDE : State.OPEN));
+            queries.partnership(),
+            draft.withState(queries.open().isPresent() ? State.ASIDE : State.OPEN));
   }
 
   private static RollbackException refused(Reason reason) {

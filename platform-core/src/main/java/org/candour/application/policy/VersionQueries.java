@@ -23,20 +23,20 @@ import org.candour.engine.people.ProposedVersion;
 
 /** Queries on a partnership's published and pending policy versions within one request. */
 record VersionQueries(
-    DraftQueries desk,
+    DraftQueries queries,
     List<StoredFramework> published,
     List<JournalEntry> journal,
     List<ProposedVersion> proposed,
     Set<Integer> withdrawn) {
 
-  static VersionQueries of(DraftQueries desk) {
-    List<JournalEntry> journal = PartnershipJournal.of(desk.request()).journal().entries();
+  static VersionQueries of(DraftQueries queries) {
+    List<JournalEntry> journal = PartnershipJournal.of(queries.request()).journal().entries();
     return new VersionQueries(
-        desk,
-        desk.request().tx().partnerships().frameworks(desk.partnership()),
+        queries,
+        queries.request().tx().partnerships().frameworks(queries.partnership()),
         journal,
         Engine.proposedVersions(journal),
-        desk.request().tx().partnerships().withdrawn(desk.partnership()));
+        queries.request().tx().partnerships().withdrawn(queries.partnership()));
   }
 
   /**
@@ -46,7 +46,7 @@ record VersionQueries(
   List<VersionView> all() {
     List<VersionView> all = new ArrayList<>();
     published.forEach(storedFramework -> all.add(view(storedFramework)));
-    if (desk.maySeeDrafts()) {
+    if (queries.maySeeDrafts()) {
       proposed.stream()
           .filter(proposedVersion -> !proposedVersion.approved())
           .reduce((older, newer) -> newer)
@@ -67,28 +67,28 @@ record VersionQueries(
 
   /** Builds the view of a version that was submitted but not published. */
   private VersionView view(ProposedVersion proposedVersion) {
-    Optional<DraftRow> draft = proposedVersion.isPending() ? desk.sent() : Optional.empty();
-    PersonId person = desk.request().person();
+    Optional<DraftRow> draft = proposedVersion.isPending() ? queries.sent() : Optional.empty();
+    PersonId person = queries.request().person();
     boolean wrote =
         proposedVersion.sent().writers().contains(person)
-            || proposedVersion.entry().stamp().by().person().equals(person);
-    boolean approves = proposedVersion.isPending() && desk.isApprover() && !wrote;
+            || proposedVersion.entry().metadata().by().person().equals(person);
+    boolean approves = proposedVersion.isPending() && queries.isApprover() && !wrote;
     return new VersionView(
         proposedVersion.sent().version(),
         proposedVersion.isPending() ? Status.WAITS : Status.RETURNED,
         proposedVersion.sent().from(),
-        draft.map(desk::newest),
+        draft.map(queries::newest),
         // the version in force until then, not its original base, which may have been withdrawn
         before(proposedVersion.sent().from()),
         madeFrom(proposedVersion),
         Optional.of(proposedVersion),
         answers(proposedVersion.sent().version()),
-        desk.request().data().names(),
+        queries.request().data().names(),
         approves,
         false,
         approves
             ? proposedVersion
-                .sharedIdentityWarning(person, Engine.roster(journal, desk.request().now()))
+                .sharedIdentityWarning(person, Engine.roster(journal, queries.request().now()))
                 .stream()
                 .toList()
             : List.of());
@@ -96,7 +96,7 @@ record VersionQueries(
 
   private VersionView view(StoredFramework stored) {
     Status stands = status(stored);
-    PolicyText text = desk.withExamples(stored);
+    PolicyText text = queries.withExamples(stored);
     Optional<ProposedVersion> approved = approved(stored.version());
     return new VersionView(
         stored.version(),
@@ -107,9 +107,9 @@ record VersionQueries(
         madeFrom(stored.version()),
         approved,
         answers(stored.version()),
-        desk.request().data().names(),
+        queries.request().data().names(),
         false,
-        stands == Status.SCHEDULED && desk.request().caller().runs(),
+        stands == Status.SCHEDULED && queries.request().caller().inBusinessUnit(),
         approved.stream()
             .flatMap(proposedVersion -> proposedVersion.answer().stream())
             .flatMap(answer -> answer.verdict().marks().stream())
@@ -129,7 +129,7 @@ record VersionQueries(
                         && policyApproved.version() == version)
                     || (entry.what() instanceof PolicyReturned back
                         && back.version() == version
-                        && desk.maySeeDrafts())
+                        && queries.maySeeDrafts())
                     || (entry.what() instanceof PolicyWithdrawn policyWithdrawn
                         && policyWithdrawn.version() == version))
         .toList();
@@ -139,15 +139,16 @@ record VersionQueries(
     if (withdrawn.contains(stored.version())) {
       return Status.WITHDRAWN;
     }
-    if (stored.inForceFrom().isAfter(LondonTime.dayOf(desk.request().now()))) {
+    if (stored.inForceFrom().isAfter(LondonTime.dayOf(queries.request().now()))) {
       return Status.SCHEDULED;
     }
-    return stored.version() == desk.inForce() ? Status.IN_FORCE : Status.REPLACED;
+    return stored.version() == queries.inForce() ? Status.IN_FORCE : Status.REPLACED;
   }
 
   /** Returns the version in force on the day before the given one, or 0 if there is none. */
   int before(LocalDate day) {
-    return desk.request()
+    return queries
+        .request()
         .data()
         .history()
         .on(day.minusDays(1))
@@ -191,7 +192,7 @@ record VersionQueries(
 
   /** Returns the version on which a published version was based. */
   int madeFrom(int version) {
-    return approved(version).map(this::madeFrom).orElseGet(desk::inForce);
+    return approved(version).map(this::madeFrom).orElseGet(queries::inForce);
   }
 
   /** Returns the version itself or, if it was withdrawn, its nearest ancestor that was not. */

@@ -31,27 +31,27 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
           .withRemedy("Send it again to check it against that version.");
 
   /** Returns all versions, newest first. */
-  public List<VersionView> all(TenantUser who) {
+  public List<VersionView> all(TenantUser user) {
     return queries
-        .read(who, request -> VersionQueries.of(DraftQueries.of(request, queries.policies())).all())
+        .read(user, request -> VersionQueries.of(DraftQueries.of(request, queries.cache())).all())
         .orElse(List.of());
   }
 
   /** Returns a version, or empty if it does not exist or the user may not see it. */
-  public Optional<VersionView> find(TenantUser who, int version) {
-    return all(who).stream().filter(versionView -> versionView.version() == version).findFirst();
+  public Optional<VersionView> find(TenantUser user, int version) {
+    return all(user).stream().filter(versionView -> versionView.version() == version).findFirst();
   }
 
   /** Returns the differences between a draft and its base version. */
-  public List<ChangedSentence> changes(TenantUser who, DraftView draft) {
-    return changes(who, draft.base(), draft.policy().text());
+  public List<ChangedSentence> changes(TenantUser user, DraftView draft) {
+    return changes(user, draft.base(), draft.policy().text());
   }
 
   /** Returns the differences between a text and a version. Empty if the version does not exist. */
-  public List<ChangedSentence> changes(TenantUser who, int from, String text) {
-    return find(who, from)
+  public List<ChangedSentence> changes(TenantUser user, int from, String text) {
+    return find(user, from)
         .flatMap(VersionView::policy)
-        .map(old -> queries.policies().texts().changed(old.text(), text))
+        .map(old -> queries.cache().texts().changed(old.text(), text))
         .orElse(List.of());
   }
 
@@ -59,17 +59,17 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
    * Returns the scheduled versions that would revert this version's changes. Empty once it has
    * taken effect.
    */
-  public List<RevertingVersion> revertingVersions(TenantUser who, VersionView view) {
+  public List<RevertingVersion> revertingVersions(TenantUser user, VersionView view) {
     return view.isAhead() && view.policy().isPresent()
-        ? ahead(who).revertingVersions(view.basedOn(), view.policy().get(), view.from())
+        ? ahead(user).revertingVersions(view.basedOn(), view.policy().get(), view.from())
         : List.of();
   }
 
   /**
    * Returns the scheduled versions that would revert a draft's changes if it took effect tomorrow.
    */
-  public List<RevertingVersion> revertingVersions(TenantUser who, DraftView draft) {
-    return ahead(who)
+  public List<RevertingVersion> revertingVersions(TenantUser user, DraftView draft) {
+    return ahead(user)
         .revertingVersions(draft.base(), draft.policy(), LondonTime.dayOf(queries.now()));
   }
 
@@ -77,26 +77,26 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
    * Returns the changes that would survive a version's withdrawal because other versions contain
    * them.
    */
-  public List<InheritedChanges> survivingChanges(TenantUser who, VersionView withdrawn) {
-    return ahead(who).survivingChanges(withdrawn);
+  public List<InheritedChanges> survivingChanges(TenantUser user, VersionView withdrawn) {
+    return ahead(user).survivingChanges(withdrawn);
   }
 
   /** Returns the changes that an upcoming version inherits from a withdrawn base. */
-  public Optional<InheritedChanges> inheritedChanges(TenantUser who, VersionView view) {
-    return ahead(who).inheritedChanges(view);
+  public Optional<InheritedChanges> inheritedChanges(TenantUser user, VersionView view) {
+    return ahead(user).inheritedChanges(view);
   }
 
   /**
    * Returns the inherited changes in each upcoming version that the user wrote, submitted or
    * approved.
    */
-  public List<InheritedChanges> toLookAt(TenantUser who) {
-    if (!queries.read(who, VersionService::mayHaveInheritedChanges).orElse(false)) {
+  public List<InheritedChanges> toLookAt(TenantUser user) {
+    if (!queries.read(user, VersionService::mayHaveInheritedChanges).orElse(false)) {
       return List.of();
     }
-    UpcomingVersions ahead = ahead(who);
+    UpcomingVersions ahead = ahead(user);
     return ahead.all().stream()
-        .filter(versionView -> versionView.people().contains(who.person()))
+        .filter(versionView -> versionView.people().contains(user.person()))
         .flatMap(versionView -> ahead.inheritedChanges(versionView).stream())
         .toList();
   }
@@ -113,27 +113,27 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
                 framework -> framework.inForceFrom().isAfter(LondonTime.dayOf(request.now())));
   }
 
-  private UpcomingVersions ahead(TenantUser who) {
-    return new UpcomingVersions(all(who), queries.policies().texts());
+  private UpcomingVersions ahead(TenantUser user) {
+    return new UpcomingVersions(all(user), queries.cache().texts());
   }
 
   /** Returns the differences between the examples of two policies. */
   public List<String> examplesChanged(PolicyText was, PolicyText is) {
-    return queries.policies().texts().examplesChanged(was.examples(), is.examples());
+    return queries.cache().texts().examplesChanged(was.examples(), is.examples());
   }
 
   /** Returns the differences between two policy texts. */
   public List<ChangedSentence> between(PolicyText was, PolicyText is) {
-    return queries.policies().texts().changed(was.text(), is.text());
+    return queries.cache().texts().changed(was.text(), is.text());
   }
 
   /**
    * Returns the effective date of the partnership's first version. Examples are run as if a draft
    * had been in force since then, because they use dates before its own effective date.
    */
-  public LocalDate firstEffectiveDate(TenantUser who) {
+  public LocalDate firstEffectiveDate(TenantUser user) {
     return queries
-        .read(who, request -> request.data().history().versions().get(0).inForceFrom())
+        .read(user, request -> request.data().history().versions().get(0).inForceFrom())
         .orElse(LocalDate.EPOCH);
   }
 
@@ -143,17 +143,17 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
    *
    * @param writers the authors and the submitter
    */
-  public List<String> approvers(TenantUser who, Set<PersonId> writers) {
+  public List<String> approvers(TenantUser user, Set<PersonId> writers) {
     return queries
-        .read(who, request -> new PolicyApprovers(request).eligibleNames(writers))
+        .read(user, request -> new PolicyApprovers(request).eligibleNames(writers))
         .orElse(List.of());
   }
 
   /** Returns advice for a pending version that has no eligible approver. */
-  public Optional<String> noApproverAdvice(TenantUser who, VersionView view) {
+  public Optional<String> noApproverAdvice(TenantUser user, VersionView view) {
     return queries
         .read(
-            who,
+            user,
             request ->
                 Optional.of(new PolicyApprovers(request).eligible(view.writers()))
                     .filter(left -> view.stands() == Status.WAITS && left.isEmpty())
@@ -162,27 +162,27 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Returns whether a draft is identical to its base version. */
-  public boolean changesNothing(TenantUser who, DraftView draft) {
+  public boolean changesNothing(TenantUser user, DraftView draft) {
     return queries
         .read(
-            who,
-            request -> DraftQueries.of(request, queries.policies()).changesNothing(draft.draft()))
+            user,
+            request -> DraftQueries.of(request, queries.cache()).changesNothing(draft.draft()))
         .orElse(false);
   }
 
   /** Returns why a policy cannot be published: validation errors and failing examples. */
-  public List<Reason> validate(TenantUser who, PolicyText policy) {
+  public List<Reason> validate(TenantUser user, PolicyText policy) {
     String before =
-        all(who).stream()
+        all(user).stream()
             .filter(versionView -> versionView.stands() == Status.IN_FORCE)
             .findFirst()
             .flatMap(VersionView::policy)
             .map(PolicyText::text)
             .orElse("");
     return queries
-        .policies()
+        .cache()
         .texts()
-        .against(who.partnership(), policy, before, firstEffectiveDate(who));
+        .against(user.partnership(), policy, before, firstEffectiveDate(user));
   }
 
   /**
@@ -190,87 +190,88 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
    * unless the caller is in the business unit.
    */
   public Optional<PolicyImportResult> mergeImport(
-      TenantUser who, PolicyVersionCommand.ProposeText proposeText) {
+      TenantUser user, PolicyVersionCommand.ProposeText proposeText) {
     return queries
         .read(
-            who,
+            user,
             request ->
                 Optional.of(request)
-                    .filter(requestContext -> requestContext.caller().runs())
+                    .filter(requestContext -> requestContext.caller().inBusinessUnit())
                     .map(
                         requestContext ->
-                            new PolicyFileImporter(
-                                    DraftQueries.of(requestContext, queries.policies()))
+                            new PolicyFileImporter(DraftQueries.of(requestContext, queries.cache()))
                                 .merge(proposeText)))
         .flatMap(text -> text);
   }
 
   /** Executes a command on a version and returns the version's new state. */
   public Outcome<VersionView> execute(
-      TenantUser who, PolicyVersionCommand command, CommandOptions terms) {
+      TenantUser user, PolicyVersionCommand command, CommandOptions options) {
     // examples take seconds, so run them before the transaction; a revision's text is immutable
     List<Reason> against = new ArrayList<>();
     if (command instanceof PolicyVersionCommand.SendDraft sendDraft
-        && hasValidDate(who, sendDraft)) {
+        && hasValidDate(user, sendDraft)) {
       new DraftService(runner, queries)
-          .text(who, sendDraft.draft(), sendDraft.seen())
-          .ifPresent(text -> against.addAll(validate(who, text)));
+          .text(user, sendDraft.draft(), sendDraft.seen())
+          .ifPresent(text -> against.addAll(validate(user, text)));
     }
     Optional<PolicyText> checked =
         command instanceof PolicyVersionCommand.ProposeText proposeText
                 && proposeText.from().isAfter(LondonTime.dayOf(queries.now()))
-            ? mergeImport(who, proposeText)
+            ? mergeImport(user, proposeText)
                 .filter(text -> proposeText.undoes() || !text.asks())
                 .map(PolicyImportResult::policy)
             : Optional.empty();
-    checked.ifPresent(policy -> against.addAll(validate(who, policy)));
+    checked.ifPresent(policy -> against.addAll(validate(user, policy)));
     Outcome<Integer> outcome =
         runner.write(
-            who,
+            user,
             command,
-            terms,
+            options,
             Optional.empty(),
-            change -> {
+            context -> {
               if (!against.isEmpty()) {
                 throw new RollbackException(new Outcome.Refused<>(against));
               }
-              DraftQueries desk = DraftQueries.of(change.request(), queries.policies());
+              DraftQueries draftQueries = DraftQueries.of(context.request(), queries.cache());
               if (checked.isPresent()
                   && command instanceof PolicyVersionCommand.ProposeText otherProposeText
-                  && !new PolicyFileImporter(desk)
+                  && !new PolicyFileImporter(draftQueries)
                       .merge(otherProposeText)
                       .policy()
                       .equals(checked.get())) {
                 throw new RollbackException(new Outcome.Refused<>(List.of(OVERTAKEN)));
               }
-              int version = new VersionCommandHandler(desk, change).execute(command);
+              int version = new VersionCommandHandler(draftQueries, context).execute(command);
               return new CommandRunner.Written<>(version, Integer.toString(version));
             },
             where -> new Outcome.Done<>(Integer.valueOf(where)));
-    return reload(who, outcome);
+    return reload(user, outcome);
   }
 
   /** Checks the effective date first, which is much cheaper than running the examples. */
-  private boolean hasValidDate(TenantUser who, PolicyVersionCommand.SendDraft sendDraft) {
+  private boolean hasValidDate(TenantUser user, PolicyVersionCommand.SendDraft sendDraft) {
     return sendDraft.from().isAfter(LondonTime.dayOf(queries.now()))
         && queries
             .read(
-                who,
+                user,
                 request -> {
-                  DraftQueries desk = DraftQueries.of(request, queries.policies());
-                  return desk.find(sendDraft.draft())
+                  DraftQueries draftQueries = DraftQueries.of(request, queries.cache());
+                  return draftQueries
+                      .find(sendDraft.draft())
                       .flatMap(
                           draft ->
-                              new EffectiveDateValidator(desk).validate(draft, sendDraft.from()));
+                              new EffectiveDateValidator(draftQueries)
+                                  .validate(draft, sendDraft.from()));
                 })
             .filter(Optional::isEmpty)
             .isPresent();
   }
 
   /** Reloads the version, because a publication is visible only from the next transaction. */
-  private Outcome<VersionView> reload(TenantUser who, Outcome<Integer> outcome) {
+  private Outcome<VersionView> reload(TenantUser user, Outcome<Integer> outcome) {
     if (outcome instanceof Outcome.Done<Integer> done) {
-      return find(who, done.now())
+      return find(user, done.result())
           .<Outcome<VersionView>>map(Outcome.Done::new)
           .orElseGet(() -> new Outcome.NotFound<>("version"));
     }

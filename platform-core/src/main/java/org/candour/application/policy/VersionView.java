@@ -95,7 +95,7 @@ public record VersionView(
             proposedVersion ->
                 Stream.concat(
                         proposedVersion.sent().writers().stream(),
-                        Stream.of(proposedVersion.entry().stamp().by().person()))
+                        Stream.of(proposedVersion.entry().metadata().by().person()))
                     .collect(Collectors.toUnmodifiableSet()))
         .orElse(Set.of());
   }
@@ -106,7 +106,7 @@ public record VersionView(
             writers().stream(),
             proposed.stream()
                 .flatMap(proposedVersion -> proposedVersion.answer().stream())
-                .map(answer -> answer.stamp().by().person()))
+                .map(answer -> answer.metadata().by().person()))
         .collect(Collectors.toUnmodifiableSet());
   }
 

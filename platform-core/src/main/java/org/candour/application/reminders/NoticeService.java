@@ -49,9 +49,9 @@ public record NoticeService(QueryRunner queries) {
    * Returns the notices that the user can send in a case now, or empty if they have no access to
    * it.
    */
-  public Optional<List<NoticeView>> of(TenantUser who, String reference) {
+  public Optional<List<NoticeView>> of(TenantUser user, String reference) {
     return queries.ofCase(
-        who,
+        user,
         ReadKind.CASE,
         reference,
         (request, opened) -> Optional.of(new NoticeQueries(request, opened).all()));
@@ -75,7 +75,7 @@ public record NoticeService(QueryRunner queries) {
   private MailEnqueuer mailEnqueuer(PartnershipId partnership, Store.Tx tx) {
     Instant now = Clocks.now(queries.clock(), partnership, tx);
     return new MailEnqueuer(
-        partnership, tx, new PartnershipData(partnership, tx, queries.policies(), now), now);
+        partnership, tx, new PartnershipData(partnership, tx, queries.cache(), now), now);
   }
 
   private static Map<String, List<OutboxRow>> groupByDispatch(MailEnqueuer context) {
@@ -118,14 +118,14 @@ public record NoticeService(QueryRunner queries) {
 
   private static boolean noRecipientsRemain(MailEnqueuer context, OutboxRow outboxRow) {
     PartnershipData.Loaded loaded = context.data().caseFile(outboxRow.subject(), context.now());
-    ReviewStepKey of = NoticeQueries.step(outboxRow);
+    ReviewStepKey key = NoticeQueries.step(outboxRow);
     return loaded
         .assessment()
-        .review(of.review())
+        .review(key.review())
         .flatMap(
             review ->
                 review
-                    .step(of.step())
+                    .step(key.step())
                     .map(StepStatus::step)
                     .filter(Step.Obligation.class::isInstance)
                     .map(
@@ -157,7 +157,7 @@ public record NoticeService(QueryRunner queries) {
                   .filter(entry -> entry.what() instanceof NoticeSent)
                   .map(
                       (JournalEntry entry) ->
-                          new TenantUser(partnership, entry.stamp().by().person()))
+                          new TenantUser(partnership, entry.metadata().by().person()))
                   .findFirst();
             });
   }

@@ -39,7 +39,9 @@ record OverdueWorkNotifier(MailEnqueuer context, DueReminderCalculator schedules
                 who ->
                     Engine.recipients(loaded.caseFile(), loaded.assessment(), review, who).stream())
             .filter(
-                person -> !turn.ofThatAgency() || representsOwningAgency(person, item.row().owes()))
+                person ->
+                    !turn.ofThatAgency()
+                        || representsOwningAgency(person, item.row().responsibleParty()))
             .distinct()
             .sorted(Comparator.comparing(PersonId::value))
             .toList(),

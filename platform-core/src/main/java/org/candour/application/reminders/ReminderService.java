@@ -98,20 +98,20 @@ public record ReminderService(QueryRunner queries) {
   private MailEnqueuer mailEnqueuer(PartnershipId partnership, Store.Tx tx) {
     Instant now = Clocks.now(queries.clock(), partnership, tx);
     return new MailEnqueuer(
-        partnership, tx, new PartnershipData(partnership, tx, queries.policies(), now), now);
+        partnership, tx, new PartnershipData(partnership, tx, queries.cache(), now), now);
   }
 
-  private void remind(TenantUser who) {
-    Optional<Caller> caller = queries.resolveCaller(who);
+  private void remind(TenantUser user) {
+    Optional<Caller> caller = queries.resolveCaller(user);
     if (caller.isPresent()) {
       queries
           .store()
           .inTransactionWithRetry(
               tx -> {
-                MailEnqueuer context = mailEnqueuer(who.partnership(), tx);
+                MailEnqueuer context = mailEnqueuer(user.partnership(), tx);
                 remind(
                     context, new RequestContext(caller.get(), context.data(), tx, context.now()));
-                return who;
+                return user;
               });
     }
   }
@@ -148,13 +148,13 @@ public record ReminderService(QueryRunner queries) {
                       about(item.row()),
                       occurrence(item.row().occurrence(), turn)));
     }
-    if (request.caller().runs() && schedules.notifiesOthers()) {
+    if (request.caller().inBusinessUnit() && schedules.notifiesOthers()) {
       Instant morning = LondonTime.startOf(LondonTime.dayOf(context.now())).plusNanos(1000);
       due(request, lists, Optional.empty(), from, morning, PAGES_OF_ALL).stream()
-          .filter(item -> !item.row().owes().equals(JournalWriter.UNIT))
+          .filter(item -> !item.row().responsibleParty().equals(JournalWriter.UNIT))
           .forEach(item -> new OverdueWorkNotifier(context, schedules).notifyRecipients(item));
     }
-    if (request.caller().runs()) {
+    if (request.caller().inBusinessUnit()) {
       new OverdueActionNotifier(context, schedules).notifyRecipients(request);
     }
     remindOfActions(context, request, recentlyNotified, schedules);
@@ -247,7 +247,11 @@ public record ReminderService(QueryRunner queries) {
    * org.candour.engine.participants.PendingTask}.
    */
   static String about(DueRow row) {
-    return row.review().orElse(ReviewType.OF_CASE) + "/" + row.step() + "/" + row.owes();
+    return row.review().orElse(ReviewType.OF_CASE)
+        + "/"
+        + row.step()
+        + "/"
+        + row.responsibleParty();
   }
 
   /** Returns the deadlines in cases the user can access, excluding targets. */
@@ -258,12 +262,12 @@ public record ReminderService(QueryRunner queries) {
       Instant from,
       Instant before,
       int pages) {
-    DueFilter wanted =
+    DueFilter filter =
         new DueFilter(Optional.of(from), Optional.of(before), owes, Optional.of(DueRow.AIM));
     List<DueItem> all = new ArrayList<>();
     for (int page = 1; page <= pages; page++) {
       List<DueItem> found =
-          request.tx().dueDates().list(request.partnership(), lists.to(), wanted, page);
+          request.tx().dueDates().list(request.partnership(), lists.to(), filter, page);
       found.stream().filter(item -> item.caseReference().isPresent()).forEach(all::add);
       if (found.size() < DueItem.PAGE) {
         return all;

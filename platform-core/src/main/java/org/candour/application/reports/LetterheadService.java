@@ -48,19 +48,19 @@ public record LetterheadService(QueryRunner queries) {
       boolean removeLogo) {}
 
   /** Returns the letterhead, which anyone with a role in the partnership may see. */
-  public Optional<LetterheadRow> find(TenantUser who) {
-    return queries.read(who, LetterheadService::stored);
+  public Optional<LetterheadRow> find(TenantUser user) {
+    return queries.read(user, LetterheadService::stored);
   }
 
   /** Replaces the letterhead. Only the business unit may. */
-  public Outcome<LetterheadRow> save(TenantUser who, Update update) {
+  public Outcome<LetterheadRow> save(TenantUser user, Update update) {
     return queries
-        .read(who, request -> save(request, update))
+        .read(user, request -> save(request, update))
         .orElseGet(() -> new Outcome.NotFound<>("partnership"));
   }
 
   private static Outcome<LetterheadRow> save(RequestContext request, Update update) {
-    if (!request.caller().runs()) {
+    if (!request.caller().inBusinessUnit()) {
       return new Outcome.Refused<>(
           List.of(Reason.authority("Only the business unit can change the letterhead.")));
     }

@@ -257,11 +257,11 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
                       attendee.agency().map(record::agencyName).orElse("")))
           .toList();
     }
-    EntryMetadata stamp = entry.entry().stamp();
+    EntryMetadata metadata = entry.entry().metadata();
     Owner owner = step.takenBy(record.view().assessment().facts()).orElse(step.step().owner());
     // The author of a reported decision only recorded it.
-    return stamp.basis() == EntryBasis.REPORT || owner instanceof Owner.OfBody
+    return metadata.basis() == EntryBasis.REPORT || owner instanceof Owner.OfBody
         ? List.of(List.of(Sentence.capitalise(owner.name()), "Names not recorded", ""))
-        : List.of(List.of(record.personName(stamp.by().person()), stamp.by().capacity(), ""));
+        : List.of(List.of(record.personName(metadata.by().person()), metadata.by().capacity(), ""));
   }
 }

@@ -25,14 +25,14 @@ import org.candour.engine.reports.ReportTask;
 public record ReportService(CommandRunner runner, QueryRunner queries) {
 
   /** Returns a report and logs the access. Empty if there is none that the user may read. */
-  public Optional<ReportView> view(TenantUser who, String reference, String review) {
-    return read(who, reference, review, (request, report) -> report);
+  public Optional<ReportView> view(TenantUser user, String reference, String review) {
+    return read(user, reference, review, (request, report) -> report);
   }
 
   /** Returns a report for printing, marked as a draft unless it is signed off. */
-  public Optional<GeneratedPaper> paper(TenantUser who, String reference, String review) {
+  public Optional<GeneratedPaper> paper(TenantUser user, String reference, String review) {
     return read(
-        who,
+        user,
         reference,
         review,
         (request, report) -> ReportPaper.of(report, LetterheadService.printed(request)));
@@ -42,10 +42,10 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
    * Returns {@link ReportView#coveredQuestions()}. It shows none of the report's content, so it is
    * not logged as reading the report.
    */
-  public List<String> coveredQuestions(TenantUser who, String reference, String review) {
+  public List<String> coveredQuestions(TenantUser user, String reference, String review) {
     return queries
         .<List<String>>ofCase(
-            who,
+            user,
             ReadKind.PAPER,
             reference,
             (request, opened) ->
@@ -55,13 +55,13 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
   }
 
   private <T> Optional<T> read(
-      TenantUser who,
+      TenantUser user,
       String reference,
       String review,
       BiFunction<RequestContext, ReportView, T> result) {
     return queries
         .<Map.Entry<String, T>>ofCase(
-            who,
+            user,
             ReadKind.PAPER,
             reference,
             (request, opened) ->
@@ -80,27 +80,27 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
    * Outcome.Changed} with their text.
    */
   public Outcome<ReportView> execute(
-      TenantUser who, String reference, ReportCommand command, CommandOptions options) {
+      TenantUser user, String reference, ReportCommand command, CommandOptions options) {
     return runner.write(
-        who,
+        user,
         command,
         options,
         Optional.of(reference),
-        change -> {
-          CaseCommandHandler handler = new CaseCommandHandler(change);
+        context -> {
+          CaseCommandHandler handler = new CaseCommandHandler(context);
           RequestContext.OpenedCase opened = handler.find(reference);
-          ReportView before = require(change.request(), opened, command.review());
+          ReportView before = require(context.request(), opened, command.review());
           List<JournalEvent> events = new ReportEventMapper(before).eventsFor(command);
           if (events.isEmpty()) {
             return new CommandRunner.Written<>(before, opened.row().reference());
           }
           handler.append(opened.row(), opened.journal(), events);
           return new CommandRunner.Written<>(
-              require(change.request(), handler.find(reference), command.review()),
+              require(context.request(), handler.find(reference), command.review()),
               opened.row().reference());
         },
         where ->
-            view(who, where, command.review())
+            view(user, where, command.review())
                 .<Outcome<ReportView>>map(Outcome.Done::new)
                 .orElseGet(() -> new Outcome.NotFound<>("report")));
   }
@@ -113,8 +113,8 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Returns the reports that the user has to sign off or change. */
-  public List<ReportTask> tasks(TenantUser who) {
-    return queries.read(who, ReportService::tasks).orElse(List.of());
+  public List<ReportTask> tasks(TenantUser user) {
+    return queries.read(user, ReportService::tasks).orElse(List.of());
   }
 
   /** Returns the caller's report tasks within an existing request. */

@@ -41,9 +41,10 @@ public record ReportView(
   public record Act(String name, String role, Instant at) {
 
     static Act of(JournalEntry entry, CaseView view) {
-      Actor actor = entry.stamp().by();
+      Actor actor = entry.metadata().by();
       String id = actor.person().value();
-      return new Act(view.names().getOrDefault(id, id), actor.capacity(), entry.stamp().recorded());
+      return new Act(
+          view.names().getOrDefault(id, id), actor.capacity(), entry.metadata().recorded());
     }
   }
 
@@ -79,7 +80,7 @@ public record ReportView(
   }
 
   public boolean canEdit() {
-    return isWritable() && (caseView.caller().runs() || signers.contains(reader()));
+    return isWritable() && (caseView.caller().inBusinessUnit() || signers.contains(reader()));
   }
 
   public boolean canSignOff() {

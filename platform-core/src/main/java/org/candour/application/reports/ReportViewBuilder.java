@@ -56,7 +56,7 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
 
   private Optional<List<ReportSection>> asSubmitted(
       String reviewId, JournalEntry submission, ReportStatus status) {
-    Instant at = submission.stamp().recorded();
+    Instant at = submission.metadata().recorded();
     List<JournalEntry> earlier =
         opened.journal().entries().stream()
             .filter(entry -> entry.place() <= submission.place())
@@ -98,7 +98,7 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
     // ages are fixed at submission, so that a birthday does not outdate the report
     LocalDate agesOn =
         LondonTime.dayOf(
-            status.fixedVersion().map(entry -> entry.stamp().recorded()).orElse(request.now()));
+            status.fixedVersion().map(entry -> entry.metadata().recorded()).orElse(request.now()));
     List<ReportSection> sections = new ArrayList<>();
     for (ReportTemplate.Section section : template.sections()) {
       Optional<JournalEntry> edit =

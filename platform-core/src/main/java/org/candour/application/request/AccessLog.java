@@ -26,9 +26,9 @@ public record AccessLog(PartnershipId p, Store.Tx tx, Instant now) {
   private static final String UNKNOWN_USER = "A user with no role in this partnership";
 
   /** Logs an access to a case. */
-  public void logAccess(Caller caller, ReadKind what, String caseId) {
+  public void logAccess(Caller caller, ReadKind kind, String caseId) {
     write(
-        caller.who(), what, Optional.of(caseId), "", String.join(", ", caller.capacities()), false);
+        caller.who(), kind, Optional.of(caseId), "", String.join(", ", caller.capacities()), false);
   }
 
   /**
@@ -90,21 +90,21 @@ public record AccessLog(PartnershipId p, Store.Tx tx, Instant now) {
   }
 
   /** Logs that a member of the partnership was refused access to a case. */
-  public void logRefused(Caller caller, ReadKind what, String caseId) {
+  public void logRefused(Caller caller, ReadKind kind, String caseId) {
     write(
-        caller.who(), what, Optional.of(caseId), "", String.join(", ", caller.capacities()), true);
+        caller.who(), kind, Optional.of(caseId), "", String.join(", ", caller.capacities()), true);
   }
 
   /**
    * Logs that a user with no role in the partnership was refused, against the case if it exists.
    */
-  void logRefused(TenantUser who, ReadKind what, Optional<String> caseId) {
-    write(who, what, caseId.or(() -> Optional.of(Ids.ofPartnership(p))), "", "", true);
+  void logRefused(TenantUser user, ReadKind kind, Optional<String> caseId) {
+    write(user, kind, caseId.or(() -> Optional.of(Ids.ofPartnership(p))), "", "", true);
   }
 
   private void write(
-      TenantUser who,
-      ReadKind what,
+      TenantUser user,
+      ReadKind kind,
       Optional<String> caseId,
       String part,
       String capacity,
@@ -113,16 +113,16 @@ public record AccessLog(PartnershipId p, Store.Tx tx, Instant now) {
         Ids.of(
             now.truncatedTo(ChronoUnit.MINUTES),
             String.join(
-                    "|", who.person().value(), what.name(), caseId.orElse(""), "" + refused, part)
+                    "|", user.person().value(), kind.name(), caseId.orElse(""), "" + refused, part)
                 .getBytes(StandardCharsets.UTF_8));
     tx.requests()
         .logRead(
             p,
             new AccessLogRow(
                 id,
-                who.person(),
+                user.person(),
                 now,
-                what,
+                kind,
                 caseId,
                 truncate(part, MAX_PART_LENGTH),
                 truncate(capacity, MAX_CAPACITY_LENGTH),

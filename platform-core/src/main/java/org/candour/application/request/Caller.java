@@ -15,8 +15,8 @@ import org.candour.engine.validation.Authority;
  *
  * @param capacities the descriptions of their roles
  * @param agencies the agencies they work for
- * @param runs whether they hold a business unit post
- * @param scrutinises whether they hold a scrutineer post
+ * @param inBusinessUnit whether they hold a business unit post
+ * @param scrutineer whether they hold a scrutineer post
  * @param closed whether the partnership is closed, and so read-only
  * @param role selects their menu and home page
  */
@@ -25,8 +25,8 @@ public record Caller(
     String name,
     List<String> capacities,
     Set<String> agencies,
-    boolean runs,
-    boolean scrutinises,
+    boolean inBusinessUnit,
+    boolean scrutineer,
     Framework framework,
     boolean closed,
     PrimaryRole role) {
@@ -40,7 +40,7 @@ public record Caller(
 
   /** Creates a caller in an open partnership who is neither a chair nor an agency contact. */
   public Caller(
-      TenantUser who,
+      TenantUser user,
       String name,
       List<String> capacities,
       Set<String> agencies,
@@ -48,7 +48,7 @@ public record Caller(
       boolean scrutinises,
       Framework framework) {
     this(
-        who,
+        user,
         name,
         capacities,
         agencies,
@@ -62,30 +62,30 @@ public record Caller(
   }
 
   /** Resolves the user's current roles. Empty if they have none in the partnership. */
-  static Optional<Caller> of(TenantUser who, PartnershipData data, Instant now) {
+  static Optional<Caller> of(TenantUser user, PartnershipData data, Instant now) {
     Authority authority = Authority.at(now, data.history(), data.appointments());
-    List<Appointment> held = authority.held().heldBy(who.person(), authority.day());
+    List<Appointment> held = authority.appointments().heldBy(user.person(), authority.day());
     return authority
         .framework()
         .filter(f -> !held.isEmpty())
         .map(
             f ->
                 new Caller(
-                    who,
-                    data.names().getOrDefault(who.person().value(), who.person().value()),
+                    user,
+                    data.names().getOrDefault(user.person().value(), user.person().value()),
                     CapacityFormatter.all(held, f),
-                    authority.held().agenciesOf(who.person(), authority.day()),
-                    authority.isBusinessUnit(who.person()),
-                    authority.isScrutineer(who.person()),
+                    authority.appointments().agenciesOf(user.person(), authority.day()),
+                    authority.isBusinessUnit(user.person()),
+                    authority.isScrutineer(user.person()),
                     f,
                     data.closed(),
-                    PrimaryRole.of(who.person(), authority, f)));
+                    PrimaryRole.of(user.person(), authority, f)));
   }
 
   /**
    * Returns whether the user may see the access log, as the business unit and the scrutineer may.
    */
   public boolean maySeeAccessLog() {
-    return runs || scrutinises;
+    return inBusinessUnit || scrutineer;
   }
 }

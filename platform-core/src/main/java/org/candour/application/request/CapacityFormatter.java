@@ -32,14 +32,14 @@ public final class CapacityFormatter {
     return all(person, data, framework, day).stream().findFirst().orElse("no role");
   }
 
-  private static Stream<String> post(Appointment held, Framework framework) {
-    if (held.holding() instanceof HoldsPost post) {
+  private static Stream<String> post(Appointment appointment, Framework framework) {
+    if (appointment.holding() instanceof HoldsPost post) {
       return Stream.of(framework.register().postName(post.post()));
     }
-    if (held.holding() instanceof HoldsSeat seat) {
+    if (appointment.holding() instanceof HoldsSeat seat) {
       return seatName(framework, seat.body(), seat.seat());
     }
-    return held.holding() instanceof Deputises deputy
+    return appointment.holding() instanceof Deputises deputy
         ? seatName(framework, deputy.body(), deputy.seat()).map(s -> "Deputy: " + s)
         : Stream.empty();
   }

@@ -34,13 +34,13 @@ public final class CommandRunner {
   private static final Set<String> ACCESS_DENIED_TARGETS = Set.of("case", "partnership");
 
   private final Store store;
-  private final ReferenceDataCache policies;
+  private final ReferenceDataCache cache;
   private final InstantSource clock;
   private final RefusalChainWriter refusals;
 
-  public CommandRunner(Store store, ReferenceDataCache policies, InstantSource clock) {
+  public CommandRunner(Store store, ReferenceDataCache cache, InstantSource clock) {
     this.store = store;
-    this.policies = policies;
+    this.cache = cache;
     this.clock = clock;
     this.refusals = new RefusalChainWriter(store, clock);
   }
@@ -51,11 +51,11 @@ public final class CommandRunner {
    */
   @FunctionalInterface
   public interface Work<T> {
-    Written<T> in(CommandContext change);
+    Written<T> in(CommandContext context);
   }
 
   /** A command's result, with the key by which it can be loaded again. */
-  public record Written<T>(T now, String where) {}
+  public record Written<T>(T result, String where) {}
 
   /** Reloads the result of an earlier request that used the same idempotency key. */
   @FunctionalInterface
@@ -64,18 +64,18 @@ public final class CommandRunner {
   }
 
   public <T> Outcome<T> write(
-      TenantUser who,
+      TenantUser user,
       Command command,
-      CommandOptions terms,
+      CommandOptions options,
       Optional<String> subject,
       Work<T> work,
       Replay<T> replay) {
     try {
-      return executeOnce(who, command, terms, subject, work, replay);
-    } catch (RollbackException undone) {
-      Outcome<T> outcome = undone.outcome();
-      recordRefusal(who, command, undone.about(), outcome);
-      logDeniedWrite(who, caseConcerned(command, subject), outcome);
+      return executeOnce(user, command, options, subject, work, replay);
+    } catch (RollbackException rollback) {
+      Outcome<T> outcome = rollback.outcome();
+      recordRefusal(user, command, rollback.about(), outcome);
+      logDeniedWrite(user, caseConcerned(command, subject), outcome);
       return outcome;
     }
   }
@@ -90,7 +90,7 @@ public final class CommandRunner {
     return store.inTransactionWithRetry(
         tx -> {
           Instant now = Clocks.now(clock, partnership, tx);
-          return work.in(new PartnershipData(partnership, tx, policies, now), tx, now);
+          return work.in(new PartnershipData(partnership, tx, cache, now), tx, now);
         });
   }
 
@@ -98,34 +98,35 @@ public final class CommandRunner {
    * Executes a command for a user who has no role in the partnership yet. A refusal is recorded as
    * usual.
    */
-  public <T> Outcome<T> runForNewUser(TenantUser who, Command command, SystemWork<T> work) {
+  public <T> Outcome<T> runForNewUser(TenantUser user, Command command, SystemWork<T> work) {
     try {
-      return new Outcome.Done<>(found(who.partnership(), work));
-    } catch (RollbackException undone) {
-      Outcome<T> outcome = undone.outcome();
-      recordRefusal(who, command, undone.about(), outcome);
+      return new Outcome.Done<>(found(user.partnership(), work));
+    } catch (RollbackException rollback) {
+      Outcome<T> outcome = rollback.outcome();
+      recordRefusal(user, command, rollback.about(), outcome);
       return outcome;
     }
   }
 
   private <T> Outcome<T> executeOnce(
-      TenantUser who,
+      TenantUser user,
       Command command,
-      CommandOptions terms,
+      CommandOptions options,
       Optional<String> subject,
       Work<T> work,
       Replay<T> replay) {
     Store.Work<Supplier<Outcome<T>>> attempt =
         tx -> {
-          Optional<StoredReply> before = terms.key().flatMap(key -> reply(who, command, key, tx));
+          Optional<StoredReply> before =
+              options.key().flatMap(key -> reply(user, command, key, tx));
           if (before.isPresent()) {
-            return () -> repeated(before.get(), hash(command, terms, subject), replay);
+            return () -> repeated(before.get(), hash(command, options, subject), replay);
           }
-          Outcome<T> done = execute(who, command, terms, subject, work, tx);
+          Outcome<T> done = execute(user, command, options, subject, work, tx);
           return () -> done;
         };
     // with a key, retrying an uncertain commit is safe: the stored reply is found
-    return (terms.key().isPresent()
+    return (options.key().isPresent()
             ? store.inIdempotentTransaction(attempt)
             : store.inTransactionWithRetry(attempt))
         .get();
@@ -138,43 +139,43 @@ public final class CommandRunner {
   }
 
   private static Optional<StoredReply> reply(
-      TenantUser who, Command command, String key, Store.Tx tx) {
-    return tx.requests().reply(who.partnership(), who.person(), command.operation(), key);
+      TenantUser user, Command command, String key, Store.Tx tx) {
+    return tx.requests().reply(user.partnership(), user.person(), command.operation(), key);
   }
 
   private <T> Outcome<T> execute(
-      TenantUser who,
+      TenantUser user,
       Command command,
-      CommandOptions terms,
+      CommandOptions options,
       Optional<String> subject,
       Work<T> work,
       Store.Tx tx) {
-    Instant now = Clocks.now(clock, who.partnership(), tx);
-    PartnershipData data = new PartnershipData(who.partnership(), tx, policies, now);
+    Instant now = Clocks.now(clock, user.partnership(), tx);
+    PartnershipData data = new PartnershipData(user.partnership(), tx, cache, now);
     Caller caller =
-        Caller.of(who, data, now)
+        Caller.of(user, data, now)
             .orElseThrow(() -> new RollbackException(new Outcome.NotFound<T>("partnership")));
-    if (data.closed() && !ClosedPartnershipPolicy.allows(command, who.partnership(), data)) {
+    if (data.closed() && !ClosedPartnershipPolicy.allows(command, user.partnership(), data)) {
       throw new RollbackException(new Outcome.Refused<T>(List.of(Caller.CLOSED)));
     }
-    Written<T> written = execute(new RequestContext(caller, data, tx, now), terms, subject, work);
-    terms
+    Written<T> written = execute(new RequestContext(caller, data, tx, now), options, subject, work);
+    options
         .key()
         .ifPresent(
             key ->
                 storeReply(
-                    who, command, key, tx, hash(command, terms, subject), written.where(), now));
-    return new Outcome.Done<>(written.now());
+                    user, command, key, tx, hash(command, options, subject), written.where(), now));
+    return new Outcome.Done<>(written.result());
   }
 
   private static <T> Written<T> execute(
-      RequestContext request, CommandOptions terms, Optional<String> subject, Work<T> work) {
+      RequestContext request, CommandOptions options, Optional<String> subject, Work<T> work) {
     try {
-      return work.in(new CommandContext(request, terms));
-    } catch (RollbackException undone) {
-      throw isRefusal(undone.outcome())
-          ? undone.about(subject.flatMap(asked -> resolveSubject(request, asked)))
-          : undone;
+      return work.in(new CommandContext(request, options));
+    } catch (RollbackException rollback) {
+      throw isRefusal(rollback.outcome())
+          ? rollback.about(subject.flatMap(asked -> resolveSubject(request, asked)))
+          : rollback;
     }
   }
 
@@ -199,7 +200,7 @@ public final class CommandRunner {
   }
 
   private static void storeReply(
-      TenantUser who,
+      TenantUser user,
       Command command,
       String key,
       Store.Tx tx,
@@ -207,15 +208,16 @@ public final class CommandRunner {
       String where,
       Instant now) {
     StoredReply reply = new StoredReply(hash, STATUS_OK, ByteString.utf8(where), now);
-    tx.requests().saveReply(who.partnership(), who.person(), command.operation(), key, reply);
+    tx.requests().saveReply(user.partnership(), user.person(), command.operation(), key, reply);
   }
 
   /** Hashes what identifies a request: the command, its options and its subject. */
-  private static ByteString hash(Command command, CommandOptions terms, Optional<String> subject) {
+  private static ByteString hash(
+      Command command, CommandOptions options, Optional<String> subject) {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     all.writeBytes(subject.orElse("").getBytes(StandardCharsets.UTF_8));
     all.write(0);
-    all.writeBytes(JournalFormat.request(command, terms));
+    all.writeBytes(JournalFormat.request(command, options));
     return ByteString.of(all.toByteArray()).sha256();
   }
 
@@ -224,16 +226,16 @@ public final class CommandRunner {
    * ids, never values.
    */
   private void recordRefusal(
-      TenantUser who, Command command, Optional<String> about, Outcome<?> outcome) {
+      TenantUser user, Command command, Optional<String> about, Outcome<?> outcome) {
     if (isRefusal(outcome) && !isClosed(outcome)) {
       List<String> rules =
           outcome instanceof Outcome.Refused<?> refused
               ? refused.reasons().stream().flatMap(r -> rule(r).stream()).distinct().toList()
               : List.of();
       refusals.add(
-          who.partnership(),
+          user.partnership(),
           new RefusalRow(
-              who.person(),
+              user.person(),
               Clocks.now(clock),
               command.operation(),
               about,
@@ -259,31 +261,30 @@ public final class CommandRunner {
   }
 
   /** Logs an attempt to write to a case that the user cannot access. */
-  private void logDeniedWrite(TenantUser who, Optional<String> subject, Outcome<?> outcome) {
+  private void logDeniedWrite(TenantUser user, Optional<String> subject, Outcome<?> outcome) {
     if (outcome instanceof Outcome.NotFound<?> missing
         && ACCESS_DENIED_TARGETS.contains(missing.what())) {
       subject.ifPresent(
           reference ->
               store.inTransactionWithRetry(
                   tx -> {
-                    Instant now = Clocks.now(clock, who.partnership(), tx);
-                    PartnershipData data =
-                        new PartnershipData(who.partnership(), tx, policies, now);
+                    Instant now = Clocks.now(clock, user.partnership(), tx);
+                    PartnershipData data = new PartnershipData(user.partnership(), tx, cache, now);
                     Optional<CaseRow> row = data.caseOf(reference);
-                    row.ifPresent(caseRow -> logDenied(who, caseRow.id(), data, tx, now));
+                    row.ifPresent(caseRow -> logDenied(user, caseRow.id(), data, tx, now));
                     return row;
                   }));
     }
   }
 
   private static void logDenied(
-      TenantUser who, String caseId, PartnershipData data, Store.Tx tx, Instant now) {
-    AccessLog readings = new AccessLog(who.partnership(), tx, now);
-    Optional<Caller> caller = Caller.of(who, data, now);
+      TenantUser user, String caseId, PartnershipData data, Store.Tx tx, Instant now) {
+    AccessLog accessLog = new AccessLog(user.partnership(), tx, now);
+    Optional<Caller> caller = Caller.of(user, data, now);
     if (caller.isPresent()) {
-      readings.logRefused(caller.get(), ReadKind.ENTRY, caseId);
+      accessLog.logRefused(caller.get(), ReadKind.ENTRY, caseId);
     } else {
-      readings.logRefused(who, ReadKind.ENTRY, Optional.of(caseId));
+      accessLog.logRefused(user, ReadKind.ENTRY, Optional.of(caseId));
     }
   }
 

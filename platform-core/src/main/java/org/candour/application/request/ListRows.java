@@ -143,7 +143,7 @@ public final class ListRows {
    * @param outside the body, for recurring work outside any case
    * @param closed the reason its last day is not a working day; empty if it is one
    * @param stands a status text, if the due date alone does not convey the status
-   * @param nobody a warning that no one is appointed to do the work; otherwise empty
+   * @param unassignedReason a warning that no one is appointed to do the work; otherwise empty
    * @param task the task within its case; empty if it belongs to no case
    */
   public record WorkRow(
@@ -158,7 +158,7 @@ public final class ListRows {
       Optional<Outside> outside,
       Optional<String> closed,
       Optional<String> stands,
-      Optional<String> nobody,
+      Optional<String> unassignedReason,
       Optional<Task> task) {
     /** Creates a row that is not linked to a step of a case. */
     public WorkRow(
@@ -217,22 +217,22 @@ public final class ListRows {
 
     /** Returns a copy with the reason its last day is not a working day. */
     public WorkRow closed(Optional<String> why) {
-      return with(why, stands, nobody, task);
+      return with(why, stands, unassignedReason, task);
     }
 
     /** Returns a copy with a status text. */
     public WorkRow withStatus(Optional<String> how) {
-      return with(closed, how, nobody, task);
+      return with(closed, how, unassignedReason, task);
     }
 
     /** Returns a copy with a warning that no one is appointed to do the work. */
-    public WorkRow nobody(Optional<String> says) {
+    public WorkRow unassignedReason(Optional<String> says) {
       return with(closed, stands, says, task);
     }
 
     /** Returns a copy linked to a task in its case. */
     public WorkRow of(Task task) {
-      return with(closed, stands, nobody, Optional.of(task));
+      return with(closed, stands, unassignedReason, Optional.of(task));
     }
 
     private WorkRow with(

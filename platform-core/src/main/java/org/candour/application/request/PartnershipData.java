@@ -53,13 +53,13 @@ public final class PartnershipData {
   private final Map<String, Loaded> cases = new HashMap<>();
   private final Set<String> created = new HashSet<>();
   private final Set<String> written = new HashSet<>();
-  private final CaseJournalCache recent;
+  private final CaseJournalCache cache;
   private final Function<StoredCalendar, WorkingCalendar> versions;
   private final Set<PersonId> reached;
   private final Map<PersonId, PersonRow> contactDetails;
   private final List<WebhookRow> callbacks;
   private final Directory directory;
-  private final ReferenceDataCache policies;
+  private final ReferenceDataCache referenceDataCache;
   private Optional<Map<String, String>> names;
 
   /** Loads the data in force on the day of the given instant. */
@@ -69,7 +69,10 @@ public final class PartnershipData {
   }
 
   public PartnershipData(
-      PartnershipId partnership, Store.Tx tx, ReferenceDataCache policies, ReferenceData data) {
+      PartnershipId partnership,
+      Store.Tx tx,
+      ReferenceDataCache referenceDataCache,
+      ReferenceData data) {
     this.p = partnership;
     this.tx = tx;
     this.history = data.history();
@@ -79,16 +82,16 @@ public final class PartnershipData {
     this.names = Optional.of(data.names());
     this.reached = data.reached();
     this.contactDetails = data.reaches();
-    this.callbacks = data.callbacks();
+    this.callbacks = data.webhooks();
     this.directory = data.directory();
-    this.policies = policies;
-    this.recent = policies.recentJournals();
-    this.versions = version -> policies.calendar(data.region(), version);
+    this.referenceDataCache = referenceDataCache;
+    this.cache = referenceDataCache.recentJournals();
+    this.versions = version -> referenceDataCache.calendar(data.region(), version);
   }
 
   /** Returns a new view that includes this transaction's changes to people and organisations. */
   PartnershipData reloaded(java.time.Instant now) {
-    return new PartnershipData(p, tx, policies, policies.uncached(p, tx, now));
+    return new PartnershipData(p, tx, referenceDataCache, referenceDataCache.uncached(p, tx, now));
   }
 
   /** Returns the named organisations. */
@@ -164,7 +167,7 @@ public final class PartnershipData {
   }
 
   private Journal journal(CaseRow row) {
-    Journal sealed = recent.load(p, row, tx.journals());
+    Journal sealed = cache.load(p, row, tx.journals());
     return new Journal(
         JournalReader.withPersonalValues(sealed.entries(), tx.journals().values(p, row.id())),
         sealed.head());
@@ -289,7 +292,7 @@ public final class PartnershipData {
 
   /** Adds newly appended entries to the journal cache, and returns the new head of the chain. */
   public ByteString appended(String caseId, List<StoredEntry> entries) {
-    recent.appended(p, caseId, entries);
+    cache.appended(p, caseId, entries);
     return entries.get(entries.size() - 1).hash();
   }
 

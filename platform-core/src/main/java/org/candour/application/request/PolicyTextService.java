@@ -57,7 +57,7 @@ public interface PolicyTextService {
   }
 
   /** Returns the validation errors that make a text unusable. Empty if it is valid. */
-  default List<Reason> defects(PartnershipId partnership, String text) {
+  default List<Reason> errors(PartnershipId partnership, String text) {
     return List.of();
   }
 

@@ -39,7 +39,7 @@ public enum PrimaryRole {
     if (authority.isScrutineer(person)) {
       return SCRUTINEER;
     }
-    List<Appointment> held = authority.held().heldBy(person, authority.day());
+    List<Appointment> held = authority.appointments().heldBy(person, authority.day());
     if (held.stream().allMatch(appointment -> appointment.holding() instanceof WorksFor)) {
       return AGENCY_CONTACT;
     }
@@ -65,7 +65,7 @@ public enum PrimaryRole {
             .filter(step -> !(step instanceof Step.Obligation))
             .map(Step::owner);
     return Stream.concat(
-            deciders, framework.ladders().values().stream().flatMap(EscalationPath::owners))
+            deciders, framework.escalationPaths().values().stream().flatMap(EscalationPath::owners))
         .anyMatch(owner -> owner instanceof Owner.HolderOf holder && posts.contains(holder.post()));
   }
 

@@ -16,7 +16,7 @@ import org.candour.domain.tenancy.PartnershipId;
  * <p>Access logging is idempotent, so a query is safely retried even if the result of its commit is
  * unknown.
  */
-public record QueryRunner(Store store, ReferenceDataCache policies, InstantSource clock) {
+public record QueryRunner(Store store, ReferenceDataCache cache, InstantSource clock) {
 
   /** Returns the current time on the application clock. */
   public Instant now() {
@@ -26,17 +26,17 @@ public record QueryRunner(Store store, ReferenceDataCache policies, InstantSourc
   /**
    * Resolves a user's roles without writing to the access log, for use when they made no request.
    */
-  public Optional<Caller> resolveCaller(TenantUser who) {
+  public Optional<Caller> resolveCaller(TenantUser user) {
     return store.inIdempotentTransaction(
         tx -> {
-          Instant now = Clocks.now(clock, who.partnership(), tx);
-          return Caller.of(who, new PartnershipData(who.partnership(), tx, policies, now), now);
+          Instant now = Clocks.now(clock, user.partnership(), tx);
+          return Caller.of(user, new PartnershipData(user.partnership(), tx, cache, now), now);
         });
   }
 
   /** Runs a query. Empty if the partnership does not exist or the user has no role in it. */
-  public <T> Optional<T> read(TenantUser who, Function<RequestContext, T> query) {
-    return find(who, ReadKind.CASE, query.andThen(Optional::of));
+  public <T> Optional<T> read(TenantUser user, Function<RequestContext, T> query) {
+    return find(user, ReadKind.CASE, query.andThen(Optional::of));
   }
 
   /**
@@ -44,28 +44,28 @@ public record QueryRunner(Store store, ReferenceDataCache policies, InstantSourc
    * refused.
    */
   public <T> Optional<T> find(
-      TenantUser who, ReadKind what, Function<RequestContext, Optional<T>> query) {
-    return find(who, what, Optional.empty(), query);
+      TenantUser user, ReadKind kind, Function<RequestContext, Optional<T>> query) {
+    return find(user, kind, Optional.empty(), query);
   }
 
   private <T> Optional<T> find(
-      TenantUser who,
-      ReadKind what,
+      TenantUser user,
+      ReadKind kind,
       Optional<String> reference,
       Function<RequestContext, Optional<T>> query) {
-    PartnershipId partnership = who.partnership();
+    PartnershipId partnership = user.partnership();
     return store.inIdempotentTransaction(
         tx -> {
           Instant now = Clocks.now(clock, partnership, tx);
-          Optional<ReferenceData> known = policies.referenceData(partnership, tx, now);
+          Optional<ReferenceData> known = cache.referenceData(partnership, tx, now);
           if (known.isEmpty()) {
             return Optional.<T>empty();
           }
-          PartnershipData data = new PartnershipData(partnership, tx, policies, known.get());
-          Optional<Caller> caller = Caller.of(who, data, now);
+          PartnershipData data = new PartnershipData(partnership, tx, cache, known.get());
+          Optional<Caller> caller = Caller.of(user, data, now);
           if (caller.isEmpty()) {
             Optional<String> id = reference.flatMap(r -> data.caseOf(r).map(CaseRow::id));
-            new AccessLog(partnership, tx, now).logRefused(who, what, id);
+            new AccessLog(partnership, tx, now).logRefused(user, kind, id);
           }
           return caller.flatMap(
               otherCaller -> query.apply(new RequestContext(otherCaller, data, tx, now)));
@@ -89,42 +89,42 @@ public record QueryRunner(Store store, ReferenceDataCache policies, InstantSourc
    * result shows nothing, so it is not logged.
    */
   public <T> Optional<T> ofCase(
-      TenantUser who, ReadKind what, String reference, CaseQuery<T> wanted) {
+      TenantUser user, ReadKind kind, String reference, CaseQuery<T> wanted) {
     return ofCase(
-        who,
-        what,
+        user,
+        kind,
         reference,
         wanted,
-        (request, row, shown) -> request.accessLog().logAccess(request.caller(), what, row.id()));
+        (request, row, shown) -> request.accessLog().logAccess(request.caller(), kind, row.id()));
   }
 
   /** Runs a query on a case with custom access logging. */
   public <T> Optional<T> ofCase(
-      TenantUser who,
-      ReadKind what,
+      TenantUser user,
+      ReadKind kind,
       String reference,
       CaseQuery<T> wanted,
       AccessLogger<T> recording) {
     return find(
-        who,
-        what,
+        user,
+        kind,
         Optional.of(reference),
         request ->
             request
                 .data()
                 .caseOf(reference)
-                .flatMap(row -> queryAndLog(request, row, what, wanted, recording)));
+                .flatMap(row -> queryAndLog(request, row, kind, wanted, recording)));
   }
 
   private static <T> Optional<T> queryAndLog(
       RequestContext request,
       CaseRow row,
-      ReadKind what,
+      ReadKind kind,
       CaseQuery<T> wanted,
       AccessLogger<T> recording) {
     Optional<RequestContext.OpenedCase> opened = request.open(row);
     if (opened.isEmpty()) {
-      request.accessLog().logRefused(request.caller(), what, row.id());
+      request.accessLog().logRefused(request.caller(), kind, row.id());
       return Optional.empty();
     }
     Optional<T> shown = opened.flatMap(openedCase -> wanted.in(request, openedCase));

@@ -20,7 +20,7 @@ import org.candour.engine.people.Directory;
  * @param names the names of everyone known to the partnership, by person id
  * @param reached the people who have a work email address
  * @param reaches the contact details of those with a telephone number or cover
- * @param callbacks the registered webhooks
+ * @param webhooks the registered webhooks
  * @param directory the named organisations, which every version in the history also knows
  */
 record ReferenceData(
@@ -32,5 +32,5 @@ record ReferenceData(
     Map<String, String> names,
     Set<PersonId> reached,
     Map<PersonId, PersonRow> reaches,
-    List<WebhookRow> callbacks,
+    List<WebhookRow> webhooks,
     Directory directory) {}

@@ -52,7 +52,7 @@ public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, I
       PartnershipData.Journal journal,
       CaseFile caseFile,
       Assessment assessment,
-      AccessDecision opening,
+      AccessDecision access,
       List<CaseAccessRules.Declaration> undeclared) {
 
     /**
@@ -78,15 +78,15 @@ public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, I
 
   public Optional<OpenedCase> open(CaseRow row) {
     PartnershipData.Loaded file = data.caseFile(row, now);
-    AccessDecision opening = Engine.checkAccess(file.caseFile(), file.assessment(), person());
-    return opening.open()
+    AccessDecision access = Engine.checkAccess(file.caseFile(), file.assessment(), person());
+    return access.open()
         ? Optional.of(
             new OpenedCase(
                 row,
                 file.journal(),
                 file.caseFile(),
                 file.assessment(),
-                opening,
+                access,
                 Engine.outstandingDeclarations(file.caseFile(), file.assessment(), person())))
         : Optional.empty();
   }

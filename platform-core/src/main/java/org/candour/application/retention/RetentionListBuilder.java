@@ -36,13 +36,13 @@ record RetentionListBuilder(RetentionQueries records) {
   RetentionView.Listed all() {
     RequestContext request = request();
     PartnershipData data = request.data();
-    AccessScope to =
+    AccessScope scope =
         AccessScope.of(
             AccessProfile.of(data.history(), data.appointments(), request.person(), request.now()));
     List<Row> held = new ArrayList<>();
-    List<Row> past = expiredCases(to);
+    List<Row> past = expiredCases(scope);
     for (StoredCase storedCase :
-        data.storedCases(request.tx().cases().onHold(request.partnership(), to))) {
+        data.storedCases(request.tx().cases().onHold(request.partnership(), scope))) {
       held.add(records.row(storedCase.reference(), status(storedCase)));
     }
     data.history().versions().stream()
@@ -58,7 +58,7 @@ record RetentionListBuilder(RetentionQueries records) {
         held);
   }
 
-  private List<Row> expiredCases(AccessScope to) {
+  private List<Row> expiredCases(AccessScope scope) {
     RetentionRules retention = records.retention();
     List<CaseRow> rows =
         Stream.concat(retention.cases().stream(), retention.withoutReview().stream())
@@ -66,7 +66,7 @@ record RetentionListBuilder(RetentionQueries records) {
             .min(Comparator.naturalOrder())
             // Allow an extra month, because months differ in length.
             .map(months -> LondonTime.endOf(records.today().minusMonths(months - 1L)))
-            .map(before -> request().tx().cases().ended(request().partnership(), to, before))
+            .map(before -> request().tx().cases().ended(request().partnership(), scope, before))
             .orElse(List.of())
             .stream()
             .filter(this::mayBeExpired)
@@ -101,8 +101,8 @@ record RetentionListBuilder(RetentionQueries records) {
   }
 
   private RetentionStatus status(StoredCase storedCase) {
-    Assessment now = Engine.assess(storedCase.caseFile(), request().now(), request().now());
-    return RetentionStatus.of(storedCase.caseFile().journal(), now, records.retention());
+    Assessment assessment = Engine.assess(storedCase.caseFile(), request().now(), request().now());
+    return RetentionStatus.of(storedCase.caseFile().journal(), assessment, records.retention());
   }
 
   private void collectPeople(List<Row> past, List<Row> held) {

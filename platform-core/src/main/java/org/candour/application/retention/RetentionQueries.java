@@ -255,7 +255,7 @@ record RetentionQueries(RequestContext request) {
 
   private RetentionView.Hold hold(JournalEntry entry) {
     return new RetentionView.Hold(
-        request.data().names().getOrDefault(entry.stamp().by().person().value(), "Unknown user"),
+        request.data().names().getOrDefault(entry.metadata().by().person().value(), "Unknown user"),
         entry
             .what()
             .answers()

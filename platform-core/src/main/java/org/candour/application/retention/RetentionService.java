@@ -33,9 +33,9 @@ import org.candour.engine.retention.RetentionStatus;
 public record RetentionService(CommandRunner runner, QueryRunner queries) {
 
   /** Lists the records that have expired or are on hold. */
-  public Optional<RetentionView.Listed> list(TenantUser who) {
+  public Optional<RetentionView.Listed> list(TenantUser user) {
     return queries.find(
-        who,
+        user,
         ReadKind.CASE,
         request ->
             records(request)
@@ -43,138 +43,146 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Returns the retention status of one record. Viewing a case is recorded in the access log. */
-  public Optional<RetentionView> view(TenantUser who, RetainedRecordId of) {
-    if (of instanceof RetainedRecordId.Meeting meeting) {
+  public Optional<RetentionView> view(TenantUser user, RetainedRecordId recordId) {
+    if (recordId instanceof RetainedRecordId.Meeting meeting) {
       return queries.find(
-          who,
+          user,
           ReadKind.MEETING,
           request -> records(request).flatMap(retentionQueries -> retentionQueries.view(meeting)));
     }
-    if (of instanceof RetainedRecordId.Person person) {
+    if (recordId instanceof RetainedRecordId.Person person) {
       return queries.find(
-          who,
+          user,
           ReadKind.PEOPLE,
           request -> records(request).flatMap(retentionQueries -> retentionQueries.view(person)));
     }
     return queries.ofCase(
-        who,
+        user,
         ReadKind.CASE,
-        of.subject(),
+        recordId.subject(),
         (request, opened) ->
             records(request).map(retentionQueries -> retentionQueries.view(opened)));
   }
 
   private static Optional<RetentionQueries> records(RequestContext request) {
-    return request.caller().runs() ? Optional.of(new RetentionQueries(request)) : Optional.empty();
+    return request.caller().inBusinessUnit()
+        ? Optional.of(new RetentionQueries(request))
+        : Optional.empty();
   }
 
   /** Places a hold on a record, lifts the hold or erases the record. */
   public Outcome<RetentionView> execute(
-      TenantUser who, RetainedRecordId of, RetentionCommand command, CommandOptions terms) {
+      TenantUser user,
+      RetainedRecordId recordId,
+      RetentionCommand command,
+      CommandOptions options) {
     return runner.write(
-        who,
+        user,
         command,
-        terms,
-        Optional.of(of.subject()),
-        change -> new CommandRunner.Written<>(execute(change, of, command), "retention"),
+        options,
+        Optional.of(recordId.subject()),
+        context -> new CommandRunner.Written<>(execute(context, recordId, command), "retention"),
         where ->
-            view(who, of)
+            view(user, recordId)
                 .<Outcome<RetentionView>>map(Outcome.Done::new)
                 .orElseGet(() -> new Outcome.NotFound<>("record")));
   }
 
   private static RetentionView execute(
-      CommandContext change, RetainedRecordId of, Command command) {
-    if (of instanceof RetainedRecordId.Meeting meeting) {
-      return onMeeting(change, meeting, command);
+      CommandContext context, RetainedRecordId recordId, Command command) {
+    if (recordId instanceof RetainedRecordId.Meeting meeting) {
+      return onMeeting(context, meeting, command);
     }
-    return of instanceof RetainedRecordId.Person person
-        ? onPerson(change, person, command)
-        : onCase(change, of.subject(), command);
+    return recordId instanceof RetainedRecordId.Person person
+        ? onPerson(context, person, command)
+        : onCase(context, recordId.subject(), command);
   }
 
-  private static RetentionView onCase(CommandContext change, String reference, Command command) {
-    RetentionQueries records = new RetentionQueries(change.request());
-    CaseCommandHandler cases = new CaseCommandHandler(change);
+  private static RetentionView onCase(CommandContext context, String reference, Command command) {
+    RetentionQueries queries = new RetentionQueries(context.request());
+    CaseCommandHandler cases = new CaseCommandHandler(context);
     RequestContext.OpenedCase opened = cases.find(reference);
     Optional<JournalEvent> hold = hold(command, Optional.empty(), Optional.empty());
     if (hold.isPresent()) {
       cases.append(opened.row(), opened.journal(), List.of(hold.get()));
     } else {
-      erase(cases, records, opened);
+      erase(cases, queries, opened);
     }
-    RetentionView now = records.view(cases.find(reference));
-    change
+    RetentionView view = queries.view(cases.find(reference));
+    context
         .tx()
         .cases()
         .updateRetention(
-            change.partnership(),
+            context.partnership(),
             opened.row().id(),
-            now.row().held().isPresent(),
-            now.row().erased().isPresent());
-    return now;
+            view.row().held().isPresent(),
+            view.row().erased().isPresent());
+    return view;
   }
 
   private static void erase(
-      CaseCommandHandler cases, RetentionQueries records, RequestContext.OpenedCase opened) {
-    if (cases.change().caller().runs()) {
-      List<Reason> against = records.view(opened).against();
+      CaseCommandHandler cases, RetentionQueries queries, RequestContext.OpenedCase opened) {
+    if (cases.context().caller().inBusinessUnit()) {
+      List<Reason> against = queries.view(opened).against();
       if (!against.isEmpty()) {
         throw new RollbackException(new Outcome.Refused<>(against));
       }
     }
-    cases.erase(opened.row(), opened.journal(), RetentionQueries.erasure(records.status(opened)));
-    for (RetentionQueries.CaseNotes notes : records.notes(opened.row())) {
-      new BodyJournal(cases.change(), notes.body()).erase(List.of(notes.erasure()));
+    cases.erase(opened.row(), opened.journal(), RetentionQueries.erasure(queries.status(opened)));
+    for (RetentionQueries.CaseNotes notes : queries.notes(opened.row())) {
+      new BodyJournal(cases.context(), notes.body()).erase(List.of(notes.erasure()));
     }
   }
 
   private static RetentionView onMeeting(
-      CommandContext change, RetainedRecordId.Meeting of, Command command) {
-    RetentionQueries records = new RetentionQueries(change.request());
+      CommandContext context, RetainedRecordId.Meeting of, Command command) {
+    RetentionQueries queries = new RetentionQueries(context.request());
     List<JournalEntry> entries =
-        records
+        queries
             .entries(of)
             .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("meeting")));
-    BodyJournal journal = new BodyJournal(change, of.body());
+    BodyJournal journal = new BodyJournal(context, of.body());
     Optional<JournalEvent> hold = hold(command, Optional.of(of.meeting()), Optional.empty());
     if (hold.isPresent()) {
       journal.add(of.meeting(), hold.get());
     } else {
       journal.erase(
-          RetentionQueries.erasure(RetentionStatus.of(of.meeting(), entries, records.retention())));
-      for (String part : records.drafts(of, entries)) {
-        change
+          RetentionQueries.erasure(RetentionStatus.of(of.meeting(), entries, queries.retention())));
+      for (String part : queries.drafts(of, entries)) {
+        context
             .tx()
             .repository(DraftMinutesRepository.class)
-            .remove(change.partnership(), of.body(), of.meeting(), part);
+            .remove(context.partnership(), of.body(), of.meeting(), part);
       }
     }
-    return records.view(of).orElseThrow();
+    return queries.view(of).orElseThrow();
   }
 
   private static RetentionView onPerson(
-      CommandContext change, RetainedRecordId.Person of, Command command) {
-    RetentionQueries records = new RetentionQueries(change.request());
+      CommandContext context, RetainedRecordId.Person of, Command command) {
+    RetentionQueries queries = new RetentionQueries(context.request());
     RetentionStatus retentionStatus =
-        records
+        queries
             .people()
-            .retentionStatus(of.person(), records.retention())
-            .filter(known -> change.caller().runs())
+            .retentionStatus(of.person(), queries.retention())
+            .filter(known -> context.caller().inBusinessUnit())
             .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("person")));
-    PartnershipJournal own = PartnershipJournal.of(change.request());
+    PartnershipJournal journal = PartnershipJournal.of(context.request());
     Optional<JournalEvent> hold = hold(command, Optional.empty(), Optional.of(of.person()));
     if (hold.isPresent()) {
-      own.append(
-          own.journal(), change.proposal(List.of(hold.get())), false, change.caller().framework());
+      journal.append(
+          journal.journal(),
+          context.proposal(List.of(hold.get())),
+          false,
+          context.caller().framework());
     } else {
-      own.erase(
-          own.journal(),
-          change.proposal(RetentionQueries.erasure(retentionStatus)),
-          change.caller().framework());
-      change.data().invalidateNames();
+      journal.erase(
+          journal.journal(),
+          context.proposal(RetentionQueries.erasure(retentionStatus)),
+          context.caller().framework());
+      context.data().invalidateNames();
     }
-    return records.view(of).orElseThrow();
+    return queries.view(of).orElseThrow();
   }
 
   private static Optional<JournalEvent> hold(

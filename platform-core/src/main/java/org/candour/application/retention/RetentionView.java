@@ -49,14 +49,14 @@ public record RetentionView(
       Optional<LocalDate> held,
       Optional<LocalDate> erased) {
 
-    static Row of(RetainedRecordId of, String title, RetentionStatus retentionStatus) {
+    static Row of(RetainedRecordId recordId, String title, RetentionStatus retentionStatus) {
       return new Row(
-          of,
+          recordId,
           title,
           retentionStatus.until(),
           retentionStatus.explanation(),
           retentionStatus.keptFor().map(RetentionRules.RetentionPeriod::rule),
-          retentionStatus.hold().map(entry -> entry.stamp().happened().day()),
+          retentionStatus.hold().map(entry -> entry.metadata().happened().day()),
           retentionStatus.erased());
     }
   }

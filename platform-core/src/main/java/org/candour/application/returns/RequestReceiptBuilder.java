@@ -29,7 +29,7 @@ import org.candour.engine.text.NameComparator;
  * pending invitation is sent that invitation again.
  */
 final class RequestReceiptBuilder {
-  private final CommandContext change;
+  private final CommandContext context;
   private final ReturnRequestCommand command;
   private final PartnershipData.Loaded loaded;
   private final RespondentFinder finder;
@@ -40,14 +40,14 @@ final class RequestReceiptBuilder {
    * @param enrolled the contacts that the command has added
    */
   RequestReceiptBuilder(
-      CommandContext change,
+      CommandContext context,
       CaseRow row,
       ReturnRequestCommand command,
       List<EnrolledContact> enrolled) {
-    this.change = change;
+    this.context = context;
     this.command = command;
-    this.loaded = change.data().caseFile(row, change.now());
-    this.finder = new RespondentFinder(change.request(), row);
+    this.loaded = context.data().caseFile(row, context.now());
+    this.finder = new RespondentFinder(context.request(), row);
     this.enrolled = enrolled;
     this.invitedNow =
         enrolled.stream()
@@ -86,7 +86,7 @@ final class RequestReceiptBuilder {
   }
 
   private boolean emailsSent() {
-    return command.mailServer() && !SandboxId.isSandbox(change.partnership());
+    return command.mailServer() && !SandboxId.isSandbox(context.partnership());
   }
 
   private RequestReceipt.Delivery delivery(String agency, Optional<PendingTask> task) {
@@ -94,7 +94,7 @@ final class RequestReceiptBuilder {
     boolean sends = emailsSent() && task.isPresent();
     List<PersonId> recipients =
         sends
-            ? new TaskRecipients(change, loaded.caseFile(), loaded.assessment())
+            ? new TaskRecipients(context, loaded.caseFile(), loaded.assessment())
                 .of(task.orElseThrow())
             : List.of();
     if (sends
@@ -108,9 +108,9 @@ final class RequestReceiptBuilder {
             .toList();
     return new RequestReceipt.Delivery(
         agency,
-        change.caller().framework().register().agencyName(agency),
+        context.caller().framework().register().agencyName(agency),
         recipients.stream()
-            .map(person -> change.data().names().getOrDefault(person.value(), person.value()))
+            .map(person -> context.data().names().getOrDefault(person.value(), person.value()))
             .toList(),
         emailsSent() ? invited.stream().map(Contact::name).toList() : List.of(),
         respondents.mailbox().filter(address -> sends),
@@ -122,7 +122,7 @@ final class RequestReceiptBuilder {
 
   private void inviteAgain(String agency, PersonId invitee) {
     if (invitedNow.add(invitee)) {
-      new ContactEnroller(change, false).inviteAgain(agency, invitee);
+      new ContactEnroller(context, false).inviteAgain(agency, invitee);
     }
   }
 }

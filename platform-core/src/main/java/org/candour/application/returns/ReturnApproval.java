@@ -24,17 +24,17 @@ import org.candour.proof.ByteString;
  * Handles approval of a return: a manager at the agency approves it before submission, or hands it
  * back.
  */
-record ReturnApproval(CommandContext change, RequestContext.OpenedCase opened, ReturnLocator at) {
+record ReturnApproval(CommandContext context, RequestContext.OpenedCase opened, ReturnLocator at) {
 
   private ReturnKey returnKey() {
     return at.of(opened.row().id());
   }
 
   private Optional<ReturnApprovalRow> approvalRequest() {
-    return change
+    return context
         .tx()
         .repository(DraftReturnRepository.class)
-        .findApproval(change.partnership(), returnKey());
+        .findApproval(context.partnership(), returnKey());
   }
 
   /**
@@ -43,18 +43,18 @@ record ReturnApproval(CommandContext change, RequestContext.OpenedCase opened, R
    */
   Optional<PersonId> writer() {
     return approvalRequest()
-        .filter(row -> row.handedBack().isEmpty() && row.manager().equals(change.person()))
+        .filter(row -> row.handedBack().isEmpty() && row.manager().equals(context.person()))
         .map(ReturnApprovalRow::writer);
   }
 
-  void requestApproval(ReturnCommand.AskForWord askForWord, StepStatus standing) {
-    if (!((Step.Obligation) standing.step()).agreedFirst()) {
+  void requestApproval(ReturnCommand.AskForWord askForWord, StepStatus status) {
+    if (!((Step.Obligation) status.step()).agreedFirst()) {
       throw refused(
           Reason.input("manager", "This return does not need a manager’s approval.")
               .withRemedy("Send it yourself."));
     }
     boolean eligible =
-        new AgencyColleagueFinder(change.request(), opened)
+        new AgencyColleagueFinder(context.request(), opened)
             .of(at.agency()).stream().anyMatch(person -> person.equals(askForWord.manager()));
     if (!eligible) {
       throw refused(
@@ -64,9 +64,9 @@ record ReturnApproval(CommandContext change, RequestContext.OpenedCase opened, R
     put(
         new ReturnApprovalRow(
             returnKey(),
-            change.person(),
+            context.person(),
             askForWord.manager(),
-            change.now(),
+            context.now(),
             askForWord.answer(),
             none()));
     notifyPerson(askForWord.manager());
@@ -76,11 +76,11 @@ record ReturnApproval(CommandContext change, RequestContext.OpenedCase opened, R
     return Optional.empty();
   }
 
-  void handBack(ReturnCommand.HandBackReturn handBackReturn) {
+  void sendBack(ReturnCommand.HandBackReturn handBackReturn) {
     ReturnApprovalRow row =
         approvalRequest()
             .filter(asked -> asked.handedBack().isEmpty())
-            .filter(asked -> asked.manager().equals(change.person()))
+            .filter(asked -> asked.manager().equals(context.person()))
             .orElseThrow(
                 () ->
                     refused(
@@ -94,34 +94,34 @@ record ReturnApproval(CommandContext change, RequestContext.OpenedCase opened, R
             row.of(),
             row.writer(),
             row.manager(),
-            change.now(),
+            context.now(),
             row.answer(),
             Optional.of(ByteString.utf8(handBackReturn.reason()))));
     notifyPerson(row.writer());
   }
 
   private void put(ReturnApprovalRow row) {
-    change.tx().repository(DraftReturnRepository.class).putApproval(change.partnership(), row);
+    context.tx().repository(DraftReturnRepository.class).putApproval(context.partnership(), row);
   }
 
   /** Sends the task assignment email, because the agency's task has passed to this person. */
   private void notifyPerson(PersonId person) {
     PendingTask.in(opened.assessment()).stream()
-        .filter(asked -> asked.review().equals(at.review()) && asked.step().equals(at.step()))
+        .filter(task -> task.review().equals(at.review()) && task.step().equals(at.step()))
         .filter(
-            asked ->
-                asked.owner() instanceof Owner.OfAgency ofAgency
+            task ->
+                task.owner() instanceof Owner.OfAgency ofAgency
                     && ofAgency.agency().equals(at.agency()))
         .findFirst()
         .ifPresent(
-            asked ->
-                MailEnqueuer.of(change.request())
+            task ->
+                MailEnqueuer.of(context.request())
                     .enqueue(
                         List.of(person),
                         MailKind.YOURS,
                         opened.row().id(),
-                        asked.code(),
-                        "word-" + change.now().toEpochMilli()));
+                        task.code(),
+                        "word-" + context.now().toEpochMilli()));
   }
 
   private static RollbackException refused(Reason reason) {

@@ -28,15 +28,15 @@ import org.candour.proof.ByteString;
 
 /** Saves, submits or withdraws a return within one transaction. */
 record ReturnCommandHandler(
-    CommandContext change, RequestContext.OpenedCase opened, ReturnLocator at) {
+    CommandContext context, RequestContext.OpenedCase opened, ReturnLocator at) {
 
-  static ReturnCommandHandler of(CommandContext change, ReturnLocator at) {
+  static ReturnCommandHandler of(CommandContext context, ReturnLocator locator) {
     return new ReturnCommandHandler(
-        change, new CaseCommandHandler(change).find(at.reference()), at);
+        context, new CaseCommandHandler(context).find(locator.reference()), locator);
   }
 
   private ReturnViewBuilder views() {
-    return new ReturnViewBuilder(change.request(), opened);
+    return new ReturnViewBuilder(context.request(), opened);
   }
 
   private StepStatus stepStatus() {
@@ -45,20 +45,20 @@ record ReturnCommandHandler(
         .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("return")));
   }
 
-  void carryOut(ReturnCommand command) {
-    StepStatus standing = stepStatus();
+  void execute(ReturnCommand command) {
+    StepStatus status = stepStatus();
     if (command instanceof ReturnCommand.SaveReturn saveReturn) {
       requireNotSent();
-      save(saveReturn, standing);
+      save(saveReturn, status);
     } else if (command instanceof ReturnCommand.SendReturn sendReturn) {
-      send(sendReturn, (Step.Obligation) standing.step());
+      send(sendReturn, (Step.Obligation) status.step());
     } else if (command instanceof ReturnCommand.AskForWord askForWord) {
       requireNotSent();
       requireUnchanged(askForWord.seen());
-      new ReturnApproval(change, opened, at).requestApproval(askForWord, standing);
+      new ReturnApproval(context, opened, at).requestApproval(askForWord, status);
     } else if (command instanceof ReturnCommand.HandBackReturn handBackReturn) {
       requireNotSent();
-      new ReturnApproval(change, opened, at).handBack(handBackReturn);
+      new ReturnApproval(context, opened, at).sendBack(handBackReturn);
     } else {
       withdraw();
     }
@@ -80,9 +80,9 @@ record ReturnCommandHandler(
    * Saves with optimistic locking on each answer, so that a colleague's concurrent edit is never
    * overwritten unseen.
    */
-  private void save(ReturnCommand.SaveReturn saveReturn, StepStatus standing) {
+  private void save(ReturnCommand.SaveReturn saveReturn, StepStatus status) {
     Map<String, Field> asked =
-        standing.step().asks().stream()
+        status.step().asks().stream()
             .map(PathwayQuestion::field)
             .collect(Collectors.toMap(Field::id, field -> field, (a, b) -> a));
     Map<String, Integer> stored = versions();
@@ -91,7 +91,7 @@ record ReturnCommandHandler(
         .forEach(
             (id, value) -> {
               if (id.equals(ReturnView.CHOSEN)) {
-                choose(value, (Step.Obligation) standing.step());
+                choose(value, (Step.Obligation) status.step());
                 return;
               }
               if (!asked.containsKey(id)) {
@@ -126,8 +126,8 @@ record ReturnCommandHandler(
         .collect(Collectors.toMap(DraftAnswerRow::field, DraftAnswerRow::number));
   }
 
-  private void fail(RollbackException undone) {
-    throw undone;
+  private void fail(RollbackException rollback) {
+    throw rollback;
   }
 
   private static boolean isBlank(Value value) {
@@ -135,17 +135,17 @@ record ReturnCommandHandler(
   }
 
   private boolean put(String field, int number, Value value) {
-    return change
+    return context
         .tx()
         .repository(DraftReturnRepository.class)
         .put(
-            change.partnership(),
+            context.partnership(),
             at.of(opened.row().id()),
             new DraftAnswerRow(
                 field,
                 number,
-                change.person(),
-                change.now(),
+                context.person(),
+                context.now(),
                 ByteString.of(JournalFormat.writeValue(value))));
   }
 
@@ -158,7 +158,7 @@ record ReturnCommandHandler(
     if (!selfContained) {
       requireUnchanged(sendReturn.seen());
     }
-    new CaseCommandHandler(change)
+    new CaseCommandHandler(context)
         .append(
             opened.row(),
             opened.journal(),
@@ -169,12 +169,12 @@ record ReturnCommandHandler(
                     Optional.of(at.agency()),
                     sendReturn.answer(),
                     sendReturn.answers(),
-                    new ReturnApproval(change, opened, at).writer())));
+                    new ReturnApproval(context, opened, at).writer())));
     if (!selfContained || duty.agreedFirst()) {
-      change
+      context
           .tx()
           .repository(DraftReturnRepository.class)
-          .remove(change.partnership(), at.of(opened.row().id()));
+          .remove(context.partnership(), at.of(opened.row().id()));
     }
   }
 
@@ -201,8 +201,8 @@ record ReturnCommandHandler(
                     refused(
                         Reason.integrity("step", "There is no return to withdraw.")
                             .withRemedy("Reload the page. A colleague may have withdrawn it.")));
-    new ReturnReadCheck(change.request(), opened, at.review())
-        .firstReadSince(sent.entry().stamp().recorded(), at.agency())
+    new ReturnReadCheck(context.request(), opened, at.review())
+        .firstReadSince(sent.entry().metadata().recorded(), at.agency())
         .ifPresent(
             read -> {
               throw refused(
@@ -214,7 +214,7 @@ record ReturnCommandHandler(
                       .withRemedy(
                           "Correct it in the case history instead. Its readers will see the correction."));
             });
-    new CaseCommandHandler(change)
+    new CaseCommandHandler(context)
         .append(
             opened.row(),
             opened.journal(),

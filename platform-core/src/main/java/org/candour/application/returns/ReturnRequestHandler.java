@@ -44,17 +44,17 @@ final class ReturnRequestHandler {
   private final ReturnRequestCommand command;
   private final String reference;
   private final List<EnrolledContact> enrolled = new ArrayList<>();
-  private CommandContext change;
+  private CommandContext context;
 
-  ReturnRequestHandler(CommandContext change, String reference, ReturnRequestCommand command) {
-    this.change = change;
+  ReturnRequestHandler(CommandContext context, String reference, ReturnRequestCommand command) {
+    this.context = context;
     this.reference = reference;
     this.command = command;
   }
 
   RequestReceipt execute() {
     open();
-    if (!change.caller().runs()) {
+    if (!context.caller().inBusinessUnit()) {
       throw refused(Reason.authority("Only the business unit can request or chase returns."));
     }
     return command instanceof ReturnRequestCommand.RequestReturns request
@@ -127,7 +127,7 @@ final class ReturnRequestHandler {
           FieldPrefix.apply(
               prefix, () -> new OrganisationWriter(plain()).add(organisation.details()));
       ids.add(id);
-      change = change.reloaded();
+      context = context.reloaded();
       organisation
           .contact()
           .ifPresent(contact -> enrol(id, contact, prefix + OrganisationService.CONTACT));
@@ -140,7 +140,7 @@ final class ReturnRequestHandler {
         .forEach(
             (agency, contact) -> enrol(agency, contact, ReturnRequestService.contactField(agency)));
     if (!enrolled.isEmpty()) {
-      change = change.reloaded();
+      context = context.reloaded();
     }
   }
 
@@ -159,7 +159,7 @@ final class ReturnRequestHandler {
     List<JournalEvent> events = new ArrayList<>();
     contacts.forEach(
         (agency, person) -> {
-          change.requireKnownPerson(person);
+          context.requireKnownPerson(person);
           if (!access.representativesOf(agency).contact().equals(Optional.of(person))) {
             events.add(new AccessEvent.TakesPart(agency, person, true));
           }
@@ -171,14 +171,14 @@ final class ReturnRequestHandler {
   private void complete(StepStatus requestStep, Map<String, Value> answers) {
     RequestContext.OpenedCase opened = open();
     Authority authority =
-        Authority.at(change.now(), change.data().history(), change.data().appointments());
-    Framework version = change.data().history().version(review().version()).orElseThrow();
+        Authority.at(context.now(), context.data().history(), context.data().appointments());
+    Framework version = context.data().history().version(review().version()).orElseThrow();
     boolean owns =
         requestStep
             .step()
             .owner()
             .isHeldBy(
-                change.person(),
+                context.person(),
                 authority.day(),
                 authority.seats(version, opened.assessment().facts()));
     append(
@@ -189,7 +189,7 @@ final class ReturnRequestHandler {
                 Optional.empty(),
                 Optional.empty(),
                 answers)),
-        change.terms().why(),
+        context.terms().why(),
         owns ? EntryBasis.ACT : EntryBasis.REPORT);
   }
 
@@ -211,7 +211,7 @@ final class ReturnRequestHandler {
     new TreeMap<>(request.deadlines())
         .forEach(
             (agency, day) -> individual.add(asked(Set.of(agency), Optional.of(day), Map.of())));
-    append(individual, change.terms().why(), EntryBasis.ACT);
+    append(individual, context.terms().why(), EntryBasis.ACT);
   }
 
   private JournalEvent asked(
@@ -263,18 +263,18 @@ final class ReturnRequestHandler {
       RequestContext.OpenedCase opened = open();
       CommandOptions options =
           new CommandOptions(basis, Optional.empty(), why, Optional.empty(), Optional.empty());
-      new CaseCommandHandler(new CommandContext(change.request(), options))
+      new CaseCommandHandler(new CommandContext(context.request(), options))
           .append(opened.row(), opened.journal(), events);
     }
   }
 
   /** Returns the context without the reason, which concerns the case and must stay in it. */
   private CommandContext plain() {
-    return new CommandContext(change.request(), CommandOptions.now());
+    return new CommandContext(context.request(), CommandOptions.now());
   }
 
   private RequestContext.OpenedCase open() {
-    return new CaseCommandHandler(change).find(reference);
+    return new CaseCommandHandler(context).find(reference);
   }
 
   private ReviewStatus review() {

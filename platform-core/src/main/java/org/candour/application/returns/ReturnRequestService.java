@@ -30,15 +30,15 @@ public record ReturnRequestService(CommandRunner runner, QueryRunner queries) {
 
   /** Executes the command. A repeat of an earlier request changes nothing and has no receipt. */
   public Outcome<Optional<RequestReceipt>> execute(
-      TenantUser who, String reference, ReturnRequestCommand command, CommandOptions options) {
+      TenantUser user, String reference, ReturnRequestCommand command, CommandOptions options) {
     return runner.write(
-        who,
+        user,
         command,
         options,
         Optional.of(reference),
-        change ->
+        context ->
             new CommandRunner.Written<>(
-                Optional.of(new ReturnRequestHandler(change, reference, command).execute()),
+                Optional.of(new ReturnRequestHandler(context, reference, command).execute()),
                 reference),
         where -> new Outcome.Done<>(Optional.empty()));
   }
@@ -47,14 +47,14 @@ public record ReturnRequestService(CommandRunner runner, QueryRunner queries) {
    * Returns who can respond for each agency that is asked in the case, by agency id. It is empty
    * outside the business unit.
    */
-  public Map<String, Respondents> respondents(TenantUser who, String reference) {
+  public Map<String, Respondents> respondents(TenantUser user, String reference) {
     return queries
         .read(
-            who,
+            user,
             request ->
                 request
                     .open(reference)
-                    .filter(opened -> request.caller().runs())
+                    .filter(opened -> request.caller().inBusinessUnit())
                     .map(opened -> respondents(request, opened))
                     .orElse(Map.of()))
         .orElse(Map.of());
@@ -71,7 +71,7 @@ public record ReturnRequestService(CommandRunner runner, QueryRunner queries) {
             .flatMap(step -> step.agencies().stream().filter(a -> !step.byAgency().containsKey(a)))
             .distinct()
             .toList();
-    if (outstanding.isEmpty() || !request.caller().runs()) {
+    if (outstanding.isEmpty() || !request.caller().inBusinessUnit()) {
       return Map.of();
     }
     RespondentFinder finder = new RespondentFinder(request, opened.row());

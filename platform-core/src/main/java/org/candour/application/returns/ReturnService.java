@@ -28,19 +28,19 @@ import org.candour.application.store.returns.ReturnApprovalRow;
 public record ReturnService(CommandRunner runner, QueryRunner queries) {
 
   /** Returns a return for a user at its agency, and records the read in the case's access log. */
-  public Optional<ReturnView> view(TenantUser who, ReturnLocator at) {
+  public Optional<ReturnView> view(TenantUser user, ReturnLocator locator) {
     return queries.ofCase(
-        who,
+        user,
         ReadKind.CASE,
-        at.reference(),
-        (request, opened) -> new ReturnViewBuilder(request, opened).of(at));
+        locator.reference(),
+        (request, opened) -> new ReturnViewBuilder(request, opened).of(locator));
   }
 
   /** Returns the agency that the caller represents in a step, or empty if there is none. */
-  public Optional<String> agency(TenantUser who, String reference, String review, String step) {
+  public Optional<String> agency(TenantUser user, String reference, String review, String step) {
     return queries
         .read(
-            who,
+            user,
             request ->
                 request
                     .open(reference)
@@ -54,14 +54,14 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
    * Returns when each of the case's agency requests was last emailed, keyed by request code. The
    * business unit uses it to see what has not been sent; it is empty for other callers.
    */
-  public Map<String, Instant> lastEmailed(TenantUser who, String reference) {
+  public Map<String, Instant> lastEmailed(TenantUser user, String reference) {
     return queries
         .read(
-            who,
+            user,
             request ->
                 request
                     .open(reference)
-                    .filter(opened -> request.caller().runs())
+                    .filter(opened -> request.caller().inBusinessUnit())
                     .map(opened -> lastEmailed(request, opened.row().id()))
                     .orElse(Map.of()))
         .orElse(Map.of());
@@ -75,22 +75,22 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
         .stream()
         .collect(
             Collectors.toMap(
-                OutboxRow::about, OutboxRow::putAt, BinaryOperator.maxBy(naturalOrder())));
+                OutboxRow::about, OutboxRow::queuedAt, BinaryOperator.maxBy(naturalOrder())));
   }
 
   /**
    * Lists the returns awaiting the caller's approval, and those the caller wrote and passed on for
    * approval.
    */
-  public List<PendingReturnApproval> pendingApprovals(TenantUser who) {
+  public List<PendingReturnApproval> pendingApprovals(TenantUser user) {
     return queries
         .read(
-            who,
+            user,
             request ->
                 request
                     .tx()
                     .repository(DraftReturnRepository.class)
-                    .approvalsInvolving(request.partnership(), who.person())
+                    .approvalsInvolving(request.partnership(), user.person())
                     .stream()
                     .flatMap(row -> waiting(request, row).stream())
                     .toList())
@@ -127,18 +127,18 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
 
   /** Saves, submits or withdraws a return. */
   public Outcome<ReturnLocator> execute(
-      TenantUser who, String reference, ReturnCommand command, CommandOptions terms) {
-    ReturnLocator at = at(reference, command);
+      TenantUser user, String reference, ReturnCommand command, CommandOptions options) {
+    ReturnLocator locator = at(reference, command);
     return runner.write(
-        who,
+        user,
         command,
-        terms,
+        options,
         Optional.of(reference),
-        change -> {
-          ReturnCommandHandler.of(change, at).carryOut(command);
-          return new CommandRunner.Written<>(at, reference);
+        context -> {
+          ReturnCommandHandler.of(context, locator).execute(command);
+          return new CommandRunner.Written<>(locator, reference);
         },
-        where -> new Outcome.Done<>(at));
+        where -> new Outcome.Done<>(locator));
   }
 
   private static ReturnLocator at(String reference, ReturnCommand command) {

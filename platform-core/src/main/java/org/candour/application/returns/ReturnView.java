@@ -17,7 +17,7 @@ import org.candour.engine.assessment.StepStatus;
 /**
  * A return as shown to people at its agency.
  *
- * @param standing the status of the step, limited to what this agency owes
+ * @param status the status of the step, limited to what this agency owes
  * @param asks the questions that apply in this case
  * @param words the business unit's accompanying message
  * @param saved the draft answers, not yet submitted
@@ -30,7 +30,7 @@ public record ReturnView(
     CaseView inCase,
     ReturnLocator at,
     String agencyName,
-    StepStatus standing,
+    StepStatus status,
     List<PathwayQuestion> asks,
     Optional<String> words,
     List<Saved> saved,
@@ -105,7 +105,7 @@ public record ReturnView(
 
   /** Returns the obligation that this return fulfils. */
   public Step.Obligation duty() {
-    return (Step.Obligation) standing.step();
+    return (Step.Obligation) status.step();
   }
 
   /** Returns the draft answers, keyed by question. */

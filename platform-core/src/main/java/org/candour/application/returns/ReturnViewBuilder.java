@@ -29,17 +29,17 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
    */
   private boolean represents(String agency) {
     return request.caller().agencies().contains(agency)
-        && !request.caller().runs()
-        && !request.caller().scrutinises()
+        && !request.caller().inBusinessUnit()
+        && !request.caller().scrutineer()
         && opened.undeclared().isEmpty();
   }
 
   /** Returns the status of the step, if it requires a return from this agency. */
-  Optional<StepStatus> stepStatus(ReturnLocator at) {
-    return represents(at.agency())
-        ? step(at.review(), at.step())
-            .map(step -> step.owedBy(Optional.of(at.agency())))
-            .filter(step -> !step.due().isEmpty() || step.byAgency().containsKey(at.agency()))
+  Optional<StepStatus> stepStatus(ReturnLocator locator) {
+    return represents(locator.agency())
+        ? step(locator.review(), locator.step())
+            .map(step -> step.owedBy(Optional.of(locator.agency())))
+            .filter(step -> !step.due().isEmpty() || step.byAgency().containsKey(locator.agency()))
         : Optional.empty();
   }
 
@@ -73,46 +73,46 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
         .or(() -> askedAgencies.stream().findFirst());
   }
 
-  Optional<ReturnView> of(ReturnLocator at) {
-    return stepStatus(at)
+  Optional<ReturnView> of(ReturnLocator locator) {
+    return stepStatus(locator)
         .map(
-            standing ->
+            status ->
                 new ReturnView(
                     new CaseViewBuilder(request).ofCase(opened, Optional.empty()),
-                    at,
-                    request.caller().framework().register().agencyName(at.agency()),
-                    standing,
-                    standing.step().asks().stream()
+                    locator,
+                    request.caller().framework().register().agencyName(locator.agency()),
+                    status,
+                    status.step().asks().stream()
                         .filter(
-                            ask ->
-                                ask.applies(
-                                    ask.onlyFor().stream().findFirst().orElse(""),
+                            question ->
+                                question.applies(
+                                    question.onlyFor().stream().findFirst().orElse(""),
                                     opened.assessment().facts()))
                         .toList(),
-                    requestMessage(at),
-                    saved(at).stream().map(this::toSavedAnswer).toList(),
-                    entry(at).map(known -> sent(known, standing, at)),
-                    approval(at),
-                    ((Step.Obligation) standing.step()).agreedFirst()
+                    requestMessage(locator),
+                    saved(locator).stream().map(this::toSavedAnswer).toList(),
+                    entry(locator).map(known -> sent(known, status, locator)),
+                    approval(locator),
+                    ((Step.Obligation) status.step()).agreedFirst()
                         ? new AgencyColleagueFinder(request, opened)
-                            .of(at.agency()).stream()
+                            .of(locator.agency()).stream()
                                 .map(
                                     person ->
                                         new ReturnView.Colleague(person, name(person.value())))
                                 .toList()
                         : List.of(),
-                    chosen(at)
+                    chosen(locator)
                         .map(
                             row ->
                                 ((Value.Choice) JournalFormat.readValue(row.content().array()))
                                     .option())));
   }
 
-  private Optional<ReturnView.Approval> approval(ReturnLocator at) {
+  private Optional<ReturnView.Approval> approval(ReturnLocator locator) {
     return request
         .tx()
         .repository(DraftReturnRepository.class)
-        .findApproval(request.partnership(), at.of(opened.row().id()))
+        .findApproval(request.partnership(), locator.of(opened.row().id()))
         .map(
             row ->
                 new ReturnView.Approval(
@@ -124,35 +124,35 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
                     row.handedBack().map(ByteString::utf8)));
   }
 
-  private Optional<String> requestMessage(ReturnLocator at) {
+  private Optional<String> requestMessage(ReturnLocator locator) {
     return KnownEntry.upTo(request.now(), opened.journal().entries()).stream()
         .filter(KnownEntry::isActive)
         .filter(
             known ->
                 known.what() instanceof AgenciesAsked agenciesAsked
-                    && agenciesAsked.review().equals(at.review())
-                    && agenciesAsked.step().equals(at.step())
-                    && agenciesAsked.agencies().contains(at.agency()))
+                    && agenciesAsked.review().equals(locator.review())
+                    && agenciesAsked.step().equals(locator.step())
+                    && agenciesAsked.agencies().contains(locator.agency()))
         .flatMap(known -> Stream.ofNullable(known.what().answers().get(AgenciesAsked.WORDS)))
         .reduce((first, last) -> last)
         .map(words -> words.open().words());
   }
 
   /** Returns the draft's answers to questions. */
-  List<DraftAnswerRow> saved(ReturnLocator at) {
-    return draft(at).stream().filter(row -> !row.field().equals(ReturnView.CHOSEN)).toList();
+  List<DraftAnswerRow> saved(ReturnLocator locator) {
+    return draft(locator).stream().filter(row -> !row.field().equals(ReturnView.CHOSEN)).toList();
   }
 
   /** Returns the draft's selected response. */
-  Optional<DraftAnswerRow> chosen(ReturnLocator at) {
-    return draft(at).stream().filter(row -> row.field().equals(ReturnView.CHOSEN)).findFirst();
+  Optional<DraftAnswerRow> chosen(ReturnLocator locator) {
+    return draft(locator).stream().filter(row -> row.field().equals(ReturnView.CHOSEN)).findFirst();
   }
 
-  private List<DraftAnswerRow> draft(ReturnLocator at) {
+  private List<DraftAnswerRow> draft(ReturnLocator locator) {
     return request
         .tx()
         .repository(DraftReturnRepository.class)
-        .of(request.partnership(), at.of(opened.row().id()));
+        .of(request.partnership(), locator.of(opened.row().id()));
   }
 
   private ReturnView.Saved toSavedAnswer(DraftAnswerRow row) {
@@ -170,34 +170,34 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   }
 
   /** Returns the agency's submission, unless it was withdrawn or the step has to be repeated. */
-  Optional<KnownEntry> entry(ReturnLocator at) {
+  Optional<KnownEntry> entry(ReturnLocator locator) {
     boolean answered =
-        step(at.review(), at.step())
-            .filter(step -> step.byAgency().containsKey(at.agency()))
+        step(locator.review(), locator.step())
+            .filter(step -> step.byAgency().containsKey(locator.agency()))
             .isPresent();
-    return !answered ? Optional.empty() : last(at);
+    return !answered ? Optional.empty() : last(locator);
   }
 
-  private Optional<KnownEntry> last(ReturnLocator at) {
+  private Optional<KnownEntry> last(ReturnLocator locator) {
     return KnownEntry.upTo(request.now(), opened.journal().entries()).stream()
         .filter(KnownEntry::isActive)
-        .filter(known -> known.what() instanceof StepDone stepDone && isOf(stepDone, at))
+        .filter(known -> known.what() instanceof StepDone stepDone && isOf(stepDone, locator))
         .reduce((first, last) -> last);
   }
 
-  private static boolean isOf(StepDone stepDone, ReturnLocator at) {
-    return stepDone.review().equals(at.review())
-        && stepDone.step().equals(at.step())
-        && stepDone.agency().equals(Optional.of(at.agency()));
+  private static boolean isOf(StepDone stepDone, ReturnLocator locator) {
+    return stepDone.review().equals(locator.review())
+        && stepDone.step().equals(locator.step())
+        && stepDone.agency().equals(Optional.of(locator.agency()));
   }
 
-  private ReturnView.Sent sent(KnownEntry known, StepStatus standing, ReturnLocator at) {
+  private ReturnView.Sent sent(KnownEntry known, StepStatus status, ReturnLocator locator) {
     return new ReturnView.Sent(
         known.place(),
-        name(known.entry().stamp().by().person().value()),
+        name(known.entry().metadata().by().person().value()),
         known.happened(),
-        standing.byAgency().getOrDefault(at.agency(), ""),
-        new ReturnReadCheck(request, opened, at.review())
-            .firstReadSince(known.entry().stamp().recorded(), at.agency()));
+        status.byAgency().getOrDefault(locator.agency(), ""),
+        new ReturnReadCheck(request, opened, locator.review())
+            .firstReadSince(known.entry().metadata().recorded(), locator.agency()));
   }
 }

@@ -37,7 +37,7 @@ public record AuditSampler(RequestContext request) {
 
   /** Returns whether the caller may see samples. */
   boolean isVisibleToCaller() {
-    return request.caller().scrutinises() || request.caller().runs();
+    return request.caller().scrutineer() || request.caller().inBusinessUnit();
   }
 
   /** Computes the draw as of now. The engine decides whether it is allowed. */
@@ -129,11 +129,11 @@ public record AuditSampler(RequestContext request) {
     for (String reference : sampleDrawn.drawn()) {
       Optional.ofNullable(open.get(reference)).ifPresent(file -> cases.add(drawn(file, sample)));
     }
-    AccessLog readings = request.accessLog();
-    readings.logAccess(request.caller(), ReadKind.SAMPLE, Ids.ofPartnership(partnership()));
+    AccessLog accessLog = request.accessLog();
+    accessLog.logAccess(request.caller(), ReadKind.SAMPLE, Ids.ofPartnership(partnership()));
     rows.values().stream()
         .filter(row -> open.containsKey(row.reference()))
-        .forEach(row -> readings.logAccess(request.caller(), ReadKind.SAMPLE, row.id()));
+        .forEach(row -> accessLog.logAccess(request.caller(), ReadKind.SAMPLE, row.id()));
     boolean disclosed = disclosurePolicy().isDisclosed(entry);
     return new SampleView(
         row(entry, sampleDrawn, disclosed),
@@ -162,12 +162,12 @@ public record AuditSampler(RequestContext request) {
   }
 
   private SampleView.Row row(JournalEntry entry, SampleDrawn sampleDrawn, boolean disclosed) {
-    Actor by = entry.stamp().by();
+    Actor by = entry.metadata().by();
     return new SampleView.Row(
         entry.place(),
         request.data().names().getOrDefault(by.person().value(), "A former user"),
         by.capacity(),
-        entry.stamp().recorded(),
+        entry.metadata().recorded(),
         frame(sampleDrawn),
         onlyIf(disclosed, sampleDrawn.size()),
         sampleDrawn.seed(),
@@ -195,7 +195,7 @@ public record AuditSampler(RequestContext request) {
             .filter(
                 c ->
                     frame.includes(
-                        c.caseFile(), entry.stamp().by().person(), entry.stamp().recorded()))
+                        c.caseFile(), entry.metadata().by().person(), entry.metadata().recorded()))
             .count();
     // An entry with the same timestamp as the draw may have been recorded after it.
     int gone = (int) Math.max(0, sampleDrawn.population() - before);
@@ -238,7 +238,7 @@ public record AuditSampler(RequestContext request) {
     return new JournalEntry(
         entry.subject(),
         entry.place(),
-        entry.stamp(),
+        entry.metadata(),
         sampleDrawn.withholding(sampleDrawn.drawn().stream().filter(open::contains).toList()),
         entry.verdict());
   }

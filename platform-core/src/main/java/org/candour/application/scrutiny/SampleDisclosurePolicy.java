@@ -36,7 +36,7 @@ record SampleDisclosurePolicy(PersonId reader, List<CaseFile> excludedCases) {
 
   /** Returns whether the reader may see the figures of the sample in this entry. */
   boolean isDisclosed(JournalEntry entry) {
-    return excludedCases.stream().allMatch(c -> isOutsidePopulation(c, entry.stamp()));
+    return excludedCases.stream().allMatch(c -> isOutsidePopulation(c, entry.metadata()));
   }
 
   /**

@@ -26,12 +26,12 @@ import org.candour.engine.scrutiny.ReviewFigures;
 public record ScrutinyService(CommandRunner runner, QueryRunner queries) {
 
   /** The cases received in a period. */
-  public Optional<ScrutinisedCases> cases(TenantUser who, InclusiveDateRange period) {
+  public Optional<ScrutinisedCases> cases(TenantUser user, InclusiveDateRange period) {
     return queries.find(
-        who,
+        user,
         ReadKind.COMPARISON,
         request ->
-            request.caller().scrutinises() || request.caller().runs()
+            request.caller().scrutineer() || request.caller().inBusinessUnit()
                 ? Optional.of(cases(request, period))
                 : Optional.empty());
   }
@@ -52,44 +52,44 @@ public record ScrutinyService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Lists the samples drawn, newest first. */
-  public Optional<List<SampleView.Row>> samples(TenantUser who) {
-    return queries.find(who, ReadKind.CASE, request -> new AuditSampler(request).all());
+  public Optional<List<SampleView.Row>> samples(TenantUser user) {
+    return queries.find(user, ReadKind.CASE, request -> new AuditSampler(request).all());
   }
 
   /**
    * Returns the sample at a sequence number of the partnership's journal, with the result of
    * repeating the draw. The read is recorded in the access log of each of its cases.
    */
-  public Optional<SampleView> sample(TenantUser who, long place) {
-    return queries.find(who, ReadKind.SAMPLE, request -> new AuditSampler(request).at(place));
+  public Optional<SampleView> sample(TenantUser user, long place) {
+    return queries.find(user, ReadKind.SAMPLE, request -> new AuditSampler(request).at(place));
   }
 
   /** Draws a sample of cases for an audit and records it in the partnership's journal. */
   public Outcome<SampleView> draw(
-      TenantUser who, SamplingCommand.DrawSample command, CommandOptions terms) {
+      TenantUser user, SamplingCommand.DrawSample command, CommandOptions options) {
     return runner.write(
-        who,
+        user,
         command,
-        terms,
+        options,
         Optional.empty(),
-        act -> {
-          AuditSampler samples = new AuditSampler(act.request());
+        context -> {
+          AuditSampler samples = new AuditSampler(context.request());
           if (!samples.isVisibleToCaller()) {
             throw new RollbackException(new Outcome.NotFound<>("sample"));
           }
-          PartnershipJournal own = PartnershipJournal.of(act.request());
+          PartnershipJournal journal = PartnershipJournal.of(context.request());
           PartnershipData.Journal after =
-              own.append(
-                  own.journal(),
-                  act.proposal(List.of(samples.draw(command))),
+              journal.append(
+                  journal.journal(),
+                  context.proposal(List.of(samples.draw(command))),
                   false,
-                  act.caller().framework());
+                  context.caller().framework());
           return new CommandRunner.Written<>(
               samples.view(after.entries().get(after.entries().size() - 1)),
               Integer.toString(after.entries().size()));
         },
         place ->
-            sample(who, Long.parseLong(place))
+            sample(user, Long.parseLong(place))
                 .<Outcome<SampleView>>map(Outcome.Done::new)
                 .orElseGet(() -> new Outcome.NotFound<>("sample")));
   }

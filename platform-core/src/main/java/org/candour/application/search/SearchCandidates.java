@@ -99,7 +99,7 @@ public record SearchCandidates(RequestContext request) {
         .distinct()
         .filter(
             body ->
-                request.caller().scrutinises()
+                request.caller().scrutineer()
                     || MeetingRecorders.includes(request.person(), body, today))
         .toList();
   }

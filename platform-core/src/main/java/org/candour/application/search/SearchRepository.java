@@ -17,10 +17,10 @@ public interface SearchRepository {
   List<MinutesTextRow> draftMinutes(PartnershipId partnership);
 
   /** The other users who keep private notes on a case that the user can open. */
-  List<PersonId> otherNoteAuthors(PartnershipId partnership, AccessScope to);
+  List<PersonId> otherNoteAuthors(PartnershipId partnership, AccessScope scope);
 
   /** The agencies that have a draft return on a case that the user can open. */
-  List<String> agenciesWithDrafts(PartnershipId partnership, AccessScope to);
+  List<String> agenciesWithDrafts(PartnershipId partnership, AccessScope scope);
 
   /**
    * The cases with a short personal value, such as a name, that contains all the terms of any one

@@ -28,7 +28,7 @@ public record SharedNote(JournalEntry entry, String text, String author, String 
   public static boolean canAdd(CaseView view) {
     Caller caller = view.caller();
     return areVisible(view)
-        && (caller.runs() || !caller.scrutinises())
+        && (caller.inBusinessUnit() || !caller.scrutineer())
         && !caller.closed()
         && view.erased().isEmpty()
         && view.assessment().mistake().isEmpty();
@@ -42,7 +42,7 @@ public record SharedNote(JournalEntry entry, String text, String author, String 
           && known.what() instanceof NoteEvent.CaseNoteAdded note
           && note.answers().getOrDefault(NoteEvent.CaseNoteAdded.TEXT, new Value.Nil()).open()
               instanceof Value.Text text) {
-        Actor author = known.entry().stamp().by();
+        Actor author = known.entry().metadata().by();
         String name = view.names().getOrDefault(author.person().value(), author.person().value());
         notes.add(
             0,
@@ -51,7 +51,7 @@ public record SharedNote(JournalEntry entry, String text, String author, String 
                 text.text(),
                 name,
                 author.capacity(),
-                known.entry().stamp().recorded()));
+                known.entry().metadata().recorded()));
       }
     }
     return notes;

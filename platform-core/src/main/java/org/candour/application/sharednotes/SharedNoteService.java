@@ -22,14 +22,14 @@ import org.candour.domain.journal.NoteEvent;
 public record SharedNoteService(CommandRunner runner, QueryRunner queries) {
 
   public Outcome<CaseView> add(
-      TenantUser who, String reference, NoteCommand.AddCaseNote command, CommandOptions options) {
+      TenantUser user, String reference, NoteCommand.AddCaseNote command, CommandOptions options) {
     return runner.write(
-        who,
+        user,
         command,
         options,
         Optional.of(reference),
-        change -> {
-          CaseCommandHandler handler = new CaseCommandHandler(change);
+        context -> {
+          CaseCommandHandler handler = new CaseCommandHandler(context);
           RequestContext.OpenedCase opened = handler.find(reference);
           Value text = new Value.Text(TextInput.strip(command.text().replace("\r\n", "\n")));
           handler.append(
@@ -37,13 +37,13 @@ public record SharedNoteService(CommandRunner runner, QueryRunner queries) {
               opened.journal(),
               List.of(new NoteEvent.CaseNoteAdded(Map.of(NoteEvent.CaseNoteAdded.TEXT, text))));
           CaseView view =
-              new CaseViewBuilder(change.request())
+              new CaseViewBuilder(context.request())
                   .ofCase(handler.find(reference), Optional.empty());
           return new CommandRunner.Written<>(view, opened.row().reference());
         },
         where ->
             new CaseService(runner, queries)
-                .view(who, where)
+                .view(user, where)
                 .<Outcome<CaseView>>map(Outcome.Done::new)
                 .orElseGet(() -> new Outcome.NotFound<>("case")));
   }

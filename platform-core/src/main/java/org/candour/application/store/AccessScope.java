@@ -12,14 +12,18 @@ import org.candour.engine.access.AccessProfile;
  * @param everyCase whether the person has access to every case they are not excluded from
  * @param parties the codes of the parties that the person belongs to, as defined by {@link
  *     org.candour.engine.access.Parties}
- * @param owes the codes under which they owe tasks. Of a review that they do not read in full, a
- *     list shows only these deadlines
+ * @param responsibleParty the codes under which they owe tasks. Of a review that they do not read
+ *     in full, a list shows only these deadlines
  */
 public record AccessScope(
-    PersonId person, boolean everyCase, Set<String> parties, LocalDate day, Set<String> owes) {
+    PersonId person,
+    boolean everyCase,
+    Set<String> parties,
+    LocalDate day,
+    Set<String> responsibleParty) {
   public AccessScope {
     parties = Set.copyOf(parties);
-    owes = Set.copyOf(owes);
+    responsibleParty = Set.copyOf(responsibleParty);
   }
 
   /** For a list that shows no deadlines. */
@@ -31,8 +35,8 @@ public record AccessScope(
     return new AccessScope(person, everyCase, parties, day, codes);
   }
 
-  public static AccessScope of(AccessProfile standing) {
+  public static AccessScope of(AccessProfile profile) {
     return new AccessScope(
-        standing.person(), standing.everyCase().isPresent(), standing.parties(), standing.day());
+        profile.person(), profile.everyCase().isPresent(), profile.parties(), profile.day());
   }
 }

@@ -19,7 +19,7 @@ public interface CaseChangeRepository {
    * Returns up to {@code most} cases that the caller has access to and that have a higher change
    * number.
    */
-  ChangedCases since(PartnershipId partnership, AccessScope to, long number, int most);
+  ChangedCases since(PartnershipId partnership, AccessScope scope, long number, int most);
 
   /** Restarts the feed, which invalidates all earlier cursors. */
   void restart(PartnershipId partnership, String began);

@@ -7,13 +7,13 @@ import org.candour.domain.tenancy.PersonId;
 /** The projection of who has access to each case and who is excluded from it. */
 public interface CasePartyRepository {
   /** Replaces a case's access data, writing only the differences. */
-  void replace(PartnershipId partnership, String caseId, CaseAccessProjection wanted);
+  void replace(PartnershipId partnership, String caseId, CaseAccessProjection projection);
 
   /**
    * Inserts the access data of a case created in this transaction, which has no existing rows to
    * read.
    */
-  void add(PartnershipId partnership, String caseId, CaseAccessProjection wanted);
+  void add(PartnershipId partnership, String caseId, CaseAccessProjection projection);
 
   /**
    * Returns a case's access data. Notifications about the case must not go to the people it
@@ -28,7 +28,8 @@ public interface CasePartyRepository {
   List<String> casesExcluding(PartnershipId partnership, PersonId person);
 
   /** Returns the pending access requests in cases that the caller has access to, oldest first. */
-  List<AccessRequestRow> pendingAccessRequests(PartnershipId partnership, AccessScope to, int most);
+  List<AccessRequestRow> pendingAccessRequests(
+      PartnershipId partnership, AccessScope scope, int most);
 
   /** Returns up to {@code most} cases whose parties have not been projected yet, oldest first. */
   List<String> casesWithoutParties(PartnershipId partnership, int most);

@@ -48,19 +48,19 @@ public interface CaseRepository {
   void updateRetention(PartnershipId partnership, String id, boolean held, boolean erased);
 
   /** Returns the cases on hold that the caller has access to, oldest first. */
-  List<CaseRow> onHold(PartnershipId partnership, AccessScope to);
+  List<CaseRow> onHold(PartnershipId partnership, AccessScope scope);
 
   /**
    * Returns the ended cases received before an instant that the caller has access to, oldest first.
    * Excludes cases on hold, and erased cases with no later entries.
    */
-  List<CaseRow> ended(PartnershipId partnership, AccessScope to, Instant receivedBefore);
+  List<CaseRow> ended(PartnershipId partnership, AccessScope scope, Instant receivedBefore);
 
   /** Stores the subject of a case. */
-  void updateSubject(PartnershipId partnership, String id, CaseSubject who);
+  void updateSubject(PartnershipId partnership, String id, CaseSubject subject);
 
   /** Returns every case that the caller has access to, newest first, for searching. */
-  List<CaseRow> accessibleTo(PartnershipId partnership, AccessScope to);
+  List<CaseRow> accessibleTo(PartnershipId partnership, AccessScope scope);
 
   /**
    * Returns those of the given cases that have a text containing all the words, ignoring accents. A
@@ -84,21 +84,21 @@ public interface CaseRepository {
    * written.
    */
   void update(
-      PartnershipId partnership, CaseRow row, CaseAccessProjection openings, List<DueRow> due);
+      PartnershipId partnership, CaseRow row, CaseAccessProjection projection, List<DueRow> due);
 
   /**
    * Returns page {@code number} (from 1) of 25 cases, newest first by id. Both the rows and the
    * total cover only cases that the caller has access to.
    */
-  PageOfCases list(PartnershipId partnership, AccessScope to, CaseFilter filter, int number);
+  PageOfCases list(PartnershipId partnership, AccessScope scope, CaseFilter filter, int number);
 
   /** Counts the matching cases, stopping at {@code most}. */
-  long countUpTo(PartnershipId partnership, AccessScope to, CaseFilter filter, long most);
+  long countUpTo(PartnershipId partnership, AccessScope scope, CaseFilter filter, long most);
 
   /**
    * Keyset pagination: returns up to {@code most} cases older than the one with this id, or the
    * newest cases if the id is empty.
    */
   List<CaseRow> older(
-      PartnershipId partnership, AccessScope to, CaseFilter filter, String id, int most);
+      PartnershipId partnership, AccessScope scope, CaseFilter filter, String id, int most);
 }

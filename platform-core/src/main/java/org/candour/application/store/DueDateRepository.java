@@ -23,21 +23,21 @@ public interface DueDateRepository {
   List<DueRow> of(PartnershipId partnership, String subject);
 
   /** Counts the matching deadlines in cases that the caller has access to. */
-  long count(PartnershipId partnership, AccessScope to, DueFilter filter);
+  long count(PartnershipId partnership, AccessScope scope, DueFilter filter);
 
   /** Like {@link #count}, but stops at {@code most}. */
-  long countUpTo(PartnershipId partnership, AccessScope to, DueFilter filter, long most);
+  long countUpTo(PartnershipId partnership, AccessScope scope, DueFilter filter, long most);
 
   /** The earliest deadline that the user may see in each of these cases, by case id. */
-  Map<String, Instant> earliest(PartnershipId partnership, AccessScope to, List<String> caseIds);
+  Map<String, Instant> earliest(PartnershipId partnership, AccessScope scope, List<String> caseIds);
 
   /**
    * Returns page {@code number} (from 1) of 25 deadlines with their case references, soonest first,
    * in cases that the caller has access to.
    */
-  List<DueItem> list(PartnershipId partnership, AccessScope to, DueFilter filter, int number);
+  List<DueItem> list(PartnershipId partnership, AccessScope scope, DueFilter filter, int number);
 
   /** Like {@link #list}, but returns up to {@code most} deadlines from offset {@code offset}. */
   List<DueItem> next(
-      PartnershipId partnership, AccessScope to, DueFilter filter, long offset, int most);
+      PartnershipId partnership, AccessScope scope, DueFilter filter, long offset, int most);
 }

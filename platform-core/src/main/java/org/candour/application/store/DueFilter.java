@@ -12,10 +12,10 @@ import java.util.Set;
 public record DueFilter(
     Optional<Instant> from,
     Optional<Instant> before,
-    Optional<Set<String>> owes,
+    Optional<Set<String>> responsibleParty,
     Optional<String> not) {
   public DueFilter {
-    owes = owes.map(Set::copyOf);
+    responsibleParty = responsibleParty.map(Set::copyOf);
   }
 
   public static DueFilter all() {
@@ -45,7 +45,7 @@ public record DueFilter(
 
   /** Returns a copy with this lower bound (inclusive). */
   public DueFilter since(Instant moment) {
-    return new DueFilter(Optional.of(moment), before, owes, not);
+    return new DueFilter(Optional.of(moment), before, responsibleParty, not);
   }
 
   public DueFilter owedBy(Set<String> owes) {

@@ -8,8 +8,8 @@ import java.util.Optional;
  *
  * @param review the review it belongs to; empty for a duty of the case or body itself
  * @param rule the rule that requires it
- * @param owes the responsible party
- * @param rung its level on the escalation path of reminders, from 0
+ * @param responsibleParty the responsible party
+ * @param reminderLevel its level on the escalation path of reminders, from 0
  * @param occurrence identifies the anchoring entry and the due time, so that a moved deadline
  *     counts as a new one
  * @param dueAt the first instant that counts as late
@@ -19,8 +19,8 @@ public record DueRow(
     Optional<String> review,
     String rule,
     String step,
-    String owes,
-    int rung,
+    String responsibleParty,
+    int reminderLevel,
     String occurrence,
     Instant dueAt,
     String state) {

@@ -18,7 +18,8 @@ public interface MeetingRepository {
    * first. The item count covers only what the caller can see: items for cases they have access to,
    * and open items they are invited to, until the end of the meeting's day.
    */
-  List<MeetingRow> between(PartnershipId partnership, AccessScope to, Instant from, Instant until);
+  List<MeetingRow> between(
+      PartnershipId partnership, AccessScope scope, Instant from, Instant until);
 
   /** Returns the past and future meeting times of each body, without cancelled meetings. */
   Map<String, List<Instant>> calendar(PartnershipId partnership);

@@ -19,7 +19,7 @@ public record MeetingRow(String body, String meeting, Instant startsAt, String s
   }
 
   /** Returns whether the meeting is cancelled, and so left out of meeting lists. */
-  public boolean calledOff() {
+  public boolean cancelled() {
     return state.equals("called-off");
   }
 }

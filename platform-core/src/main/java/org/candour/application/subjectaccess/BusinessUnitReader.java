@@ -39,11 +39,11 @@ record BusinessUnitReader(QueryRunner queries, TenantUser who) {
             ReadKind.SUBJECT_ACCESS,
             request -> {
               Caller caller = request.caller();
-              if (!caller.runs()) {
+              if (!caller.inBusinessUnit()) {
                 String partnership = Ids.ofPartnership(who.partnership());
                 request.accessLog().logRefused(caller, ReadKind.SUBJECT_ACCESS, partnership);
               }
-              return Optional.of(caller.runs());
+              return Optional.of(caller.inBusinessUnit());
             })
         .orElse(false);
   }
@@ -53,7 +53,10 @@ record BusinessUnitReader(QueryRunner queries, TenantUser who) {
         .find(
             who,
             ReadKind.SUBJECT_ACCESS,
-            request -> Optional.of(request).filter(current -> current.caller().runs()).map(query))
+            request ->
+                Optional.of(request)
+                    .filter(current -> current.caller().inBusinessUnit())
+                    .map(query))
         .orElseThrow(NoAccessException::new);
   }
 

@@ -47,17 +47,17 @@ record RecordLoader(RequestContext request) {
   HeldRecord ofCase(CaseView view, List<MeetingContent> meetings) {
     List<RecordSection> sections = new ArrayList<>();
     List<String> names = new ArrayList<>();
-    CaseEntryFormatter words = view.words();
+    CaseEntryFormatter formatter = view.words();
     for (JournalEntry entry : view.history()) {
       List<Passage> answers = new ArrayList<>();
-      for (Field field : words.fields(entry)) {
+      for (Field field : formatter.fields(entry)) {
         Value value = entry.what().answers().getOrDefault(field.id(), new Value.Nil());
         if (entry.what().attachedFile().isEmpty() || !field.id().equals(AttachedFile.HASH)) {
           answers.add(passage(field, value));
         }
         names(field, value).forEach(names::add);
       }
-      sections.add(section(words.of(entry), familyMemberIn(entry, view), answers));
+      sections.add(section(formatter.of(entry), familyMemberIn(entry, view), answers));
     }
     List<HeldRecord.Attachment> files = new ArrayList<>();
     for (FileView file :
@@ -122,7 +122,7 @@ record RecordLoader(RequestContext request) {
 
   /** One record for each of the partnership's own people, from its journal. */
   static List<HeldRecord> ofPeople(PeopleHistory history) {
-    PartnershipEntryFormatter words = history.entryFormatter();
+    PartnershipEntryFormatter formatter = history.entryFormatter();
     List<HeldRecord> records = new ArrayList<>();
     for (Map.Entry<PersonId, List<JournalEntry>> person :
         PersonRecords.in(history.entries()).entries().entrySet()) {
@@ -133,7 +133,10 @@ record RecordLoader(RequestContext request) {
               new RecordId(RecordId.Kind.PERSON, id),
               "Roles and contact details of " + name,
               new CaseSubject(List.of(name), Optional.empty()),
-              person.getValue().stream().map(words::of).map(RecordLoader::personSection).toList(),
+              person.getValue().stream()
+                  .map(formatter::of)
+                  .map(RecordLoader::personSection)
+                  .toList(),
               List.of(),
               List.of(),
               List.of()));
@@ -251,9 +254,9 @@ record RecordLoader(RequestContext request) {
   }
 
   private static List<HeldRecord.Attachment> attachments(MeetingContent meeting) {
-    AttachmentTarget where =
+    AttachmentTarget target =
         new AttachmentTarget.AtMeeting(meeting.row().body(), meeting.row().meeting());
-    return meeting.files().stream().map(file -> new HeldRecord.Attachment(where, file)).toList();
+    return meeting.files().stream().map(file -> new HeldRecord.Attachment(target, file)).toList();
   }
 
   private List<RecordSection> ownNotes(String caseId) {

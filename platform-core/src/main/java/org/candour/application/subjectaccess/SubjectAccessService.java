@@ -25,18 +25,18 @@ public record SubjectAccessService(QueryRunner queries) {
   private static final String PREVIEW = "preparing a bundle";
 
   /** Whether the user may answer subject access requests. A refusal is logged. */
-  public boolean isAllowed(TenantUser who) {
-    return new BusinessUnitReader(queries, who).isAllowed();
+  public boolean isAllowed(TenantUser user) {
+    return new BusinessUnitReader(queries, user).isAllowed();
   }
 
   /** Page {@code page} (from 1) of the records that mention the person. */
-  public Optional<SubjectAccessResults> search(TenantUser who, PersonQuery query, int page) {
-    return asBusinessUnit(who, reader -> new PersonSearch(reader, query).run(page));
+  public Optional<SubjectAccessResults> search(TenantUser user, PersonQuery query, int page) {
+    return asBusinessUnit(user, reader -> new PersonSearch(reader, query).run(page));
   }
 
   /** The files of a selection, and the names to suggest for redaction. */
-  public Optional<BundlePreview> preview(TenantUser who, Selection selection) {
-    return asBusinessUnit(who, reader -> preview(reader, selection));
+  public Optional<BundlePreview> preview(TenantUser user, Selection selection) {
+    return asBusinessUnit(user, reader -> preview(reader, selection));
   }
 
   /**
@@ -45,13 +45,13 @@ public record SubjectAccessService(QueryRunner queries) {
    * @param redact the names to remove; empty for the full bundle with its attachments
    */
   public Optional<Bundle> bundle(
-      TenantUser who, Selection selection, List<String> redact, AttachmentService attachments) {
+      TenantUser user, Selection selection, List<String> redact, AttachmentService attachments) {
     Optional<NameRedactor> redactor =
         redact.isEmpty()
             ? Optional.empty()
             : Optional.of(new NameRedactor(redact, selection.query()));
     return asBusinessUnit(
-        who,
+        user,
         reader -> {
           // Refuse now: once the response has begun, it can only break off.
           selection.records().keySet().forEach(id -> reader.load(id, selection, PREVIEW));
@@ -59,8 +59,8 @@ public record SubjectAccessService(QueryRunner queries) {
         });
   }
 
-  private <T> Optional<T> asBusinessUnit(TenantUser who, Function<BusinessUnitReader, T> work) {
-    BusinessUnitReader reader = new BusinessUnitReader(queries, who);
+  private <T> Optional<T> asBusinessUnit(TenantUser user, Function<BusinessUnitReader, T> work) {
+    BusinessUnitReader reader = new BusinessUnitReader(queries, user);
     try {
       return reader.isAllowed() ? Optional.of(work.apply(reader)) : Optional.empty();
     } catch (BusinessUnitReader.NoAccessException e) {

@@ -23,7 +23,7 @@ import org.candour.engine.assessment.CaseFile;
  * @param after the assessment of the case after the change
  */
 public record WebhookEnqueuer(
-    CommandContext change, String caseId, CaseFile caseFile, Assessment after) {
+    CommandContext context, String caseId, CaseFile caseFile, Assessment after) {
 
   /**
    * Enqueues the messages.
@@ -32,9 +32,11 @@ public record WebhookEnqueuer(
    */
   public void enqueue(List<JournalEntry> entries) {
     List<OutboxRow> rows =
-        change.data().webhooks().stream().flatMap(webhookRow -> rows(webhookRow, entries)).toList();
+        context.data().webhooks().stream()
+            .flatMap(webhookRow -> rows(webhookRow, entries))
+            .toList();
     if (!rows.isEmpty()) {
-      change.tx().repository(OutboxRepository.class).put(change.partnership(), rows);
+      context.tx().repository(OutboxRepository.class).put(context.partnership(), rows);
     }
   }
 
@@ -59,7 +61,7 @@ public record WebhookEnqueuer(
    * journal order.
    */
   private OutboxRow row(WebhookRow webhookRow, String kind, JournalEntry entry) {
-    Instant recorded = entry.stamp().recorded();
+    Instant recorded = entry.metadata().recorded();
     return OutboxRow.of(
             Ids.next(recorded),
             webhookRow.person(),
@@ -67,7 +69,7 @@ public record WebhookEnqueuer(
             caseId,
             "",
             Long.toString(entry.place()),
-            change.now())
+            context.now())
         .toWebhook(webhookRow.id());
   }
 }

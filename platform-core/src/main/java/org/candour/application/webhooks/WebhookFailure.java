@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
  *
  * @param code the stored failure code
  * @param last whether the failure is permanent, so that a retry is pointless
- * @param lasting whether the failure affects every message to this webhook
+ * @param isPermanent whether the failure affects every message to this webhook
  */
-public record WebhookFailure(String code, boolean last, boolean lasting) {
+public record WebhookFailure(String code, boolean last, boolean isPermanent) {
   /** The endpoint was unreachable or did not respond. */
   public static final WebhookFailure AWAY = new WebhookFailure("away", false, true);
 

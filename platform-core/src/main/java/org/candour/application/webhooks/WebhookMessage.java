@@ -23,7 +23,7 @@ import org.candour.domain.tenancy.PartnershipId;
  */
 public record WebhookMessage(
     PartnershipId partnership,
-    String callback,
+    String webhookId,
     String id,
     URI address,
     List<WebhookSecret> secrets,

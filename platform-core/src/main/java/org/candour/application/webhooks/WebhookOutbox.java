@@ -31,15 +31,15 @@ public class WebhookOutbox {
   private static final String LEASE = "callbacks";
 
   private final Store store;
-  private final ReferenceDataCache policies;
+  private final ReferenceDataCache cache;
   private final InstantSource clock;
   private final PartnershipKeys keys;
 
   @Inject
   public WebhookOutbox(
-      Store store, ReferenceDataCache policies, InstantSource clock, PartnershipKeys keys) {
+      Store store, ReferenceDataCache cache, InstantSource clock, PartnershipKeys keys) {
     this.store = store;
-    this.policies = policies;
+    this.cache = cache;
     this.clock = clock;
     this.keys = keys;
   }
@@ -76,7 +76,7 @@ public class WebhookOutbox {
               : Optional.of(
                   render(
                       row.get(),
-                      new PartnershipData(partnership, tx, policies, now),
+                      new PartnershipData(partnership, tx, cache, now),
                       partnership,
                       tx,
                       now));
@@ -87,7 +87,7 @@ public class WebhookOutbox {
       OutboxRow row, PartnershipData data, PartnershipId partnership, Store.Tx tx, Instant now) {
     Optional<WebhookRow> callback =
         tx.repository(WebhookRepository.class).all(partnership).stream()
-            .filter(webhookRow -> webhookRow.id().equals(row.callback()))
+            .filter(webhookRow -> webhookRow.id().equals(row.webhookId()))
             .findFirst();
     Optional<RecordedChange> told =
         callback.flatMap(webhookRow -> visibleChange(row, webhookRow, data, partnership, tx, now));
@@ -108,7 +108,7 @@ public class WebhookOutbox {
                 to ->
                     new WebhookMessage(
                         partnership,
-                        row.callback(),
+                        row.webhookId(),
                         row.mail(),
                         to.address(),
                         to.secrets(),
@@ -123,13 +123,13 @@ public class WebhookOutbox {
   /** Returns empty if the user who registered the webhook no longer has access to the case. */
   private static Optional<RecordedChange> visibleChange(
       OutboxRow row,
-      WebhookRow callback,
+      WebhookRow webhook,
       PartnershipData data,
       PartnershipId partnership,
       Store.Tx tx,
       Instant now) {
     if (row.kind().equals(WebhookService.INITIAL_MESSAGE_KIND)) {
-      return Optional.of(new RecordedChange(callback.setAt(), Optional.empty()));
+      return Optional.of(new RecordedChange(webhook.setAt(), Optional.empty()));
     }
     Optional<CaseRow> caseRow = tx.cases().byId(partnership, row.subject());
     Optional<PartnershipData.Loaded> file =
@@ -137,36 +137,37 @@ public class WebhookOutbox {
             .map(found -> data.caseFile(found, now))
             .filter(
                 found ->
-                    Engine.checkAccess(found.caseFile(), found.assessment(), callback.person())
+                    Engine.checkAccess(found.caseFile(), found.assessment(), webhook.person())
                         .open());
     return file.stream()
         .flatMap(found -> found.journal().entries().stream())
         .filter(entry -> Long.toString(entry.place()).equals(row.occurrence()))
         .findFirst()
         .map(
-            entry -> new RecordedChange(entry.stamp().recorded(), caseRow.map(CaseRow::reference)));
+            entry ->
+                new RecordedChange(entry.metadata().recorded(), caseRow.map(CaseRow::reference)));
   }
 
   /** Marks a message as accepted by the receiver. */
-  public void markSent(WebhookMessage change) {
-    sending().markSent(change.partnership(), change.id());
+  public void markSent(WebhookMessage message) {
+    sending().markSent(message.partnership(), message.id());
   }
 
   /**
    * Records a failed delivery. A transient failure is retried. If it affects the whole endpoint,
    * that webhook's other messages are paused until the retry.
    */
-  public void markFailed(WebhookMessage change, WebhookFailure why) {
-    PartnershipId partnership = change.partnership();
+  public void markFailed(WebhookMessage message, WebhookFailure failure) {
+    PartnershipId partnership = message.partnership();
     sending()
-        .markFailed(partnership, change.id(), why.code(), why.last())
-        .filter(next -> why.lasting())
+        .markFailed(partnership, message.id(), failure.code(), failure.last())
+        .filter(next -> failure.isPermanent())
         .ifPresent(
             next ->
                 store.inTransactionWithRetry(
                     tx -> {
                       tx.repository(OutboxRepository.class)
-                          .pause(partnership, change.callback(), next);
+                          .pause(partnership, message.webhookId(), next);
                       return next;
                     }));
   }

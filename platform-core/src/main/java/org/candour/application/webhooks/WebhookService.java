@@ -48,28 +48,28 @@ public class WebhookService {
   private final CommandRunner runner;
   private final QueryRunner queries;
   private final PartnershipKeys keys;
-  private final SsrfGuard network;
+  private final SsrfGuard guard;
 
   @Inject
   public WebhookService(
       Store store,
-      ReferenceDataCache policies,
+      ReferenceDataCache cache,
       InstantSource clock,
       PartnershipKeys keys,
-      SsrfGuard network) {
-    this.runner = new CommandRunner(store, policies, clock);
-    this.queries = new QueryRunner(store, policies, clock);
+      SsrfGuard guard) {
+    this.runner = new CommandRunner(store, cache, clock);
+    this.queries = new QueryRunner(store, cache, clock);
     this.keys = keys;
-    this.network = network;
+    this.guard = guard;
   }
 
   /** Returns the webhooks, or empty unless the caller is in the business unit. */
-  public Optional<WebhooksView> view(TenantUser who) {
+  public Optional<WebhooksView> view(TenantUser user) {
     return queries
         .read(
-            who,
+            user,
             request ->
-                request.caller().runs()
+                request.caller().inBusinessUnit()
                     ? Optional.of(new WebhookViewBuilder(request).view())
                     : Optional.<WebhooksView>empty())
         .flatMap(view -> view);
@@ -79,58 +79,60 @@ public class WebhookService {
    * Returns the number of failed deliveries that need the business unit's attention. Zero for other
    * users.
    */
-  public int failed(TenantUser who) {
+  public int failed(TenantUser user) {
     return queries
         .read(
-            who, request -> request.caller().runs() ? new WebhookViewBuilder(request).failed() : 0)
+            user,
+            request ->
+                request.caller().inBusinessUnit() ? new WebhookViewBuilder(request).failed() : 0)
         .orElse(0);
   }
 
   /** Executes a webhook command. A newly generated secret appears only in this response. */
   public Outcome<WebhooksView> execute(
-      TenantUser who, WebhookCommand command, CommandOptions terms) {
+      TenantUser user, WebhookCommand command, CommandOptions options) {
     return runner.write(
-        who,
+        user,
         command,
-        terms,
+        options,
         Optional.empty(),
-        change -> {
-          if (!change.caller().runs()) {
+        context -> {
+          if (!context.caller().inBusinessUnit()) {
             throw refused(
                 Reason.authority("Only the business unit can manage integrations.")
                     .withRemedy("Ask the business unit to do it."));
           }
-          Optional<NewSecret> made = apply(change, command);
+          Optional<NewSecret> made = apply(context, command);
           return new CommandRunner.Written<>(
-              new WebhookViewBuilder(change.request()).view().withNewSecret(made), "callbacks");
+              new WebhookViewBuilder(context.request()).view().withNewSecret(made), "callbacks");
         },
         where ->
-            view(who)
+            view(user)
                 .<Outcome<WebhooksView>>map(Outcome.Done::new)
                 .orElseGet(() -> new Outcome.NotFound<>("partnership")));
   }
 
-  private Optional<NewSecret> apply(CommandContext change, WebhookCommand command) {
+  private Optional<NewSecret> apply(CommandContext context, WebhookCommand command) {
     if (command instanceof WebhookCommand.TellProgram tellProgram) {
-      return Optional.of(register(change, tellProgram));
+      return Optional.of(register(context, tellProgram));
     }
     if (command instanceof WebhookCommand.RenewCallbackSecret renewCallbackSecret) {
-      return Optional.of(rotateSecret(change, find(change, renewCallbackSecret.callback())));
+      return Optional.of(rotateSecret(context, find(context, renewCallbackSecret.callback())));
     }
     if (command instanceof WebhookCommand.TellProgramNoMore tellProgramNoMore) {
-      WebhookRow row = find(change, tellProgramNoMore.callback());
-      appendToJournal(change, row, false);
-      change
+      WebhookRow row = find(context, tellProgramNoMore.callback());
+      appendToJournal(context, row, false);
+      context
           .tx()
           .repository(WebhookRepository.class)
-          .put(change.partnership(), row.endedAt(change.now()));
+          .put(context.partnership(), row.endedAt(context.now()));
       return Optional.empty();
     }
     String id = ((WebhookCommand.TellProgramAgain) command).change();
-    if (!change
+    if (!context
         .tx()
         .repository(OutboxRepository.class)
-        .requeue(change.partnership(), id, change.now())) {
+        .requeue(context.partnership(), id, context.now())) {
       throw refused(
           Reason.integrity("change", "This notification cannot be resent.")
               .withRemedy("Check the list. It may already be queued."));
@@ -138,16 +140,16 @@ public class WebhookService {
     return Optional.empty();
   }
 
-  private NewSecret register(CommandContext change, WebhookCommand.TellProgram tellProgram) {
-    WebhookUrlValidator address = new WebhookUrlValidator(tellProgram.address(), network);
+  private NewSecret register(CommandContext context, WebhookCommand.TellProgram tellProgram) {
+    WebhookUrlValidator address = new WebhookUrlValidator(tellProgram.address(), guard);
     address.validate().ifPresent(WebhookService::refuse);
-    if (SandboxId.isSandbox(change.partnership())) {
+    if (SandboxId.isSandbox(context.partnership())) {
       refuse(
           Reason.integrity(
                   WebhookUrlValidator.FIELD, "Integrations are not available in the practice area.")
               .withRemedy("Add it in the live partnership."));
     }
-    if (change.tx().repository(WebhookRepository.class).all(change.partnership()).size()
+    if (context.tx().repository(WebhookRepository.class).all(context.partnership()).size()
         >= MAX_WEBHOOKS) {
       refuse(
           Reason.integrity(
@@ -155,35 +157,35 @@ public class WebhookService {
                   "You can have up to " + MAX_WEBHOOKS + " integrations.")
               .withRemedy("Remove one that you no longer need."));
     }
-    String id = Ids.next(change.now());
+    String id = Ids.next(context.now());
     WebhookSecret secret = WebhookSecret.generate();
-    WebhookCipher sealed = new WebhookCipher(keys, change.partnership(), id);
+    WebhookCipher cipher = new WebhookCipher(keys, context.partnership(), id);
     WebhookRow row =
         new WebhookRow(
             id,
-            change.person(),
+            context.person(),
             address.server(),
             kinds(tellProgram.kinds()),
-            sealed.encryptAddress(tellProgram.address()),
-            sealed.encryptSecret(secret),
+            cipher.encryptAddress(tellProgram.address()),
+            cipher.encryptSecret(secret),
             Optional.empty(),
-            change.now(),
+            context.now(),
             Optional.empty());
-    appendToJournal(change, row, true);
-    change.tx().repository(WebhookRepository.class).put(change.partnership(), row);
+    appendToJournal(context, row, true);
+    context.tx().repository(WebhookRepository.class).put(context.partnership(), row);
     OutboxRow first =
         OutboxRow.of(
-            Ids.next(change.now()),
-            change.person(),
+            Ids.next(context.now()),
+            context.person(),
             INITIAL_MESSAGE_KIND,
-            Ids.ofPartnership(change.partnership()),
+            Ids.ofPartnership(context.partnership()),
             "",
             "",
-            change.now());
-    change
+            context.now());
+    context
         .tx()
         .repository(OutboxRepository.class)
-        .put(change.partnership(), List.of(first.toWebhook(id)));
+        .put(context.partnership(), List.of(first.toWebhook(id)));
     return new NewSecret(id, row.server(), secret);
   }
 
@@ -205,34 +207,34 @@ public class WebhookService {
     return asked.isEmpty() ? known : asked;
   }
 
-  private NewSecret rotateSecret(CommandContext change, WebhookRow row) {
+  private NewSecret rotateSecret(CommandContext context, WebhookRow row) {
     WebhookSecret secret = WebhookSecret.generate();
-    change
+    context
         .tx()
         .repository(WebhookRepository.class)
         .put(
-            change.partnership(),
+            context.partnership(),
             row.withRotatedSecret(
-                new WebhookCipher(keys, change.partnership(), row.id()).encryptSecret(secret),
-                change.now().plus(SECRET_OVERLAP)));
+                new WebhookCipher(keys, context.partnership(), row.id()).encryptSecret(secret),
+                context.now().plus(SECRET_OVERLAP)));
     return new NewSecret(row.id(), row.server(), secret);
   }
 
-  private static WebhookRow find(CommandContext change, String id) {
-    return change.tx().repository(WebhookRepository.class).all(change.partnership()).stream()
+  private static WebhookRow find(CommandContext context, String id) {
+    return context.tx().repository(WebhookRepository.class).all(context.partnership()).stream()
         .filter(webhookRow -> webhookRow.id().equals(id))
         .findFirst()
         .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("callback")));
   }
 
   /** Records the destination, and who chose it, in the partnership's journal. */
-  private static void appendToJournal(CommandContext change, WebhookRow row, boolean active) {
-    PartnershipJournal own = PartnershipJournal.of(change.request());
-    own.append(
-        own.journal(),
-        change.proposal(List.of(new ProgramTold(row.id(), row.server(), row.kinds(), active))),
+  private static void appendToJournal(CommandContext context, WebhookRow row, boolean active) {
+    PartnershipJournal journal = PartnershipJournal.of(context.request());
+    journal.append(
+        journal.journal(),
+        context.proposal(List.of(new ProgramTold(row.id(), row.server(), row.kinds(), active))),
         false,
-        change.caller().framework());
+        context.caller().framework());
   }
 
   private static void refuse(Reason reason) {

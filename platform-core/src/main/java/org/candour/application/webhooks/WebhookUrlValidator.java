@@ -8,9 +8,9 @@ import org.candour.domain.rule.Reason;
 /**
  * Validates a webhook URL entered by a user.
  *
- * @param network the SSRF guard that rejects private addresses
+ * @param guard the SSRF guard that rejects private addresses
  */
-record WebhookUrlValidator(String typed, SsrfGuard network) {
+record WebhookUrlValidator(String typed, SsrfGuard guard) {
   static final String FIELD = "address";
   private static final int MAX_LENGTH = 2_000;
   private static final int MAX_HOST_LENGTH = 240;
@@ -44,7 +44,7 @@ record WebhookUrlValidator(String typed, SsrfGuard network) {
           "The address must not include a username or password.",
           "Remove them. The receiving system can check each notification’s signature instead.");
     }
-    return network.refusesName(address.get().getHost())
+    return guard.refusesName(address.get().getHost())
         ? invalid(
             "The address must not be on this service’s internal network.",
             "Enter a public address, or ask the service operator to allow this one.")
@@ -54,7 +54,7 @@ record WebhookUrlValidator(String typed, SsrfGuard network) {
   /** Requires HTTPS, except that HTTP is accepted for hosts that the operator has allowed. */
   private boolean hasAllowedScheme(URI address) {
     return "https".equalsIgnoreCase(address.getScheme())
-        || ("http".equalsIgnoreCase(address.getScheme()) && network.allows(address.getHost()));
+        || ("http".equalsIgnoreCase(address.getScheme()) && guard.allows(address.getHost()));
   }
 
   private static Optional<Reason> invalid(String says, String remedy) {

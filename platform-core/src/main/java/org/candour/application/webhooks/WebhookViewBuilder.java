@@ -29,8 +29,8 @@ record WebhookViewBuilder(RequestContext request) {
     return new WebhooksView(
         all.stream().map(this::toWebhook).toList(),
         undelivered().stream()
-            .filter(row -> servers.containsKey(row.callback()))
-            .map(row -> undelivered(row, servers.getOrDefault(row.callback(), "")))
+            .filter(row -> servers.containsKey(row.webhookId()))
+            .map(row -> undelivered(row, servers.getOrDefault(row.webhookId(), "")))
             .toList(),
         Optional.empty());
   }
@@ -51,7 +51,7 @@ record WebhookViewBuilder(RequestContext request) {
         : (int)
             undelivered().stream()
                 .filter(row -> row.state() == OutboxRow.State.FAILED)
-                .filter(row -> told.contains(row.callback()))
+                .filter(row -> told.contains(row.webhookId()))
                 .count();
   }
 
@@ -83,8 +83,8 @@ record WebhookViewBuilder(RequestContext request) {
             .byId(request.partnership(), row.subject())
             .filter(caseRow -> request.hasAccess(caseRow.id()))
             .map(CaseRow::reference),
-        WebhookFailure.message(row.why()),
-        row.putAt(),
+        WebhookFailure.message(row.failureCode()),
+        row.queuedAt(),
         Optional.of(row.nextAt()).filter(next -> row.state() == OutboxRow.State.WAITING));
   }
 

@@ -11,10 +11,10 @@ import org.candour.domain.journal.ChangeKind;
  * @param made a newly generated secret, which is shown only once
  */
 public record WebhooksView(
-    List<Webhook> programs, List<Undelivered> notTold, Optional<NewSecret> made) {
+    List<Webhook> programs, List<Undelivered> undelivered, Optional<NewSecret> made) {
   public WebhooksView {
     programs = List.copyOf(programs);
-    notTold = List.copyOf(notTold);
+    undelivered = List.copyOf(undelivered);
   }
 
   /**
@@ -25,7 +25,7 @@ public record WebhooksView(
    *     is sent
    */
   public record Webhook(
-      String callback,
+      String webhookId,
       String server,
       List<ChangeKind> kinds,
       String by,
@@ -54,9 +54,9 @@ public record WebhooksView(
       Optional<Instant> next) {}
 
   /** A newly generated webhook secret. */
-  public record NewSecret(String callback, String server, WebhookSecret secret) {}
+  public record NewSecret(String webhookId, String server, WebhookSecret secret) {}
 
   WebhooksView withNewSecret(Optional<NewSecret> secret) {
-    return new WebhooksView(programs, notTold, secret);
+    return new WebhooksView(programs, undelivered, secret);
   }
 }

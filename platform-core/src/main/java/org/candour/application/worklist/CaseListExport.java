@@ -35,8 +35,8 @@ record CaseListExport(QueryRunner queries, TenantUser who, String text, List<Str
           SpreadsheetColumn.text("Overdue", 10));
 
   @Override
-  public void writeTo(SpreadsheetWriter book) throws IOException {
-    book.sheet("Cases", COLUMNS, found.isEmpty() ? this::writeAll : this::found);
+  public void writeTo(SpreadsheetWriter workbook) throws IOException {
+    workbook.sheet("Cases", COLUMNS, found.isEmpty() ? this::writeAll : this::found);
   }
 
   private void writeAll(SpreadsheetWriter.Sheet sheet) throws IOException {

@@ -28,13 +28,13 @@ public record ChangeCursor(long number, String whose) {
         : Optional.empty();
   }
 
-  static ChangeCursor at(long number, AccessScope to, String began) {
+  static ChangeCursor at(long number, AccessScope scope, String began) {
     String all =
         String.join(
             "\n",
-            to.person().value(),
-            Boolean.toString(to.everyCase()),
-            String.join(" ", new TreeSet<>(to.parties())),
+            scope.person().value(),
+            Boolean.toString(scope.everyCase()),
+            String.join(" ", new TreeSet<>(scope.parties())),
             began);
     return new ChangeCursor(number, ByteString.utf8(all).sha256().hex().substring(0, LENGTH));
   }

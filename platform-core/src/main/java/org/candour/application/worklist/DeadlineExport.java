@@ -32,8 +32,8 @@ record DeadlineExport(QueryRunner queries, TenantUser who, ListRows.WorkFilter w
           SpreadsheetColumn.text("Rule", 14));
 
   @Override
-  public void writeTo(SpreadsheetWriter book) throws IOException {
-    book.sheet("Deadlines", COLUMNS, this::writeAll);
+  public void writeTo(SpreadsheetWriter workbook) throws IOException {
+    workbook.sheet("Deadlines", COLUMNS, this::writeAll);
   }
 
   /**
@@ -94,7 +94,7 @@ record DeadlineExport(QueryRunner queries, TenantUser who, ListRows.WorkFilter w
         row.stands().orElse(row.overdue() ? "Overdue" : "Open"),
         row.overdue() ? "Yes" : "",
         row.owesName(),
-        row.nobody().orElse(""),
+        row.unassignedReason().orElse(""),
         row.rule());
   }
 }

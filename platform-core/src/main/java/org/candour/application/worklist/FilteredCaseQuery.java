@@ -25,32 +25,32 @@ record FilteredCaseQuery(WorkListQueries lists) {
    */
   ListRows.Page<ListRows.CaseRow> page(String text, CaseListFilter filter, int number) {
     RequestContext request = lists.request();
-    AccessScope to = lists.to();
+    AccessScope scope = lists.to();
     CaseFilter cases =
         new CaseFilter(
             Optional.of(filter.status()).filter(status -> !status.isEmpty()),
             Optional.empty(),
             lists.byReference(text).referenceStart());
     if (filter.reviews().equals(ReviewFilter.NONE)) {
-      PageOfCases page = request.tx().cases().list(request.partnership(), to, cases, number);
+      PageOfCases page = request.tx().cases().list(request.partnership(), scope, cases, number);
       return page(page.rows(), number, page.total(), false);
     }
     ProgressRepository progress = request.tx().repository(ProgressRepository.class);
     long skip = (number - 1L) * PageOfCases.SIZE;
-    if (to.everyCase()) {
+    if (scope.everyCase()) {
       return page(
           progress.matching(
-              request.partnership(), to, cases, filter.reviews(), skip, PageOfCases.SIZE),
+              request.partnership(), scope, cases, filter.reviews(), skip, PageOfCases.SIZE),
           number,
-          progress.countMatching(request.partnership(), to, cases, filter.reviews()),
+          progress.countMatching(request.partnership(), scope, cases, filter.reviews()),
           false);
     }
     // A match in the projection, even in the total, could reveal an outcome that is hidden from
     // them.
     List<CaseRow> candidates =
-        progress.matching(request.partnership(), to, cases, filter.reviews(), 0, MAX_CHECKED);
+        progress.matching(request.partnership(), scope, cases, filter.reviews(), 0, MAX_CHECKED);
     Map<String, List<ReviewProgressRow>> visible =
-        new VisibleProgress(request, to).reviewsOf(candidates);
+        new VisibleProgress(request, scope).reviewsOf(candidates);
     List<CaseRow> matches =
         candidates.stream()
             .filter(

@@ -26,9 +26,9 @@ public record ListService(QueryRunner queries) {
   public static final int MAX_UNDATED = 100;
 
   /** Returns a page of the work list, earliest deadline first. */
-  public ListRows.Work work(TenantUser who, boolean mineOnly, int page) {
+  public ListRows.Work work(TenantUser user, boolean mineOnly, int page) {
     return queries
-        .read(who, request -> new WorkListQueries(request).work(mineOnly, page))
+        .read(user, request -> new WorkListQueries(request).work(mineOnly, page))
         .orElseGet(WorkListQueries::emptyWork);
   }
 
@@ -36,9 +36,9 @@ public record ListService(QueryRunner queries) {
    * Returns a page of the work list with capped counts: above the cap, it reports only that there
    * are more.
    */
-  public ListRows.Work workCapped(TenantUser who, boolean mineOnly, int page) {
+  public ListRows.Work workCapped(TenantUser user, boolean mineOnly, int page) {
     return queries
-        .read(who, request -> new WorkListQueries(request).capped(mineOnly, page))
+        .read(user, request -> new WorkListQueries(request).capped(mineOnly, page))
         .orElseGet(WorkListQueries::emptyWork);
   }
 
@@ -46,17 +46,17 @@ public record ListService(QueryRunner queries) {
    * Returns a page of the filtered work list, including the caller's personal items. Counts are
    * capped.
    */
-  public ListRows.Work work(TenantUser who, ListRows.WorkFilter which, int page) {
+  public ListRows.Work work(TenantUser user, ListRows.WorkFilter which, int page) {
     return queries
-        .read(who, request -> WorkListPageBuilder.of(request, which).work(page))
+        .read(user, request -> WorkListPageBuilder.of(request, which).work(page))
         .orElseGet(WorkListQueries::emptyWork);
   }
 
   /** Returns the first {@link #MAX_UNDATED} tasks without a due date, oldest case first. */
-  public List<ListRows.OpenTask> undatedTasks(TenantUser who, boolean mineOnly) {
+  public List<ListRows.OpenTask> undatedTasks(TenantUser user, boolean mineOnly) {
     return queries
         .read(
-            who,
+            user,
             request ->
                 new OpenTaskQuery(request, new WorkListQueries(request).owingScope())
                     .undated(mineOnly, MAX_UNDATED))
@@ -64,15 +64,15 @@ public record ListService(QueryRunner queries) {
   }
 
   /** What these owe now in any case, by the codes of owners; the soonest first. */
-  public List<ListRows.WorkRow> owedBy(TenantUser who, Set<String> owners) {
+  public List<ListRows.WorkRow> owedBy(TenantUser user, Set<String> owners) {
     return queries
-        .read(who, request -> new WorkListQueries(request).owedBy(owners))
+        .read(user, request -> new WorkListQueries(request).owedBy(owners))
         .orElse(List.of());
   }
 
   /** What is due and has nobody to do it, the soonest first. */
-  public List<ListRows.WorkRow> unassignedWork(TenantUser who) {
-    return queries.read(who, request -> new UnassignedWorkQuery(request).due()).orElse(List.of());
+  public List<ListRows.WorkRow> unassignedWork(TenantUser user) {
+    return queries.read(user, request -> new UnassignedWorkQuery(request).due()).orElse(List.of());
   }
 
   /**
@@ -80,9 +80,9 @@ public record ListService(QueryRunner queries) {
    *
    * @param day the first day without the appointment
    */
-  public ListRows.LeftVacant leftVacantBy(TenantUser who, Appointment appointment, LocalDate day) {
+  public ListRows.LeftVacant leftVacantBy(TenantUser user, Appointment appointment, LocalDate day) {
     return queries
-        .read(who, request -> new UnassignedWorkQuery(request).leftVacantBy(appointment, day))
+        .read(user, request -> new UnassignedWorkQuery(request).leftVacantBy(appointment, day))
         .orElseGet(() -> new ListRows.LeftVacant(List.of(), List.of()));
   }
 
@@ -90,64 +90,64 @@ public record ListService(QueryRunner queries) {
    * Returns the cases, among those the caller can access, whose subject appears to be the person
    * named in the facts.
    */
-  public List<ListRows.CaseRow> referredBefore(TenantUser who, Facts facts) {
-    return referredBefore(who, facts, List.of());
+  public List<ListRows.CaseRow> referredBefore(TenantUser user, Facts facts) {
+    return referredBefore(user, facts, List.of());
   }
 
   /** Also finds the cases that share a relative, or in which the subject is a relative. */
   public List<ListRows.CaseRow> referredBefore(
-      TenantUser who, Facts facts, List<Map<String, Value>> relatives) {
-    return new CaseSearch(queries, who)
+      TenantUser user, Facts facts, List<Map<String, Value>> relatives) {
+    return new CaseSearch(queries, user)
         .about(
             CaseSubject.of(facts),
             relatives.stream().map(details -> new FamilyMember("", details).identity()).toList());
   }
 
   /** Looks cases up by reference or, failing that, searches names and text. */
-  public SearchResults search(TenantUser who, String text, int page) {
+  public SearchResults search(TenantUser user, String text, int page) {
     return queries
-        .read(who, request -> new WorkListQueries(request).lookUp(text, page))
+        .read(user, request -> new WorkListQueries(request).lookUp(text, page))
         .orElseGet(() -> Optional.of(WorkListQueries.noCases()))
         .map(
             rows ->
                 rows.total() == 0 && !text.isBlank()
                     ? SearchResults.noMatch(rows)
                     : SearchResults.listing(rows))
-        .orElseGet(() -> new CaseSearch(queries, who).search(text, page));
+        .orElseGet(() -> new CaseSearch(queries, user).search(text, page));
   }
 
   /** The cases that {@link #search} finds. */
-  public ListRows.Page<ListRows.CaseRow> find(TenantUser who, String text, int page) {
-    return search(who, text, page).cases();
+  public ListRows.Page<ListRows.CaseRow> find(TenantUser user, String text, int page) {
+    return search(user, text, page).cases();
   }
 
   /** Returns the cases whose reference starts with the text, newest first. */
-  public ListRows.Page<ListRows.CaseRow> cases(TenantUser who, String text, int page) {
+  public ListRows.Page<ListRows.CaseRow> cases(TenantUser user, String text, int page) {
     return queries
-        .read(who, request -> new WorkListQueries(request).cases(text, page))
+        .read(user, request -> new WorkListQueries(request).cases(text, page))
         .orElseGet(WorkListQueries::noCases);
   }
 
   /** Returns the cases that match a filter, newest first. */
-  public ListRows.Page<ListRows.CaseRow> cases(TenantUser who, CaseListFilter filter, int page) {
+  public ListRows.Page<ListRows.CaseRow> cases(TenantUser user, CaseListFilter filter, int page) {
     return queries
         .read(
-            who,
+            user,
             request -> new FilteredCaseQuery(new WorkListQueries(request)).page("", filter, page))
         .orElseGet(WorkListQueries::noCases);
   }
 
   /** Returns a page of cases together with a cursor for reading later changes. */
   public ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> casesWithCursor(
-      TenantUser who, String text, int page) {
-    return casesWithCursor(who, text, CaseListFilter.NONE, page);
+      TenantUser user, String text, int page) {
+    return casesWithCursor(user, text, CaseListFilter.NONE, page);
   }
 
   /** Returns a page of the cases that match a filter, together with the cursor. */
   public ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> casesWithCursor(
-      TenantUser who, String text, CaseListFilter filter, int page) {
+      TenantUser user, String text, CaseListFilter filter, int page) {
     return queries
-        .read(who, request -> new WorkListQueries(request).casesWithCursor(text, filter, page))
+        .read(user, request -> new WorkListQueries(request).casesWithCursor(text, filter, page))
         .orElseGet(() -> new ListRows.WithCursor<>(WorkListQueries.noCases(), "0", false));
   }
 
@@ -155,18 +155,18 @@ public record ListService(QueryRunner queries) {
    * Returns the cases that changed since a cursor was issued. No change is missed: concurrent
    * writes are returned with the next cursor.
    */
-  public ListRows.WithCursor<List<ListRows.CaseRow>> changed(TenantUser who, ChangeCursor since) {
-    if (queries.resolveCaller(who).isPresent()) {
+  public ListRows.WithCursor<List<ListRows.CaseRow>> changed(TenantUser user, ChangeCursor since) {
+    if (queries.resolveCaller(user).isPresent()) {
       boolean more = true;
       while (more) {
         more =
             queries
                 .store()
-                .inTransactionWithRetry(tx -> tx.changes().assignNumbers(who.partnership()));
+                .inTransactionWithRetry(tx -> tx.changes().assignNumbers(user.partnership()));
       }
     }
     return queries
-        .read(who, request -> new WorkListQueries(request).changed(since))
+        .read(user, request -> new WorkListQueries(request).changed(since))
         .orElseGet(() -> new ListRows.WithCursor<>(List.of(), "0", false));
   }
 
@@ -176,14 +176,15 @@ public record ListService(QueryRunner queries) {
    * @param text the prefix of the case references; empty matches all
    * @param found the references of cases found by another search; empty means all
    */
-  public SpreadsheetDownload casesFile(TenantUser who, String text, List<String> found) {
+  public SpreadsheetDownload casesFile(TenantUser user, String text, List<String> found) {
     return new SpreadsheetDownload(
-        "cases-" + today(), new CaseListExport(queries, who, text, found));
+        "cases-" + today(), new CaseListExport(queries, user, text, found));
   }
 
   /** Exports deadlines as a spreadsheet, both in cases and outside them. */
-  public SpreadsheetDownload dueFile(TenantUser who, ListRows.WorkFilter which) {
-    return new SpreadsheetDownload("deadlines-" + today(), new DeadlineExport(queries, who, which));
+  public SpreadsheetDownload dueFile(TenantUser user, ListRows.WorkFilter which) {
+    return new SpreadsheetDownload(
+        "deadlines-" + today(), new DeadlineExport(queries, user, which));
   }
 
   private LocalDate today() {
@@ -191,7 +192,7 @@ public record ListService(QueryRunner queries) {
   }
 
   /** Returns the meetings of the past month and the coming year. */
-  public List<ListRows.MeetingRow> meetings(TenantUser who) {
-    return queries.read(who, request -> new WorkListQueries(request).meetings()).orElse(List.of());
+  public List<ListRows.MeetingRow> meetings(TenantUser user) {
+    return queries.read(user, request -> new WorkListQueries(request).meetings()).orElse(List.of());
   }
 }

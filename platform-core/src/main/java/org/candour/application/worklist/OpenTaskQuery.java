@@ -32,7 +32,7 @@ public record OpenTaskQuery(RequestContext request, AccessScope to) {
                     item.reference(),
                     SubjectLabels.of(request, item.about()),
                     item.row(),
-                    agencyName(item.row().owes())))
+                    agencyName(item.row().responsibleParty())))
         .toList();
   }
 

@@ -18,7 +18,7 @@ record PendingConfirmationQuery(RequestContext request) {
         .of(
             request.partnership(),
             request.person(),
-            request.caller().runs(),
+            request.caller().inBusinessUnit(),
             request.now().minus(MAX_AGE),
             Integer.MAX_VALUE)
         .stream()

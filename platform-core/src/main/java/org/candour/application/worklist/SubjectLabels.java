@@ -12,7 +12,7 @@ public final class SubjectLabels {
    * of a name must reach the access log. Empty if there is nothing to show.
    */
   public static String of(RequestContext request, CaseSubject subject) {
-    return request.caller().runs()
+    return request.caller().inBusinessUnit()
         ? subject.names().stream().findFirst().orElse("")
         : WorkRowMapper.initials(request, subject);
   }

@@ -55,29 +55,29 @@ record UnassignedWorkQuery(RequestContext request) {
     return request.caller().framework();
   }
 
-  private List<String> vacant(Appointments held, LocalDate day) {
+  private List<String> vacant(Appointments appointments, LocalDate day) {
     return Stream.concat(
-            Engine.vacancies(framework(), held, day).stream().map(Vacancy::says),
-            Engine.vacantPosts(framework(), held, day).stream().map(VacantAgencyPost::says))
+            Engine.vacancies(framework(), appointments, day).stream().map(Vacancy::says),
+            Engine.vacantPosts(framework(), appointments, day).stream().map(VacantAgencyPost::says))
         .toList();
   }
 
   private List<ListRows.WorkRow> due(Set<String> owing) {
     WorkListQueries lists = new WorkListQueries(request);
-    WorkRowMapper rows = new WorkRowMapper(request, lists.callerOwnerCodes());
+    WorkRowMapper mapper = new WorkRowMapper(request, lists.callerOwnerCodes());
     return request
         .tx()
         .dueDates()
         .next(
             request.partnership(), lists.to(), DueFilter.all().owedBy(owing), 0, Integer.MAX_VALUE)
         .stream()
-        .map(rows::of)
+        .map(mapper::of)
         .toList();
   }
 
   /** Returns the codes of all possible owners that have no one appointed at the given instant. */
   private Set<String> vacantOwnerCodes(Appointments appointments, Instant moment) {
-    OwnerVacancyCheck responsible = WorkRowMapper.responsible(request, appointments, moment);
+    OwnerVacancyCheck vacancies = WorkRowMapper.responsible(request, appointments, moment);
     Set<String> codes = new TreeSet<>();
     for (Framework framework : request.data().history().versions()) {
       framework.posts().keySet().forEach(post -> codes.add("post:" + post));
@@ -97,7 +97,7 @@ record UnassignedWorkQuery(RequestContext request) {
                 codes.add("chair:" + body);
               });
     }
-    codes.removeIf(code -> responsible.vacancyMessage(code).isEmpty());
+    codes.removeIf(code -> vacancies.vacancyMessage(code).isEmpty());
     return codes;
   }
 }

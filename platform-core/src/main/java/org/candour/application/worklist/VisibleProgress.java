@@ -107,12 +107,12 @@ public record VisibleProgress(RequestContext request, AccessScope to) {
   }
 
   private CaseProgress visibleIn(CaseFile caseFile) {
-    Assessment whole = Engine.assess(caseFile, request.now(), request.now());
+    Assessment assessment = Engine.assess(caseFile, request.now(), request.now());
     CaseProgress nothing = new CaseProgress(List.of(), List.of());
-    if (!Engine.checkAccess(caseFile, whole, request.person()).open()) {
+    if (!Engine.checkAccess(caseFile, assessment, request.person()).open()) {
       return nothing;
     }
-    VisibleCase visible = Engine.visibleTo(caseFile, whole, whole, request.person());
+    VisibleCase visible = Engine.visibleTo(caseFile, assessment, assessment, request.person());
     if (!visible.toDeclare().isEmpty()) {
       return nothing;
     }

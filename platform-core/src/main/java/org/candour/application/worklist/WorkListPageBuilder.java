@@ -129,7 +129,7 @@ record WorkListPageBuilder(
   }
 
   ListRows.Work work(int number) {
-    AccessScope to = lists.to();
+    AccessScope scope = lists.to();
     return lists.work(
         new ListRows.Counts(
             request()
@@ -137,12 +137,12 @@ record WorkListPageBuilder(
                 .cases()
                 .countUpTo(
                     request().partnership(),
-                    to,
+                    scope,
                     CaseFilter.status("open"),
                     ListRows.COUNT_CAP + 1L),
-            count(to, Due.OVERDUE, ListRows.COUNT_CAP) + own(Due.OVERDUE).size(),
-            count(to, Due.WEEK, ListRows.COUNT_CAP) + own(Due.WEEK).size()),
-        page(to, number, DueItem.PAGE));
+            count(scope, Due.OVERDUE, ListRows.COUNT_CAP) + own(Due.OVERDUE).size(),
+            count(scope, Due.WEEK, ListRows.COUNT_CAP) + own(Due.WEEK).size()),
+        page(scope, number, DueItem.PAGE));
   }
 
   /** Returns all the caller's personal items in display form. */
@@ -164,38 +164,38 @@ record WorkListPageBuilder(
   }
 
   /** Counts up to {@code most + 1}, which signals that there are more. */
-  private long count(AccessScope to, Due due, long most) {
-    DueFilter wanted = lists.dueFilter(new ListRows.WorkFilter(which.mine(), due), mine);
-    return request().tx().dueDates().countUpTo(request().partnership(), to, wanted, most + 1);
+  private long count(AccessScope scope, Due due, long most) {
+    DueFilter filter = lists.dueFilter(new ListRows.WorkFilter(which.mine(), due), mine);
+    return request().tx().dueDates().countUpTo(request().partnership(), scope, filter, most + 1);
   }
 
   /**
    * Reads only the stored rows that can appear on the page: one page, plus one extra row for each
    * personal item that might sort before it.
    */
-  ListRows.Page<WorkRow> page(AccessScope to, int number, int size) {
+  ListRows.Page<WorkRow> page(AccessScope scope, int number, int size) {
     List<LazyRow> others = own(which.due());
     long from = (number - 1L) * size;
     long start = Math.max(0, from - others.size());
-    WorkRowMapper rows = new WorkRowMapper(request(), mine);
+    WorkRowMapper mapper = new WorkRowMapper(request(), mine);
     List<LazyRow> due =
         request()
             .tx()
             .dueDates()
             .next(
                 request().partnership(),
-                to,
+                scope,
                 lists.dueFilter(which, mine),
                 start,
                 (int) (from - start) + size)
             .stream()
-            .map(item -> LazyRow.of(rows.of(item)))
+            .map(item -> LazyRow.of(mapper.of(item)))
             .toList();
     Instant first = start == 0 || due.isEmpty() ? Instant.MIN : due.get(0).row().dueBefore();
     List<LazyRow> later =
         others.stream().filter(lazyRow -> !lazyRow.row().dueBefore().isBefore(first)).toList();
     long most = Math.max(ListRows.COUNT_CAP, from + 2L * size);
-    long counted = count(to, which.due(), most);
+    long counted = count(scope, which.due(), most);
     return new ListRows.Page<>(
         Stream.concat(due.stream(), later.stream())
             .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))

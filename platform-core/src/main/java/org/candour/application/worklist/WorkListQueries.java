@@ -65,22 +65,22 @@ public record WorkListQueries(RequestContext request) {
   /** Returns the work list for API clients. The counts cover all users' work and are exact. */
   ListRows.Work work(boolean mineOnly, int page) {
     Set<String> ownerCodes = callerOwnerCodes();
-    WorkRowMapper rows = new WorkRowMapper(request, ownerCodes);
-    AccessScope to = to();
-    DueFilter wanted =
+    WorkRowMapper mapper = new WorkRowMapper(request, ownerCodes);
+    AccessScope scope = to();
+    DueFilter filter =
         dueFilter(new ListRows.WorkFilter(mineOnly, ListRows.WorkFilter.Due.ALL), ownerCodes);
     return work(
         new ListRows.Counts(
-            request.tx().cases().list(partnership(), to, CaseFilter.status("open"), 1).total(),
-            request.tx().dueDates().count(partnership(), to, DueFilter.overdueAt(request.now())),
-            request.tx().dueDates().count(partnership(), to, soon())),
+            request.tx().cases().list(partnership(), scope, CaseFilter.status("open"), 1).total(),
+            request.tx().dueDates().count(partnership(), scope, DueFilter.overdueAt(request.now())),
+            request.tx().dueDates().count(partnership(), scope, soon())),
         new ListRows.Page<>(
-            request.tx().dueDates().list(partnership(), to, wanted, page).stream()
-                .map(rows::of)
+            request.tx().dueDates().list(partnership(), scope, filter, page).stream()
+                .map(mapper::of)
                 .toList(),
             page,
             DueItem.PAGE,
-            request.tx().dueDates().count(partnership(), to, wanted)));
+            request.tx().dueDates().count(partnership(), scope, filter)));
   }
 
   /**
@@ -88,24 +88,25 @@ public record WorkListQueries(RequestContext request) {
    */
   ListRows.Work capped(boolean mineOnly, int page) {
     Set<String> ownerCodes = callerOwnerCodes();
-    WorkRowMapper rows = new WorkRowMapper(request, ownerCodes);
-    AccessScope to = to();
-    DueFilter wanted =
+    WorkRowMapper mapper = new WorkRowMapper(request, ownerCodes);
+    AccessScope scope = to();
+    DueFilter filter =
         dueFilter(new ListRows.WorkFilter(mineOnly, ListRows.WorkFilter.Due.ALL), ownerCodes);
     DueDateRepository due = request.tx().dueDates();
     long most = Math.max(ListRows.COUNT_CAP, (page + 1L) * DueItem.PAGE);
-    long counted = due.countUpTo(partnership(), to, wanted, most + 1);
+    long counted = due.countUpTo(partnership(), scope, filter, most + 1);
     return work(
         new ListRows.Counts(
             request
                 .tx()
                 .cases()
-                .countUpTo(partnership(), to, CaseFilter.status("open"), ListRows.COUNT_CAP + 1L),
+                .countUpTo(
+                    partnership(), scope, CaseFilter.status("open"), ListRows.COUNT_CAP + 1L),
             due.countUpTo(
-                partnership(), to, DueFilter.overdueAt(request.now()), ListRows.COUNT_CAP + 1L),
-            due.countUpTo(partnership(), to, soon(), ListRows.COUNT_CAP + 1L)),
+                partnership(), scope, DueFilter.overdueAt(request.now()), ListRows.COUNT_CAP + 1L),
+            due.countUpTo(partnership(), scope, soon(), ListRows.COUNT_CAP + 1L)),
         new ListRows.Page<>(
-            due.list(partnership(), to, wanted, page).stream().map(rows::of).toList(),
+            due.list(partnership(), scope, filter, page).stream().map(mapper::of).toList(),
             page,
             DueItem.PAGE,
             Math.min(counted, most),
@@ -121,16 +122,16 @@ public record WorkListQueries(RequestContext request) {
             .filter(m -> !m.startsAt().last().isBefore(request.now()))
             .limit(5)
             .toList(),
-        request.caller().runs() ? requests(to()) : List.of(),
+        request.caller().inBusinessUnit() ? requests(to()) : List.of(),
         new PendingConfirmationQuery(request).all(),
         new PolicyApprovers(request).toApprove());
   }
 
   /** Returns the first of the caller's own dated tasks and actions, with a capped total. */
-  public ListRows.Page<ListRows.WorkRow> firstTasks(AccessScope to, int most) {
+  public ListRows.Page<ListRows.WorkRow> firstTasks(AccessScope scope, int most) {
     return WorkListPageBuilder.of(
             request, new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL))
-        .page(to, 1, most);
+        .page(scope, 1, most);
   }
 
   /** Returns the meeting records that the caller has yet to confirm. */
@@ -164,25 +165,25 @@ public record WorkListQueries(RequestContext request) {
   List<ListRows.WorkRow> next(
       ListRows.WorkFilter which, Optional<Instant> since, long before, int most) {
     Set<String> ownerCodes = callerOwnerCodes();
-    WorkRowMapper rows = new WorkRowMapper(request, ownerCodes);
+    WorkRowMapper mapper = new WorkRowMapper(request, ownerCodes);
     DueFilter all = dueFilter(which, ownerCodes);
     return request
         .tx()
         .dueDates()
         .next(partnership(), to(), since.map(all::since).orElse(all), before, most)
         .stream()
-        .map(rows::of)
+        .map(mapper::of)
         .toList();
   }
 
   List<ListRows.WorkRow> owedBy(Set<String> owners) {
-    WorkRowMapper rows = new WorkRowMapper(request, Set.of());
+    WorkRowMapper mapper = new WorkRowMapper(request, Set.of());
     return request
         .tx()
         .dueDates()
         .next(partnership(), to(), DueFilter.all().owedBy(owners), 0, Integer.MAX_VALUE)
         .stream()
-        .map(rows::of)
+        .map(mapper::of)
         .toList();
   }
 
@@ -193,17 +194,17 @@ public record WorkListQueries(RequestContext request) {
 
   /** Returns the caller's access scope. */
   public AccessScope to() {
-    AccessScope to = new SearchCandidates(request).scope();
-    return to.everyCase() ? to : to.owing(callerOwnerCodes());
+    AccessScope scope = new SearchCandidates(request).scope();
+    return scope.everyCase() ? scope : scope.owing(callerOwnerCodes());
   }
 
   /** Returns the pending requests for access to cases. */
-  public List<ListRows.RequestRow> requests(AccessScope to) {
+  public List<ListRows.RequestRow> requests(AccessScope scope) {
     Map<String, String> names = request.data().names();
     return request
         .tx()
         .parties()
-        .pendingAccessRequests(partnership(), to, Integer.MAX_VALUE)
+        .pendingAccessRequests(partnership(), scope, Integer.MAX_VALUE)
         .stream()
         .map(
             row ->
@@ -231,7 +232,7 @@ public record WorkListQueries(RequestContext request) {
     LocalDate today = LondonTime.dayOf(request.now());
     Set<String> ownerCodes = new HashSet<>();
     request.caller().agencies().forEach(a -> ownerCodes.add("agency:" + a));
-    if (request.caller().runs()) {
+    if (request.caller().inBusinessUnit()) {
       ownerCodes.add(JournalWriter.UNIT);
     }
     request.data().history().versions().stream()
@@ -302,14 +303,14 @@ public record WorkListQueries(RequestContext request) {
   }
 
   ListRows.WithCursor<List<ListRows.CaseRow>> changed(ChangeCursor since) {
-    AccessScope to = to();
+    AccessScope scope = to();
     ChangeCursor today =
-        ChangeCursor.at(0, to, request.tx().changes().newest(partnership()).began());
+        ChangeCursor.at(0, scope, request.tx().changes().newest(partnership()).began());
     ChangedCases changed =
-        request.tx().changes().since(partnership(), to, since.resumeFrom(today), MAX_CHANGES);
+        request.tx().changes().since(partnership(), scope, since.resumeFrom(today), MAX_CHANGES);
     return new ListRows.WithCursor<>(
         rows(changed.rows(), Map.of()),
-        ChangeCursor.at(changed.upTo(), to, changed.began()).encode(),
+        ChangeCursor.at(changed.upTo(), scope, changed.began()).encode(),
         changed.more());
   }
 
@@ -377,7 +378,7 @@ public record WorkListQueries(RequestContext request) {
         .meetings()
         .between(partnership(), to(), request.now().minus(BACK), request.now().plus(AHEAD))
         .stream()
-        .filter(m -> !m.calledOff())
+        .filter(m -> !m.cancelled())
         .map(
             m ->
                 new ListRows.MeetingRow(

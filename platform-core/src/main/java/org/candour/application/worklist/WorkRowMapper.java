@@ -34,9 +34,9 @@ import org.candour.engine.validation.Authority;
  * Maps deadlines to work list rows.
  *
  * @param mine the owner codes under which the caller is responsible for work
- * @param responsible resolves who is available today to do the work
+ * @param vacancies resolves who is available today to do the work
  */
-record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck responsible) {
+record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck vacancies) {
   WorkRowMapper(RequestContext request, Set<String> ownerCodes) {
     this(request, ownerCodes, responsible(request, request.data().appointments(), request.now()));
   }
@@ -53,12 +53,12 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
    * Returns the initials of a case's subject. If the policy requires a declaration before a case is
    * shown, they are visible only to users who are exempt from declaring.
    */
-  static String initials(RequestContext request, CaseSubject who) {
+  static String initials(RequestContext request, CaseSubject subject) {
     boolean shown =
         request.caller().maySeeAccessLog()
             || request.data().history().versions().stream()
                 .allMatch(framework -> framework.access().declarations().isEmpty());
-    return shown ? who.initials() : "";
+    return shown ? subject.initials() : "";
   }
 
   private Optional<String> closed(Instant dueBefore) {
@@ -67,7 +67,8 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
 
   /** Maps a deadline to a row, noting whether it is unassigned. */
   ListRows.WorkRow of(DueItem item) {
-    ListRows.WorkRow row = row(item).nobody(responsible.vacancyMessage(item.row().owes()));
+    ListRows.WorkRow row =
+        row(item).unassignedReason(vacancies.vacancyMessage(item.row().responsibleParty()));
     return item.caseReference().isEmpty()
         ? row
         : row.of(
@@ -100,7 +101,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
             "The business unit",
             item.row().dueAt(),
             referral && !request.now().isBefore(item.row().dueAt()),
-            mine.contains(item.row().owes()))
+            mine.contains(item.row().responsibleParty()))
         .withStatus(Optional.of("Needs attention"));
   }
 
@@ -124,10 +125,10 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
         item.caseReference().map(r -> "Case " + r).orElse(""),
         step.map(Step::taskName).orElse(item.row().step()),
         item.row().rule(),
-        agencyName(item.row().owes()).orElse(owes),
+        agencyName(item.row().responsibleParty()).orElse(owes),
         item.row().dueAt(),
         !item.row().state().equals(DueRow.AIM) && !request.now().isBefore(item.row().dueAt()),
-        mine.contains(item.row().owes()));
+        mine.contains(item.row().responsibleParty()));
   }
 
   /** Maps a recurring meeting or duty, which may or may not belong to a body. */
@@ -138,7 +139,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
             .findFirst();
     String body =
         row.step().equals(RecurringDutyCalculator.MEETING)
-            ? row.owes().substring(row.owes().indexOf(':') + 1)
+            ? row.responsibleParty().substring(row.responsibleParty().indexOf(':') + 1)
             : duty.flatMap(RecurringDuty::body).orElse(BodyFile.NO_BODY);
     String bodyName = request.bodyName(body);
     return new ListRows.WorkRow(
@@ -149,7 +150,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
         duty.map(d -> d.owner().name()).orElse(bodyName),
         row.dueAt(),
         !request.now().isBefore(row.dueAt()),
-        mine.contains(row.owes()),
+        mine.contains(row.responsibleParty()),
         Optional.of(new ListRows.Outside(body, duty.map(RecurringDuty::id))),
         Optional.empty(),
         Optional.empty(),

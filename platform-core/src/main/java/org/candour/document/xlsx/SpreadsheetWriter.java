@@ -26,7 +26,7 @@ public final class SpreadsheetWriter {
   @FunctionalInterface
   public interface Content {
     /** Writes the sheets in order. */
-    void writeTo(SpreadsheetWriter book) throws IOException;
+    void writeTo(SpreadsheetWriter workbook) throws IOException;
   }
 
   /**

@@ -38,7 +38,7 @@ public record Attendee(
   public static Attendee guest(
       PersonId person,
       Optional<String> agency,
-      AttendanceClass as,
+      AttendanceClass attendanceClass,
       MeetingMode mode,
       String shownAs) {
     return new Attendee(
@@ -48,7 +48,7 @@ public record Attendee(
         Set.of(),
         Optional.empty(),
         Set.of(),
-        as,
+        attendanceClass,
         mode,
         shownAs,
         SeatTerms.none());

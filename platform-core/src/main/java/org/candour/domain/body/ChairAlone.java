@@ -27,8 +27,8 @@ public record ChairAlone(ChairRule chair) implements ChairRule {
   }
 
   @Override
-  public RuleDescription describe(Register register, Vocabulary words) {
-    RuleDescription ruleDescription = chair.describe(register, words);
+  public RuleDescription describe(Register register, Vocabulary vocabulary) {
+    RuleDescription ruleDescription = chair.describe(register, vocabulary);
     List<RuleDescription> ruleDescriptions = new ArrayList<>(ruleDescription.parts());
     ruleDescriptions.add(RuleDescription.of("No one else can chair if the chair is absent."));
     return new RuleDescription(ruleDescription.says(), ruleDescriptions);

@@ -91,9 +91,9 @@ public record ChairByCase(List<Line> lines, String otherwise) implements ChairRu
   }
 
   @Override
-  public RuleDescription describe(Register register, Vocabulary words) {
+  public RuleDescription describe(Register register, Vocabulary vocabulary) {
     List<RuleDescription> ruleDescriptions = new ArrayList<>();
-    lines.forEach(line -> ruleDescriptions.add(describeLine(line, register, words)));
+    lines.forEach(line -> ruleDescriptions.add(describeLine(line, register, vocabulary)));
     ruleDescriptions.add(
         RuleDescription.of("Otherwise the " + register.postName(otherwise) + " chairs."));
     return new RuleDescription(
@@ -101,9 +101,9 @@ public record ChairByCase(List<Line> lines, String otherwise) implements ChairRu
         ruleDescriptions);
   }
 
-  private static RuleDescription describeLine(Line line, Register register, Vocabulary words) {
+  private static RuleDescription describeLine(Line line, Register register, Vocabulary vocabulary) {
     return line.when()
-        .describe(words)
+        .describe(vocabulary)
         .after("The " + register.postName(line.post()) + " chairs when");
   }
 }

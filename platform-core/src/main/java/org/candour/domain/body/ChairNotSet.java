@@ -21,7 +21,7 @@ public record ChairNotSet() implements ChairRule {
   }
 
   @Override
-  public RuleDescription describe(Register register, Vocabulary words) {
+  public RuleDescription describe(Register register, Vocabulary vocabulary) {
     return RuleDescription.of("The chair is not set in the policy. Anyone present can chair.");
   }
 }

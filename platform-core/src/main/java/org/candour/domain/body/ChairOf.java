@@ -23,7 +23,7 @@ public record ChairOf(String agency) implements ChairRule {
   }
 
   @Override
-  public RuleDescription describe(Register register, Vocabulary words) {
+  public RuleDescription describe(Register register, Vocabulary vocabulary) {
     return RuleDescription.of("A member from " + register.agencyName(agency) + " chairs.");
   }
 }

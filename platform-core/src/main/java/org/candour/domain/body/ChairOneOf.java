@@ -33,7 +33,7 @@ public record ChairOneOf(List<String> posts, Optional<ChairTerm> term) implement
   }
 
   @Override
-  public RuleDescription describe(Register register, Vocabulary words) {
+  public RuleDescription describe(Register register, Vocabulary vocabulary) {
     return RuleDescription.of(
         "The chair is one of: "
             + Sentence.or(posts.stream().map(post -> "the " + register.postName(post)).toList())

@@ -24,7 +24,7 @@ public record ChairPost(String post) implements ChairRule {
   }
 
   @Override
-  public RuleDescription describe(Register register, Vocabulary words) {
+  public RuleDescription describe(Register register, Vocabulary vocabulary) {
     return RuleDescription.of("The " + register.postName(post) + " chairs.");
   }
 }

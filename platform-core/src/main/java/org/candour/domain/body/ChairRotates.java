@@ -100,7 +100,7 @@ public record ChairRotates(
   }
 
   @Override
-  public RuleDescription describe(Register register, Vocabulary words) {
+  public RuleDescription describe(Register register, Vocabulary vocabulary) {
     List<RuleDescription> ruleDescriptions = new ArrayList<>();
     ruleDescriptions.add(RuleDescription.of("A turn lasts " + ChairTerm.describe(period) + "."));
     ruleDescriptions.add(

@@ -35,7 +35,7 @@ public sealed interface ChairRule
   }
 
   /** Describes the rule for readers of the policy. */
-  RuleDescription describe(Register register, Vocabulary words);
+  RuleDescription describe(Register register, Vocabulary vocabulary);
 
   /** Returns the post that must chair for the case, if there is exactly one. */
   Optional<String> post(Facts facts);

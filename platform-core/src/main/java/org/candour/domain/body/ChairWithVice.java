@@ -30,9 +30,9 @@ public record ChairWithVice(ChairRule chair, ChairRule vice) implements ChairRul
   }
 
   @Override
-  public RuleDescription describe(Register register, Vocabulary words) {
-    RuleDescription first = chair.describe(register, words);
-    RuleDescription second = vice.describe(register, words);
+  public RuleDescription describe(Register register, Vocabulary vocabulary) {
+    RuleDescription first = chair.describe(register, vocabulary);
+    RuleDescription second = vice.describe(register, vocabulary);
     List<RuleDescription> ruleDescriptions = new ArrayList<>(first.parts());
     ruleDescriptions.add(
         new RuleDescription(

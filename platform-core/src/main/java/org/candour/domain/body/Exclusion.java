@@ -15,22 +15,22 @@ public sealed interface Exclusion {
   boolean deputiesOnly();
 
   /** Appends "(deputies only)" to the description where that applies. */
-  default RuleDescription said(RuleDescription saying) {
+  default RuleDescription said(RuleDescription description) {
     return deputiesOnly()
-        ? new RuleDescription(saying.says() + " (deputies only)", saying.parts())
-        : saying;
+        ? new RuleDescription(description.says() + " (deputies only)", description.parts())
+        : description;
   }
 
   /**
    * Describes who is excluded, as a clause that completes the sentence introducing the exclusions.
    */
-  RuleDescription describe(Vocabulary words);
+  RuleDescription describe(Vocabulary vocabulary);
 
   /** Excludes a person whose declarations for the appointment meet the criterion. */
   record Declared(Criterion when, Optional<Rule> rule, boolean deputiesOnly) implements Exclusion {
     @Override
-    public RuleDescription describe(Vocabulary words) {
-      return said(when.describe(words));
+    public RuleDescription describe(Vocabulary vocabulary) {
+      return said(when.describe(vocabulary));
     }
   }
 
@@ -42,7 +42,7 @@ public sealed interface Exclusion {
   record WorksForOne(String tag, String label, Optional<Rule> rule, boolean deputiesOnly)
       implements Exclusion {
     @Override
-    public RuleDescription describe(Vocabulary words) {
+    public RuleDescription describe(Vocabulary vocabulary) {
       return said(RuleDescription.of("works for this type of organisation: " + label));
     }
   }

@@ -33,11 +33,11 @@ public record Post(
   }
 
   /** Returns whether the post belongs to the business unit, which runs the partnership. */
-  public boolean runs() {
+  public boolean inBusinessUnit() {
     return tags.contains(BUSINESS_UNIT);
   }
 
-  public boolean scrutinises() {
+  public boolean scrutineer() {
     return tags.contains(SCRUTINEER);
   }
 }

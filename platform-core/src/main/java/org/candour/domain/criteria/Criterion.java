@@ -44,7 +44,7 @@ public sealed interface Criterion {
   }
 
   /** Describes the criterion and its sub-conditions for readers of the policy. */
-  RuleDescription describe(Vocabulary words);
+  RuleDescription describe(Vocabulary vocabulary);
 
   /** True if all sub-conditions are true. */
   record All(List<Criterion> of) implements Criterion {
@@ -74,8 +74,8 @@ public sealed interface Criterion {
     }
 
     @Override
-    public RuleDescription describe(Vocabulary words) {
-      return CompoundCriterionFormatter.describe("all of these", of, words);
+    public RuleDescription describe(Vocabulary vocabulary) {
+      return CompoundCriterionFormatter.describe("all of these", of, vocabulary);
     }
   }
 
@@ -107,8 +107,8 @@ public sealed interface Criterion {
     }
 
     @Override
-    public RuleDescription describe(Vocabulary words) {
-      return CompoundCriterionFormatter.describe("any of these", of, words);
+    public RuleDescription describe(Vocabulary vocabulary) {
+      return CompoundCriterionFormatter.describe("any of these", of, vocabulary);
     }
   }
 
@@ -140,8 +140,8 @@ public sealed interface Criterion {
     }
 
     @Override
-    public RuleDescription describe(Vocabulary words) {
-      return CompoundCriterionFormatter.describe("none of these", of, words);
+    public RuleDescription describe(Vocabulary vocabulary) {
+      return CompoundCriterionFormatter.describe("none of these", of, vocabulary);
     }
   }
 
@@ -174,8 +174,8 @@ public sealed interface Criterion {
     }
 
     @Override
-    public RuleDescription describe(Vocabulary words) {
-      RuleDescription ruleDescription = of.describe(words);
+    public RuleDescription describe(Vocabulary vocabulary) {
+      RuleDescription ruleDescription = of.describe(vocabulary);
       String counts = meanwhile == Answer.YES ? "counts as met" : "counts as not met";
       return new RuleDescription(
           ruleDescription.says() + " (until it is known, this " + counts + ")",
@@ -212,8 +212,9 @@ public sealed interface Criterion {
     }
 
     @Override
-    public RuleDescription describe(Vocabulary words) {
-      return CompoundCriterionFormatter.describe("at least " + atLeast + " of these", of, words);
+    public RuleDescription describe(Vocabulary vocabulary) {
+      return CompoundCriterionFormatter.describe(
+          "at least " + atLeast + " of these", of, vocabulary);
     }
   }
 
@@ -248,10 +249,10 @@ public sealed interface Criterion {
 
     /** Always names the fact and its values, preceded by the custom label if there is one. */
     @Override
-    public RuleDescription describe(Vocabulary words) {
-      String asks = words.describeCondition(fact, oneOf);
+    public RuleDescription describe(Vocabulary vocabulary) {
+      String asks = vocabulary.describeCondition(fact, oneOf);
       return RuleDescription.of(
-          label.startsWith(words.nameOf(fact)) ? asks : label + " (" + asks + ")");
+          label.startsWith(vocabulary.nameOf(fact)) ? asks : label + " (" + asks + ")");
     }
   }
 
@@ -306,9 +307,9 @@ public sealed interface Criterion {
     }
 
     @Override
-    public RuleDescription describe(Vocabulary words) {
-      String bound = other.map(words::nameOf).orElse(Long.toString(than));
-      String asks = words.nameOf(fact) + " is " + how.words + " " + bound;
+    public RuleDescription describe(Vocabulary vocabulary) {
+      String bound = other.map(vocabulary::nameOf).orElse(Long.toString(than));
+      String asks = vocabulary.nameOf(fact) + " is " + how.words + " " + bound;
       return RuleDescription.of(label.equals(asks) ? asks : label + " (" + asks + ")");
     }
   }
@@ -350,14 +351,14 @@ public sealed interface Criterion {
     }
 
     @Override
-    public RuleDescription describe(Vocabulary words) {
+    public RuleDescription describe(Vocabulary vocabulary) {
       String asks =
           "“"
-              + words.nameOf(fact)
+              + vocabulary.nameOf(fact)
               + "” is no more than "
               + formatPeriod(count, unit)
               + " before “"
-              + words.nameOf(before)
+              + vocabulary.nameOf(before)
               + "”";
       return RuleDescription.of(label.equals(asks) ? asks : label + " (" + asks + ")");
     }
@@ -411,7 +412,7 @@ public sealed interface Criterion {
     }
 
     @Override
-    public RuleDescription describe(Vocabulary words) {
+    public RuleDescription describe(Vocabulary vocabulary) {
       return RuleDescription.of(label);
     }
   }
@@ -465,15 +466,15 @@ public sealed interface Criterion {
     }
 
     @Override
-    public RuleDescription describe(Vocabulary words) {
+    public RuleDescription describe(Vocabulary vocabulary) {
       return RuleDescription.of(
           label
               + " ("
               + years()
               + " on “"
-              + words.nameOf(on)
+              + vocabulary.nameOf(on)
               + "”, by “"
-              + words.nameOf(born)
+              + vocabulary.nameOf(born)
               + "”)");
     }
 

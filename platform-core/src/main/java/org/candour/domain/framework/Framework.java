@@ -50,7 +50,7 @@ import org.candour.domain.time.CountingConvention;
  * @param agencies the policy's agencies and, once loaded for a partnership, its named organisations
  * @param appointmentAsks the questions that may be asked about an appointee
  * @param tags the label of each tag used on agencies, posts and seats
- * @param beside the additional rules cited by its sections
+ * @param additionalRules the additional rules cited by its sections
  * @param rules all rules by id, including those on bodies and chairs and purely informative ones
  * @param duties the duties outside any one review, including those of bodies, by id
  * @param occasions the events that trigger duties outside a review, by id
@@ -76,14 +76,14 @@ public record Framework(
     Map<String, Constitution> bodies,
     Map<String, Field> facts,
     Map<String, ReviewType> reviews,
-    Map<String, EscalationPath> ladders,
+    Map<String, EscalationPath> escalationPaths,
     Map<String, Rule> rules,
     Map<String, Field> appointmentAsks,
     Map<String, RecurringDuty> duties,
     Map<String, Occasion> occasions,
     Map<String, Paper> papers,
     Map<String, String> tags,
-    List<AdditionalRules> beside,
+    List<AdditionalRules> additionalRules,
     Optional<ReviewType> ofCase,
     CaseAccessRules access,
     Set<String> approving,
@@ -96,14 +96,14 @@ public record Framework(
     bodies = PartsById.of(bodies);
     facts = PartsById.of(facts);
     reviews = PartsById.of(reviews);
-    ladders = PartsById.of(ladders);
+    escalationPaths = PartsById.of(escalationPaths);
     rules = PartsById.of(rules);
     appointmentAsks = PartsById.of(appointmentAsks);
     duties = PartsById.of(duties);
     occasions = PartsById.of(occasions);
     papers = PartsById.of(papers);
     tags = PartsById.of(tags);
-    beside = List.copyOf(beside);
+    additionalRules = List.copyOf(additionalRules);
     approving = Collections.unmodifiableSet(new LinkedHashSet<>(approving));
   }
 
@@ -208,14 +208,14 @@ public record Framework(
         bodies,
         facts,
         reviews,
-        ladders,
+        escalationPaths,
         rules,
         appointmentAsks,
         duties,
         occasions,
         papers,
         tags,
-        beside,
+        additionalRules,
         ofCase,
         access,
         approving,
@@ -300,13 +300,13 @@ public record Framework(
   }
 
   /** Returns the ids of the posts that run the partnership, in framework order. */
-  public Set<String> running() {
-    return PartsById.of(posts).derived("running", () -> posts(Post::runs));
+  public Set<String> businessUnitPosts() {
+    return PartsById.of(posts).derived("running", () -> posts(Post::inBusinessUnit));
   }
 
   /** Returns the ids of the posts that scrutinise the partnership, in framework order. */
   public Set<String> scrutinyPosts() {
-    return PartsById.of(posts).derived("scrutinising", () -> posts(Post::scrutinises));
+    return PartsById.of(posts).derived("scrutinising", () -> posts(Post::scrutineer));
   }
 
   private Set<String> posts(Predicate<Post> which) {

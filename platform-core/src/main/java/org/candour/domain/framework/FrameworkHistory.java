@@ -12,13 +12,13 @@ import org.candour.domain.body.Agency;
  * All published versions of a partnership's framework. No two take effect on the same day.
  *
  * @param versions the past, current and future versions
- * @param everybodyUntil the time until which every member of an involved agency had access to a
+ * @param agencyWideUntil the time until which every member of an involved agency had access to a
  *     case, whatever the version said; empty if that never applied here
  * @param withdrawn versions withdrawn before their effective date. They are never in force, but a
  *     future-dated entry may have been validated against one
  */
 public record FrameworkHistory(
-    List<Framework> versions, Optional<Instant> everybodyUntil, List<Framework> withdrawn) {
+    List<Framework> versions, Optional<Instant> agencyWideUntil, List<Framework> withdrawn) {
   public FrameworkHistory {
     versions = versions.stream().sorted(Comparator.comparing(Framework::inForceFrom)).toList();
     withdrawn = List.copyOf(withdrawn);
@@ -38,7 +38,7 @@ public record FrameworkHistory(
   public FrameworkHistory withOrganisations(List<Agency> organisations) {
     return new FrameworkHistory(
         versions.stream().map(version -> version.withOrganisations(organisations)).toList(),
-        everybodyUntil,
+        agencyWideUntil,
         withdrawn.stream().map(version -> version.withOrganisations(organisations)).toList());
   }
 

@@ -4,4 +4,4 @@ import org.candour.domain.storage.Stored;
 
 /** The part of an entry that is hashed. */
 @Stored
-public record EntryContent(EntryMetadata stamp, JournalEvent what, Verdict verdict) {}
+public record EntryContent(EntryMetadata metadata, JournalEvent what, Verdict verdict) {}

@@ -2,7 +2,11 @@ package org.candour.domain.journal;
 
 /** An immutable journal entry. Its sequence number ({@code place}) starts at 1 and has no gaps. */
 public record JournalEntry(
-    JournalSubject subject, long place, EntryMetadata stamp, JournalEvent what, Verdict verdict) {
+    JournalSubject subject,
+    long place,
+    EntryMetadata metadata,
+    JournalEvent what,
+    Verdict verdict) {
   /**
    * Returns whether the event takes effect: it was accepted, or it is a report that broke no
    * blocking rule.
@@ -13,6 +17,6 @@ public record JournalEntry(
 
   /** Returns a copy with another event. */
   public JournalEntry withEvent(JournalEvent other) {
-    return new JournalEntry(subject, place, stamp, other, verdict);
+    return new JournalEntry(subject, place, metadata, other, verdict);
   }
 }

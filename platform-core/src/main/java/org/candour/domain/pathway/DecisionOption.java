@@ -12,7 +12,7 @@ import org.candour.domain.rule.Rule;
  * @param rule the rule that withholds it
  * @param concepts its meaning in shared terms, so that partnerships can be compared despite local
  *     wording
- * @param sequel its effect on the review
+ * @param effect its effect on the review
  */
 public record DecisionOption(
     String id,
@@ -20,7 +20,7 @@ public record DecisionOption(
     Optional<Criterion> onlyWhen,
     Optional<Rule> rule,
     Set<String> concepts,
-    OutcomeEffect sequel) {
+    OutcomeEffect effect) {
   public DecisionOption {
     concepts = Set.copyOf(concepts);
   }

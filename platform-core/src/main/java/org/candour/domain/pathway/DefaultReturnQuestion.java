@@ -31,8 +31,9 @@ final class DefaultReturnQuestion {
     boolean asked =
         asks.stream()
             .anyMatch(
-                ask ->
-                    ask.onlyFor().isEmpty() || first.filter(ask.onlyFor()::contains).isPresent());
+                question ->
+                    question.onlyFor().isEmpty()
+                        || first.filter(question.onlyFor()::contains).isPresent());
     return asked
         ? asks
         : Stream.concat(

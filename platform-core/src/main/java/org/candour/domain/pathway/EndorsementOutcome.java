@@ -6,20 +6,20 @@ import java.util.Set;
 /**
  * One possible response of an endorser, and its effect.
  *
- * @param sequel its effect on the review
+ * @param outcomeEffect its effect on the review
  * @param rulesOut options that the returned decision may not choose again
  * @param instead the option that replaces the decision; empty if it is unchanged
- * @param restStands whether only the returned decision and this endorsement are repeated; otherwise
- *     all endorsers are asked again and later steps are redone
+ * @param keepsOtherSteps whether only the returned decision and this endorsement are repeated;
+ *     otherwise all endorsers are asked again and later steps are redone
  */
 public record EndorsementOutcome(
     String id,
     String label,
     Effect effect,
-    OutcomeEffect sequel,
+    OutcomeEffect outcomeEffect,
     Set<String> rulesOut,
     Optional<String> instead,
-    boolean restStands) {
+    boolean keepsOtherSteps) {
   public EndorsementOutcome {
     rulesOut = Set.copyOf(rulesOut);
   }

@@ -17,9 +17,9 @@ import org.candour.domain.time.Limit;
  * @param blocks what is blocked in a case while a disagreement on this path is open
  */
 public record EscalationPath(
-    String id, String name, Rule rule, List<EscalationLevel> rungs, List<Block> blocks) {
+    String id, String name, Rule rule, List<EscalationLevel> levels, List<Block> blocks) {
   public EscalationPath {
-    rungs = List.copyOf(rungs);
+    levels = List.copyOf(levels);
     blocks = List.copyOf(blocks);
   }
 
@@ -30,7 +30,7 @@ public record EscalationPath(
 
   /** Everyone who may hear a disagreement, at any stage and in any case. */
   public Stream<Owner> owners() {
-    return rungs.stream().flatMap(rung -> rung.routes().stream()).map(Route::owner);
+    return levels.stream().flatMap(rung -> rung.routes().stream()).map(Route::owner);
   }
 
   /**
@@ -40,8 +40,8 @@ public record EscalationPath(
    * @param number the level to start at, counted from 1
    */
   public Optional<ReachedLevel> from(int number, Facts facts) {
-    for (int i = number; i <= rungs.size(); i++) {
-      EscalationLevel rung = rungs.get(i - 1);
+    for (int i = number; i <= levels.size(); i++) {
+      EscalationLevel rung = levels.get(i - 1);
       Answer isFor = rung.appliesTo(facts);
       if (isFor != Answer.NO) {
         return Optional.of(new ReachedLevel(i, rung, rung.owner(facts)));
@@ -56,7 +56,7 @@ public record EscalationPath(
    */
   public List<String> missingFacts(int number, Facts facts) {
     return from(number, facts)
-        .map(reachedLevel -> reachedLevel.rung().missingFacts(facts))
+        .map(reachedLevel -> reachedLevel.level().missingFacts(facts))
         .orElse(List.of());
   }
 
@@ -66,7 +66,7 @@ public record EscalationPath(
    * @param number the level's number, from 1
    * @param owner its owner; empty while unknown
    */
-  public record ReachedLevel(int number, EscalationLevel rung, Optional<Owner> owner) {}
+  public record ReachedLevel(int number, EscalationLevel level, Optional<Owner> owner) {}
 
   /**
    * One escalation level.

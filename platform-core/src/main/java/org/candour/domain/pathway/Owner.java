@@ -40,14 +40,14 @@ public sealed interface Owner {
   /**
    * The context needed to resolve who may act for an owner.
    *
-   * @param scrutinising the ids of the scrutiny posts
+   * @param scrutinyPosts the ids of the scrutiny posts
    */
   record ResolutionContext(
       Register register,
       Map<String, Body> bodies,
       Appointments appointments,
       Facts facts,
-      Set<String> scrutinising) {
+      Set<String> scrutinyPosts) {
 
     /** Returns a copy with these scrutiny posts. */
     public ResolutionContext scrutinisedBy(Set<String> posts) {
@@ -60,7 +60,7 @@ public sealed interface Owner {
      */
     boolean worksFor(PersonId person, LocalDate day, String agency) {
       return appointments.agenciesOf(person, day).contains(agency)
-          && appointments.postsOf(person, day).stream().noneMatch(scrutinising::contains);
+          && appointments.postsOf(person, day).stream().noneMatch(scrutinyPosts::contains);
     }
   }
 

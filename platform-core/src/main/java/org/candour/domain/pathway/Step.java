@@ -49,12 +49,15 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
   List<PathwayQuestion> asks();
 
   /** Returns the effect of this outcome on the review, apart from enabling later steps. */
-  default OutcomeEffect sequel(String outcome) {
+  default OutcomeEffect effect(String outcome) {
     if (this instanceof Decision decision) {
-      return decision.option(outcome).map(DecisionOption::sequel).orElse(OutcomeEffect.none());
+      return decision.option(outcome).map(DecisionOption::effect).orElse(OutcomeEffect.none());
     }
     return this instanceof Endorsement endorsement
-        ? endorsement.outcome(outcome).map(EndorsementOutcome::sequel).orElse(OutcomeEffect.none())
+        ? endorsement
+            .outcome(outcome)
+            .map(EndorsementOutcome::outcomeEffect)
+            .orElse(OutcomeEffect.none())
         : OutcomeEffect.none();
   }
 
@@ -76,10 +79,10 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
   /** Returns whether any outcome ends the review. */
   default boolean mayClose() {
     if (this instanceof Decision decision) {
-      return decision.options().stream().anyMatch(o -> o.sequel().closes());
+      return decision.options().stream().anyMatch(o -> o.effect().closes());
     }
     return this instanceof Endorsement endorsement
-        && endorsement.outcomes().stream().anyMatch(o -> o.sequel().closes());
+        && endorsement.outcomes().stream().anyMatch(o -> o.outcomeEffect().closes());
   }
 
   /** Returns the conditions that restrict individual parts of the step to certain cases. */
@@ -165,8 +168,10 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
     public boolean needsNoDetails(String answer) {
       return !answers.get(0).id().equals(answer)
           && asks.stream()
-              .filter(ask -> ask.rule().isPresent())
-              .allMatch(ask -> !ask.onlyFor().isEmpty() && !ask.onlyFor().contains(answer));
+              .filter(question -> question.rule().isPresent())
+              .allMatch(
+                  question ->
+                      !question.onlyFor().isEmpty() && !question.onlyFor().contains(answer));
     }
 
     /** Creates a duty that needs no approval. */
@@ -205,7 +210,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
   /**
    * A decision by a body or post holder.
    *
-   * @param ladder the escalation path for disagreements; empty if not set
+   * @param escalationPath the escalation path for disagreements; empty if not set
    * @param recommends whether it is only a recommendation to the next decision maker
    * @param business its kind of business for the deciding body; empty for general business
    * @param businessWhen the cases in which it is of that kind; empty means all
@@ -219,7 +224,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       Owner owner,
       List<PathwayQuestion> asks,
       List<DecisionOption> options,
-      Optional<String> ladder,
+      Optional<String> escalationPath,
       boolean recommends,
       Optional<String> business,
       Optional<Criterion> businessWhen,

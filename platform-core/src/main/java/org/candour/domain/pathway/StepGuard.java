@@ -24,7 +24,7 @@ import org.candour.domain.criteria.Criterion;
  * @param evenWhenClosed whether it may still be taken after the review has ended
  * @param either alternative prerequisites, satisfied by the first to reach a required outcome; the
  *     step is dropped when none can. Empty if there are none
- * @param apart the separation-of-duties constraints on who takes the step
+ * @param separations the separation-of-duties constraints on who takes the step
  * @param reasons the situations in which taking it requires a reason
  * @param answered limits its agencies to those that gave such an answer in one of these earlier
  *     steps; empty means all
@@ -36,14 +36,14 @@ public record StepGuard(
     List<After> after,
     boolean evenWhenClosed,
     List<After> either,
-    List<Separation> apart,
+    List<Separation> separations,
     List<ReasonRequirement> reasons,
     List<After> answered,
     Optional<String> neededUntil) {
   public StepGuard {
     after = List.copyOf(after);
     either = List.copyOf(either);
-    apart = List.copyOf(apart);
+    separations = List.copyOf(separations);
     reasons = List.copyOf(reasons);
     answered = List.copyOf(answered);
   }

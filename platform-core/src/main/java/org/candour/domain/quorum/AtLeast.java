@@ -18,7 +18,7 @@ public record AtLeast(int count, Optional<QuorumParty> of, RemoteAttendanceRule 
   }
 
   @Override
-  public QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy filled) {
+  public QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy occupancy) {
     Headcount counted = QuorumHeadcounts.among(present, remote);
     return QuorumVerdict.of(
         List.of(need(of.map(counted::membersOf).orElse(counted.heads()))), counted.notCounted());

@@ -28,10 +28,10 @@ public record CappedQuorum(
   }
 
   @Override
-  public QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy filled) {
+  public QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy occupancy) {
     Headcount counted = QuorumHeadcounts.among(present, remote);
     List<CountedPerson> others =
-        counted.heads().stream().filter(head -> !head.belongsTo(capped)).toList();
+        counted.heads().stream().filter(countedPerson -> !countedPerson.belongsTo(capped)).toList();
     int all = counted.heads().size();
     int needed =
         reading == Reading.OF_THOSE_NEEDED

@@ -16,9 +16,9 @@ public record CombinedQuorum(List<Quorum> parts) implements Quorum {
   }
 
   @Override
-  public QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy filled) {
+  public QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy occupancy) {
     List<QuorumVerdict> verdicts =
-        parts.stream().map(part -> part.evaluate(present, filled)).toList();
+        parts.stream().map(part -> part.evaluate(present, occupancy)).toList();
     Set<UncountedAttendee> out = new LinkedHashSet<>();
     verdicts.forEach(verdict -> out.addAll(verdict.notCounted()));
     return QuorumVerdict.of(

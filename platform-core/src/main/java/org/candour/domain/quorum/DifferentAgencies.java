@@ -13,10 +13,13 @@ public record DifferentAgencies(int count, RemoteAttendanceRule remote) implemen
   }
 
   @Override
-  public QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy filled) {
+  public QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy occupancy) {
     Headcount counted = QuorumHeadcounts.among(present, remote);
     List<String> agencies =
-        counted.heads().stream().flatMap(head -> head.agency().stream()).distinct().toList();
+        counted.heads().stream()
+            .flatMap(countedPerson -> countedPerson.agency().stream())
+            .distinct()
+            .toList();
     int here = agencies.size();
     String says =
         "Representatives of "

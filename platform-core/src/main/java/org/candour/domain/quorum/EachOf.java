@@ -16,7 +16,7 @@ public record EachOf(List<QuorumParty> parties, RemoteAttendanceRule remote) imp
   }
 
   @Override
-  public QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy filled) {
+  public QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy occupancy) {
     Headcount counted = QuorumHeadcounts.among(present, remote);
     PartyMatching matching = PartyMatching.of(counted.heads(), parties);
     List<QuorumRequirement> needs = new ArrayList<>();

@@ -81,7 +81,7 @@ public record Headcount(List<CountedPerson> heads, List<UncountedAttendee> notCo
 
   /** Returns the counted people who belong to the party. */
   List<CountedPerson> membersOf(QuorumParty party) {
-    return heads.stream().filter(head -> head.belongsTo(party)).toList();
+    return heads.stream().filter(counted -> counted.belongsTo(party)).toList();
   }
 
   public static List<String> names(Stream<CountedPerson> heads) {

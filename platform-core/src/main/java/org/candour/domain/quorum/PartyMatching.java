@@ -26,11 +26,11 @@ final class PartyMatching {
   }
 
   private boolean assign(QuorumParty party, Set<CountedPerson> tried) {
-    for (CountedPerson head : heads) {
-      if (head.belongsTo(party) && tried.add(head)) {
-        Optional<QuorumParty> holder = assignedParty(head);
+    for (CountedPerson counted : heads) {
+      if (counted.belongsTo(party) && tried.add(counted)) {
+        Optional<QuorumParty> holder = assignedParty(counted);
         if (holder.isEmpty() || assign(holder.get(), tried)) {
-          by.put(party, head);
+          by.put(party, counted);
           return true;
         }
       }
@@ -38,9 +38,9 @@ final class PartyMatching {
     return false;
   }
 
-  private Optional<QuorumParty> assignedParty(CountedPerson head) {
+  private Optional<QuorumParty> assignedParty(CountedPerson counted) {
     return by.entrySet().stream()
-        .filter(e -> e.getValue().equals(head))
+        .filter(e -> e.getValue().equals(counted))
         .map(Map.Entry::getKey)
         .findFirst();
   }
@@ -53,8 +53,8 @@ final class PartyMatching {
   /** Returns all attendees from this party who do not represent another. */
   List<CountedPerson> attendeesFrom(QuorumParty party) {
     return heads.stream()
-        .filter(head -> head.belongsTo(party))
-        .filter(head -> assignedParty(head).map(party::equals).orElse(true))
+        .filter(counted -> counted.belongsTo(party))
+        .filter(counted -> assignedParty(counted).map(party::equals).orElse(true))
         .toList();
   }
 }

@@ -20,7 +20,7 @@ public sealed interface Quorum
         CombinedQuorum,
         QuorumNotSet {
   /** Evaluates the quorum for these attendees and this seat occupancy. */
-  QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy filled);
+  QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy occupancy);
 
   /** Evaluates the quorum when seat occupancy is unknown. */
   default QuorumVerdict evaluate(List<Attendee> present) {

@@ -16,8 +16,8 @@ public record QuorumNotSet(Optional<Quorum> recommended, boolean adopted) implem
   }
 
   @Override
-  public QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy filled) {
-    Optional<QuorumVerdict> would = recommended.map(quorum -> quorum.evaluate(present, filled));
+  public QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy occupancy) {
+    Optional<QuorumVerdict> would = recommended.map(quorum -> quorum.evaluate(present, occupancy));
     if (adopted && would.isPresent()) {
       return would.get();
     }

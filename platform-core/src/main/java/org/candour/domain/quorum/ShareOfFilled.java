@@ -13,16 +13,17 @@ import org.candour.domain.rule.Sentence;
 public record ShareOfFilled(Threshold bar, SeatClass of, RemoteAttendanceRule remote)
     implements Quorum {
   @Override
-  public QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy filled) {
+  public QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy occupancy) {
     Headcount counted = QuorumHeadcounts.among(present, remote);
     List<CountedPerson> here =
         counted.heads().stream()
             .filter(
-                head ->
-                    head.seats().stream().anyMatch(attendee -> of.includes(attendee.seatTags())))
+                countedPerson ->
+                    countedPerson.seats().stream()
+                        .anyMatch(attendee -> of.includes(attendee.seatTags())))
             .toList();
     return QuorumVerdict.of(
-        List.of(filled.known() ? need(here, filled.holdersIn(of)) : notKnown(here)),
+        List.of(occupancy.known() ? need(here, occupancy.holdersIn(of)) : notKnown(here)),
         counted.notCounted());
   }
 

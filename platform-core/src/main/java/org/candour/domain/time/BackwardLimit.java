@@ -44,11 +44,11 @@ public record BackwardLimit(Limit gap) implements Limit {
   }
 
   @Override
-  public String explain(DeadlineCalculation reckoning) {
-    LocalDate end = reckoning.anchor().day();
+  public String explain(DeadlineCalculation calculation) {
+    LocalDate end = calculation.anchor().day();
     return since(LondonTime.format(end))
         + (usesWorkingDays()
-            ? WorkingDays.describeSkipped(reckoning.day().plusDays(1), end, reckoning.skipped())
+            ? WorkingDays.describeSkipped(calculation.day().plusDays(1), end, calculation.skipped())
             : "");
   }
 

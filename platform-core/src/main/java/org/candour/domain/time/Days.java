@@ -21,8 +21,8 @@ public record Days(int count) implements Limit {
   }
 
   @Override
-  public String explain(DeadlineCalculation reckoning) {
-    return count == 0 ? "the day itself" : Limit.super.explain(reckoning);
+  public String explain(DeadlineCalculation calculation) {
+    return count == 0 ? "the day itself" : Limit.super.explain(calculation);
   }
 
   @Override

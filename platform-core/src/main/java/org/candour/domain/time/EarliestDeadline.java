@@ -8,18 +8,18 @@ import java.util.stream.Collectors;
  * One or more deadlines for the same task, of which the earliest applies. In a tie, the first
  * listed applies.
  */
-public record EarliestDeadline(List<DeadlineCalculation> reckonings) {
+public record EarliestDeadline(List<DeadlineCalculation> calculations) {
 
   public EarliestDeadline {
-    reckonings = List.copyOf(reckonings);
-    if (reckonings.isEmpty()) {
+    calculations = List.copyOf(calculations);
+    if (calculations.isEmpty()) {
       throw new IllegalArgumentException("The earliest of no limits is not a limit");
     }
   }
 
   /** Returns the deadline that applies. */
   public DeadlineCalculation governing() {
-    return reckonings.stream()
+    return calculations.stream()
         .min(Comparator.comparing(DeadlineCalculation::tooLateFrom))
         .orElseThrow();
   }
@@ -27,7 +27,7 @@ public record EarliestDeadline(List<DeadlineCalculation> reckonings) {
   /** Returns the remaining deadlines. */
   public List<DeadlineCalculation> others() {
     DeadlineCalculation governs = governing();
-    return reckonings.stream()
+    return calculations.stream()
         .filter(deadlineCalculation -> !deadlineCalculation.equals(governs))
         .toList();
   }

@@ -42,8 +42,8 @@ public record Hours(int count) implements Limit {
   }
 
   @Override
-  public String explain(DeadlineCalculation reckoning) {
-    EventTime anchor = reckoning.anchor();
+  public String explain(DeadlineCalculation calculation) {
+    EventTime anchor = calculation.anchor();
     return anchor.dayOnly()
         ? words() + " from the start of " + anchor.words() + ", because the time is not known"
         : words() + " after " + anchor.words();

@@ -40,8 +40,8 @@ public record InclusiveLimit(Limit of) implements Limit {
   }
 
   @Override
-  public String explain(DeadlineCalculation reckoning) {
-    return of.words() + " from and including " + LondonTime.format(reckoning.anchor().day());
+  public String explain(DeadlineCalculation calculation) {
+    return of.words() + " from and including " + LondonTime.format(calculation.anchor().day());
   }
 
   @Override

@@ -26,8 +26,8 @@ public sealed interface Limit
   String words();
 
   /** Explains how a deadline was calculated: 6 months after 31 August 2026. */
-  default String explain(DeadlineCalculation reckoning) {
-    return words() + " after " + LondonTime.format(reckoning.anchor().day());
+  default String explain(DeadlineCalculation calculation) {
+    return words() + " after " + LondonTime.format(calculation.anchor().day());
   }
 
   /** Describes the amount relative to an event: 6 months after the referral. */

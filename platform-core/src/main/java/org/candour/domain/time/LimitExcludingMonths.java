@@ -77,8 +77,8 @@ public record LimitExcludingMonths(Limit of, Set<Month> months) implements Limit
   }
 
   @Override
-  public String explain(DeadlineCalculation reckoning) {
-    return of.explain(reckoning) + "," + skippedMonthsText();
+  public String explain(DeadlineCalculation calculation) {
+    return of.explain(calculation) + "," + skippedMonthsText();
   }
 
   private String skippedMonthsText() {

@@ -50,8 +50,8 @@ public record OfficeDaysCount(Limit of) implements Limit {
   }
 
   @Override
-  public String explain(DeadlineCalculation reckoning) {
-    return of.explain(reckoning.withCalendar(reckoning.calendar().withOfficeOpen())) + SUFFIX;
+  public String explain(DeadlineCalculation calculation) {
+    return of.explain(calculation.withCalendar(calculation.calendar().withOfficeOpen())) + SUFFIX;
   }
 
   /** Counts extensions in the same way. */

@@ -41,8 +41,8 @@ public record UntilTime(Limit of, LocalTime time) implements Limit {
   }
 
   @Override
-  public String explain(DeadlineCalculation reckoning) {
-    return of.explain(reckoning);
+  public String explain(DeadlineCalculation calculation) {
+    return of.explain(calculation);
   }
 
   @Override

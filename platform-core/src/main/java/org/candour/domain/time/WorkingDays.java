@@ -66,30 +66,30 @@ public record WorkingDays(int count, CountingConvention counting) implements Lim
   }
 
   @Override
-  public String explain(DeadlineCalculation reckoning) {
-    return (inclusive() ? explainInclusive(reckoning) : explainElapsed(reckoning))
-        + describeSkipped(reckoning);
+  public String explain(DeadlineCalculation calculation) {
+    return (inclusive() ? explainInclusive(calculation) : explainElapsed(calculation))
+        + describeSkipped(calculation);
   }
 
-  private String explainElapsed(DeadlineCalculation reckoning) {
+  private String explainElapsed(DeadlineCalculation calculation) {
     return words()
         + " after "
-        + LondonTime.format(reckoning.anchor().day())
+        + LondonTime.format(calculation.anchor().day())
         + " (counted as day 0)";
   }
 
-  private String explainInclusive(DeadlineCalculation reckoning) {
-    LocalDate receipt = reckoning.anchor().day();
-    LocalDate first = reckoning.calendar().onOrAfter(receipt);
+  private String explainInclusive(DeadlineCalculation calculation) {
+    LocalDate receipt = calculation.anchor().day();
+    LocalDate first = calculation.calendar().onOrAfter(receipt);
     String day = "working day " + count + ", counting " + LondonTime.format(first) + " as day 1";
     return first.equals(receipt)
         ? day
         : day + " because " + LondonTime.format(receipt) + " is not a working day";
   }
 
-  private String describeSkipped(DeadlineCalculation reckoning) {
+  private String describeSkipped(DeadlineCalculation calculation) {
     return describeSkipped(
-        firstThatMayCount(reckoning.anchor()), reckoning.day(), reckoning.skipped());
+        firstThatMayCount(calculation.anchor()), calculation.day(), calculation.skipped());
   }
 
   /** Describes the days skipped in a range. */

@@ -9,11 +9,11 @@ import org.candour.engine.assessment.LazyList;
  * Whether a person has access to a case, and why. A denial has no reasons and explains nothing.
  *
  * @param open whether access is granted
- * @param grounds the reasons for access, each sufficient by itself
+ * @param accessReasons the reasons for access, each sufficient by itself
  */
-public record AccessDecision(boolean open, List<AccessReason> grounds) {
+public record AccessDecision(boolean open, List<AccessReason> accessReasons) {
   public AccessDecision {
-    grounds = LazyList.orCopy(grounds);
+    accessReasons = LazyList.orCopy(accessReasons);
   }
 
   /** Grants access if there is at least one reason. */
@@ -30,7 +30,7 @@ public record AccessDecision(boolean open, List<AccessReason> grounds) {
    * case.
    */
   public boolean byOffice() {
-    return grounds.stream().anyMatch(AccessReason::office);
+    return accessReasons.stream().anyMatch(AccessReason::office);
   }
 
   /**

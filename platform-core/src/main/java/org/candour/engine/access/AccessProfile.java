@@ -32,7 +32,7 @@ public record AccessProfile(
       FrameworkHistory frameworks, Appointments all, PersonId person, Instant moment) {
     Authority authority = Authority.at(moment, frameworks, all);
     LocalDate day = authority.day();
-    Appointments appointments = authority.held();
+    Appointments appointments = authority.appointments();
     Set<String> parties = new TreeSet<>();
     parties.add(Parties.person(person));
     authority.postsOf(person).forEach(post -> parties.add(Parties.post(post)));

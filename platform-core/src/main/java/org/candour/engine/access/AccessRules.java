@@ -53,15 +53,15 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
   }
 
   private List<AccessReason> reasons(PersonId person, LocalDate day, AccessRecord record) {
-    AccessProfile standing =
+    AccessProfile profile =
         AccessProfile.of(caseFile.frameworks(), caseFile.appointments(), person, whole.about());
     Map<String, AccessReason> grounds = new LinkedHashMap<>();
-    standing
+    profile
         .everyCase()
         .ifPresent(post -> add(grounds, new AccessReason(post, true, Optional.empty())));
     Consumer<Party> addIfMember =
         party -> {
-          if (party.appliesOn(day) && standing.parties().contains(party.code())) {
+          if (party.appliesOn(day) && profile.parties().contains(party.code())) {
             add(grounds, new AccessReason(party.why(), false, party.until()));
           }
         };
@@ -90,7 +90,7 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
 
   /** The reviews that a person outside the business unit reads in full. */
   Set<String> reviewsReadBy(PersonId person) {
-    AccessProfile standing =
+    AccessProfile profile =
         AccessProfile.of(caseFile.frameworks(), caseFile.appointments(), person, whole.about());
     AccessRecord record = AccessRecord.of(caseFile.journal());
     if (record.excluded().containsKey(person)) {
@@ -104,8 +104,8 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
                 parties.stream()
                     .noneMatch(
                         party ->
-                            party.appliesOn(standing.day())
-                                && standing.parties().contains(party.code())));
+                            party.appliesOn(profile.day())
+                                && profile.parties().contains(party.code())));
     return Set.copyOf(readers.keySet());
   }
 

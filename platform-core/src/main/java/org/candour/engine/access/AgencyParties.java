@@ -98,11 +98,11 @@ record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
     FrameworkHistory frameworks = caseFile.frameworks();
     String name =
         frameworks
-            .version(known.entry().stamp().framework())
+            .version(known.entry().metadata().framework())
             .map(framework -> framework.register().agencyName(opened.agency()))
             .orElse(opened.agency());
     return party(
-        Parties.representative(opened.agency(), known.entry().stamp().by().person()),
+        Parties.representative(opened.agency(), known.entry().metadata().by().person()),
         "Referred the case for " + name);
   }
 }

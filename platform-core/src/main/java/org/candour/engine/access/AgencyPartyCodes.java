@@ -66,8 +66,8 @@ record AgencyPartyCodes(
 
   private Appointments appointmentsAt(String agency) {
     return new Appointments(
-        authority.held().heldBy(person, authority.day()).stream()
-            .filter(held -> held.agency().equals(agency))
+        authority.appointments().heldBy(person, authority.day()).stream()
+            .filter(appointment -> appointment.agency().equals(agency))
             .toList());
   }
 }

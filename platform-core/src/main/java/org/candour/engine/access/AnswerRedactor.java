@@ -40,7 +40,7 @@ import org.candour.engine.validation.KnownEntry;
  */
 final class AnswerRedactor {
   private final CaseFile caseFile;
-  private final Assessment now;
+  private final Assessment assessment;
   private final Authority authority;
   private final CaseReader reader;
   private final PersonId person;
@@ -52,18 +52,21 @@ final class AnswerRedactor {
   private final List<Reason> reasons = new ArrayList<>();
   private final List<PaperStatus> papers = new ArrayList<>();
 
-  AnswerRedactor(CaseFile caseFile, Assessment now, CaseReader reader) {
+  AnswerRedactor(CaseFile caseFile, Assessment assessment, CaseReader reader) {
     this.caseFile = caseFile;
-    this.now = now;
-    this.authority = Authority.at(now.about(), caseFile.frameworks(), caseFile.appointments());
+    this.assessment = assessment;
+    this.authority =
+        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
     this.reader = reader;
     this.person = reader.person();
     this.agencies =
-        caseFile.appointmentsAt(now.about()).agenciesOf(person, LondonTime.dayOf(now.about()));
+        caseFile
+            .appointmentsAt(assessment.about())
+            .agenciesOf(person, LondonTime.dayOf(assessment.about()));
     this.seesAll = reader.audits();
     this.startedReviews =
-        now.reviews().stream().map(ReviewStatus::review).collect(Collectors.toSet());
-    now.reviews().forEach(review -> read(review, now));
+        assessment.reviews().stream().map(ReviewStatus::review).collect(Collectors.toSet());
+    assessment.reviews().forEach(review -> read(review, assessment));
   }
 
   private void read(ReviewStatus review, Assessment now) {
@@ -118,7 +121,7 @@ final class AnswerRedactor {
     return new JournalEntry(
         entry.subject(),
         entry.place(),
-        entry.stamp(),
+        entry.metadata(),
         without(entry.what()),
         without(entry.verdict()));
   }
@@ -130,14 +133,14 @@ final class AnswerRedactor {
     return new Verdict(
         verdict.effective(),
         verdict.marks().stream()
-            .filter(mark -> mark.kind() != EntryFlag.Kind.NOTE)
-            .map(mark -> mark.kind() == EntryFlag.Kind.LATE ? mark : without(mark))
+            .filter(flag -> flag.kind() != EntryFlag.Kind.NOTE)
+            .map(flag -> flag.kind() == EntryFlag.Kind.LATE ? flag : without(flag))
             .toList(),
         verdict.criteria());
   }
 
-  private static EntryFlag without(EntryFlag mark) {
-    return new EntryFlag(mark.kind(), Optional.empty(), "You cannot see the details of this flag.");
+  private static EntryFlag without(EntryFlag flag) {
+    return new EntryFlag(flag.kind(), Optional.empty(), "You cannot see the details of this flag.");
   }
 
   /** The response chosen for a duty is redacted with the rest of the answers. */
@@ -209,7 +212,7 @@ final class AnswerRedactor {
         && !startedReviews.contains(opened.review())
         && caseFile
             .frameworks()
-            .version(entry.stamp().framework())
+            .version(entry.metadata().framework())
             .map(
                 framework ->
                     framework.papers().values().stream().anyMatch(paper -> of(opened, paper)))
@@ -226,16 +229,18 @@ final class AnswerRedactor {
   private boolean isUnsentAttachment(JournalEntry entry) {
     return entry.what() instanceof FileAttached file
         && file.agency().filter(agency -> !authority.represents(person, agency)).isPresent()
-        && !authority.isBusinessUnit(entry.stamp().by().person())
+        && !authority.isBusinessUnit(entry.metadata().by().person())
         && file.of()
-            .flatMap(of -> now.review(of.review()).flatMap(review -> review.step(of.step())))
+            .flatMap(
+                key -> assessment.review(key.review()).flatMap(review -> review.step(key.step())))
             .filter(step -> !step.byAgency().containsKey(file.agency().get()))
             .isPresent();
   }
 
   private boolean isHidden(JournalEvent event) {
     if (event instanceof ReportEvent report) {
-      return now.review(report.review())
+      return assessment
+          .review(report.review())
           .filter(review -> ReportAccess.quotesRestrictedPaper(review, papers))
           .isPresent();
     }
@@ -253,7 +258,7 @@ final class AnswerRedactor {
 
   /** People can always see their own answers and those of their agency. */
   private boolean isOwn(JournalEntry entry) {
-    return entry.stamp().by().person().equals(person)
+    return entry.metadata().by().person().equals(person)
         || agencyOf(entry.what()).map(agencies::contains).orElse(false);
   }
 

@@ -48,10 +48,10 @@ record AssessmentFilter(
    *
    * @param withheld the places of entries that are hidden or redacted, which a finding may quote
    */
-  Assessment apply(Assessment whole, Set<Long> withheld) {
+  Assessment apply(Assessment assessment, Set<Long> withheld) {
     boolean reads = reader.reads(ReviewType.OF_CASE);
     List<ReviewStatus> reviews = new ArrayList<>();
-    for (ReviewStatus review : whole.reviews()) {
+    for (ReviewStatus review : assessment.reviews()) {
       ReviewStatus shown = review(review);
       // That a further review was opened is itself an outcome.
       if (reviews.isEmpty() || reader.reads(review.review()) || concernsReader(shown)) {
@@ -59,21 +59,21 @@ record AssessmentFilter(
       }
     }
     return new Assessment(
-        whole.knownAt(),
-        whole.about(),
-        whole.reference(),
-        reads ? whole.facts() : facts(whole),
+        assessment.knownAt(),
+        assessment.about(),
+        assessment.reference(),
+        reads ? assessment.facts() : facts(assessment),
         reviews,
-        whole.itself().map(this::review),
-        whole.findings().stream()
+        assessment.itself().map(this::review),
+        assessment.findings().stream()
             .filter(finding -> !withheld.contains(finding.place()))
             .filter(finding -> reads || isVisible(finding.place()))
             .toList(),
-        whole.mistake(),
-        reader.audits() ? whole.toLookAt() : List.of(),
-        whole.plan().isEmpty()
-            ? whole.plan()
-            : ActionPlan.of(KnownEntry.upTo(whole.knownAt(), visible)));
+        assessment.mistake(),
+        reader.audits() ? assessment.toLookAt() : List.of(),
+        assessment.plan().isEmpty()
+            ? assessment.plan()
+            : ActionPlan.of(KnownEntry.upTo(assessment.knownAt(), visible)));
   }
 
   private boolean isVisible(long place) {
@@ -93,12 +93,12 @@ record AssessmentFilter(
   /**
    * Who the case is about, what the reader's own tasks depend on, and what they can read anyway.
    */
-  private Facts facts(Assessment whole) {
+  private Facts facts(Assessment assessment) {
     Set<String> needed = new HashSet<>();
-    whole.all().forEach(review -> needed.addAll(factsNeeded(review)));
-    Map<String, Value> values = new HashMap<>(whole.facts().values());
+    assessment.all().forEach(review -> needed.addAll(factsNeeded(review)));
+    Map<String, Value> values = new HashMap<>(assessment.facts().values());
     values.keySet().removeIf(id -> !CaseSubject.identifies(id) && !needed.contains(id));
-    return new CaseJournalIndex(whole.knownAt(), caseFile.withJournal(visible))
+    return new CaseJournalIndex(assessment.knownAt(), caseFile.withJournal(visible))
         .facts()
         .with(values);
   }
@@ -109,9 +109,9 @@ record AssessmentFilter(
         .filter(step -> step.step() instanceof Step.Obligation && reader.hasTask(review, step))
         .flatMap(step -> step.step().asks().stream())
         .forEach(
-            ask -> {
-              ask.each().ifPresent(fact -> needed.add(fact.id()));
-              ask.onlyWhen().ifPresent(condition -> condition.factIds().forEach(needed::add));
+            question -> {
+              question.each().ifPresent(fact -> needed.add(fact.id()));
+              question.onlyWhen().ifPresent(condition -> condition.factIds().forEach(needed::add));
             });
     if (reader.duties(review).findAny().isPresent()) {
       // A notice to a national body states when the incident happened and how serious it was.
@@ -205,11 +205,11 @@ record AssessmentFilter(
   /** The request as if no other agency had been asked. Extending it needs all of its deadlines. */
   private StepStatus ownReturn(ReviewStatus review, StepStatus step) {
     Map<String, String> answers = new HashMap<>(step.byAgency());
-    answers.keySet().removeIf(agency -> !reader.speaksFor(agency));
+    answers.keySet().removeIf(agency -> !reader.represents(agency));
     boolean extendsIt = reader.mayExtend(review, step);
     List<StepDeadline> deadlines =
         step.due().stream()
-            .filter(due -> extendsIt || due.agency().filter(reader::speaksFor).isPresent())
+            .filter(due -> extendsIt || due.agency().filter(reader::represents).isPresent())
             .toList();
     boolean answered =
         !answers.isEmpty()

@@ -41,7 +41,7 @@ public record BodyVisibility(PersonId person, boolean member) {
   }
 
   private JournalEntry disclosed(JournalEntry entry) {
-    boolean whole = member || entry.stamp().by().person().equals(person);
+    boolean whole = member || entry.metadata().by().person().equals(person);
     return whole ? entry : entry.withEvent(entry.what().withAnswers(Map.of()));
   }
 }

@@ -23,19 +23,20 @@ import org.candour.engine.validation.Authority;
 /** One person's roles in a case at present, which determine how much of it they may read. */
 final class CaseReader {
   private final CaseFile caseFile;
-  private final Assessment now;
+  private final Assessment assessment;
   private final PersonId person;
   private final Authority authority;
   private final boolean audits;
   private final Set<String> reviews;
 
-  CaseReader(CaseFile caseFile, Assessment now, PersonId person) {
+  CaseReader(CaseFile caseFile, Assessment assessment, PersonId person) {
     this.caseFile = caseFile;
-    this.now = now;
+    this.assessment = assessment;
     this.person = person;
-    this.authority = Authority.at(now.about(), caseFile.frameworks(), caseFile.appointments());
+    this.authority =
+        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
     this.audits = authority.partnershipWidePost(person).isPresent();
-    this.reviews = audits ? Set.of() : new AccessRules(caseFile, now).reviewsReadBy(person);
+    this.reviews = audits ? Set.of() : new AccessRules(caseFile, assessment).reviewsReadBy(person);
   }
 
   PersonId person() {
@@ -68,24 +69,24 @@ final class CaseReader {
   private Optional<AccessManagementRights> manager() {
     return authority
         .framework()
-        .map(today -> new AccessManagementRights(today, authority, now, person));
+        .map(today -> new AccessManagementRights(today, authority, assessment, person));
   }
 
-  boolean speaksFor(String agency) {
+  boolean represents(String agency) {
     return authority.represents(person, agency);
   }
 
   boolean wrote(JournalEntry entry) {
-    return entry.stamp().by().person().equals(person);
+    return entry.metadata().by().person().equals(person);
   }
 
   boolean referred(String review) {
-    return now.review(review).filter(found -> speaksFor(found.agency())).isPresent();
+    return assessment.review(review).filter(found -> represents(found.agency())).isPresent();
   }
 
   /** Whether the step has come to them: they owe it, have answered it or may extend it. */
   boolean hasTask(ReviewStatus review, StepStatus step) {
-    if (step.byAgency().keySet().stream().anyMatch(this::speaksFor)) {
+    if (step.byAgency().keySet().stream().anyMatch(this::represents)) {
       return true;
     }
     if (!CaseParticipants.isActive(step)) {
@@ -94,14 +95,14 @@ final class CaseReader {
     Owner owner = step.step().owner();
     boolean owes =
         owner instanceof Owner.ByAgency
-            ? step.agencies().stream().anyMatch(this::speaksFor)
+            ? step.agencies().stream().anyMatch(this::represents)
             : holds(owner, review);
     return owes || mayExtend(review, step);
   }
 
   /** Whether an agency that they speak for has been asked for a return in any review. */
   boolean isAskedForReturn() {
-    return now.reviews().stream()
+    return assessment.reviews().stream()
         .anyMatch(
             review ->
                 review.steps().stream()
@@ -110,7 +111,8 @@ final class CaseReader {
   }
 
   boolean hasTask(ReviewStepKey task) {
-    return now.review(task.review())
+    return assessment
+        .review(task.review())
         .flatMap(review -> review.step(task.step()).filter(step -> hasTask(review, step)))
         .isPresent();
   }
@@ -134,13 +136,13 @@ final class CaseReader {
 
   /** Whether they have a duty that follows a decision, such as reporting progress to a board. */
   boolean monitorsActions(String reviewId) {
-    return now.review(reviewId).stream()
+    return assessment.review(reviewId).stream()
         .anyMatch(
             review -> duties(review).anyMatch(duty -> !decisionsBefore(review, duty).isEmpty()));
   }
 
   boolean ownsAction(String action) {
-    return now.plan().action(action).filter(found -> speaksFor(found.agency())).isPresent();
+    return assessment.plan().action(action).filter(found -> represents(found.agency())).isPresent();
   }
 
   /**
@@ -160,7 +162,8 @@ final class CaseReader {
   private boolean wasNotified(ReviewStatus review, Step step) {
     return step instanceof Step.Obligation notice
         && notice.tells().stream()
-            .anyMatch(told -> new RecipientResolver(caseFile, now, review).includes(told, person));
+            .anyMatch(
+                told -> new RecipientResolver(caseFile, assessment, review).includes(told, person));
   }
 
   /** Earlier decisions, such as a panel's recommendation to the chair, are deliberations. */
@@ -184,7 +187,8 @@ final class CaseReader {
         .version(review.version())
         .filter(
             version ->
-                owner.isHeldBy(person, authority.day(), authority.seats(version, now.facts())))
+                owner.isHeldBy(
+                    person, authority.day(), authority.seats(version, assessment.facts())))
         .isPresent();
   }
 }

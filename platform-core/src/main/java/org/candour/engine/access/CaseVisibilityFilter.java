@@ -49,21 +49,22 @@ public record CaseVisibilityFilter(CaseFile caseFile, Assessment now, PersonId p
   /**
    * Filters a case.
    *
-   * @param whole the assessment to filter, which may be of an earlier time
+   * @param assessment the assessment to filter, which may be of an earlier time
    */
-  public VisibleCase of(Assessment whole) {
+  public VisibleCase of(Assessment assessment) {
     List<CaseAccessRules.Declaration> toDeclare = OutstandingDeclarations.by(person, caseFile, now);
     if (!toDeclare.isEmpty()) {
-      return VisibleCase.awaiting(toDeclare, whole);
+      return VisibleCase.awaiting(toDeclare, assessment);
     }
     CaseReader reader = new CaseReader(caseFile, now, person);
-    BlindSteps blind = new BlindSteps(reader, whole);
+    BlindSteps blind = new BlindSteps(reader, assessment);
     List<HiddenStep> unseen = blind.hidden();
     if (unseen.isEmpty()) {
-      return filter(reader, whole, caseFile.journal(), unseen);
+      return filter(reader, assessment, caseFile.journal(), unseen);
     }
     CaseFile rest = caseFile.withJournal(blind.without(unseen, caseFile.journal()));
-    Assessment reassessed = new CaseAssessor(rest, whole.knownAt(), whole.about()).assess();
+    Assessment reassessed =
+        new CaseAssessor(rest, assessment.knownAt(), assessment.about()).assess();
     return filter(reader, reassessed.without(unseen), rest.journal(), unseen);
   }
 
@@ -72,22 +73,22 @@ public record CaseVisibilityFilter(CaseFile caseFile, Assessment now, PersonId p
       Assessment assessment,
       List<JournalEntry> journal,
       List<HiddenStep> unseen) {
-    AnswerRedactor papers = new AnswerRedactor(caseFile, now, reader);
-    EntryFilter entries = new EntryFilter(reader, now, papers.shared(), journal);
-    Set<Long> restricted = papers.redactedSequenceNumbers(entries.visible());
-    List<JournalEntry> visible = papers.redact(entries.visible(), restricted);
+    AnswerRedactor redactor = new AnswerRedactor(caseFile, now, reader);
+    EntryFilter entries = new EntryFilter(reader, now, redactor.shared(), journal);
+    Set<Long> restricted = redactor.redactedSequenceNumbers(entries.visible());
+    List<JournalEntry> visible = redactor.redact(entries.visible(), restricted);
     Set<Long> redacted = union(restricted, entries.redactedPlaces());
     Assessment narrowed =
-        new AssessmentFilter(caseFile, reader, visible, papers.shared())
+        new AssessmentFilter(caseFile, reader, visible, redactor.shared())
             .apply(
-                assessment.redacted(review -> papers.redact(review, restricted)),
+                assessment.redacted(review -> redactor.redact(review, restricted)),
                 union(redacted, entries.hiddenPlaces()));
     Set<String> limited =
         Stream.concat(
                 Stream.of(ReviewType.OF_CASE), now.reviews().stream().map(ReviewStatus::review))
             .filter(review -> !reader.reads(review))
             .collect(Collectors.toUnmodifiableSet());
-    List<Reason> withheld = new ArrayList<>(papers.reasons());
+    List<Reason> withheld = new ArrayList<>(redactor.reasons());
     if (!limited.isEmpty()) {
       withheld.add(LEAST_DISCLOSURE);
     }
@@ -97,7 +98,7 @@ public record CaseVisibilityFilter(CaseFile caseFile, Assessment now, PersonId p
         unseen,
         withheld,
         redacted,
-        papers.papers().stream()
+        redactor.papers().stream()
             .filter(paper -> narrowed.review(paper.review()).isPresent())
             .toList(),
         List.of(),

@@ -38,7 +38,7 @@ import org.candour.engine.assessment.ReviewJournalIndex;
 /** Applies each entry's {@link Audience} to one reader of a case. */
 final class EntryFilter {
   private final CaseReader reader;
-  private final Assessment now;
+  private final Assessment assessment;
   private final Set<ReviewStepKey> shared;
   private final List<JournalEntry> visible = new ArrayList<>();
   private final Map<Long, Disclosure> disclosed = new HashMap<>();
@@ -60,9 +60,12 @@ final class EntryFilter {
    * @param shared the steps, or referrals, that the framework explicitly shares with this reader
    */
   EntryFilter(
-      CaseReader reader, Assessment now, Set<ReviewStepKey> shared, List<JournalEntry> journal) {
+      CaseReader reader,
+      Assessment assessment,
+      Set<ReviewStepKey> shared,
+      List<JournalEntry> journal) {
     this.reader = reader;
-    this.now = now;
+    this.assessment = assessment;
     this.shared = shared;
     for (int index = 0; index < journal.size(); index++) {
       JournalEntry entry = journal.get(index);
@@ -103,7 +106,7 @@ final class EntryFilter {
           Disclosure.wholeIf(
               reads || referralOf(journal, index).filter(this::seesReferral).isPresent());
       case FAMILY -> Disclosure.wholeIf(reads || isInOwnReferral(journal, index));
-      case AGENCY -> reads ? Disclosure.WHOLE : ownPart(agenciesIn(event), reader::speaksFor);
+      case AGENCY -> reads ? Disclosure.WHOLE : ownPart(agenciesIn(event), reader::represents);
       case TASK -> Disclosure.wholeIf(reads || isShared(event) || isOwnTask(event));
       case DELIBERATION -> Disclosure.wholeIf(reads || isShared(event) || wasPresent(event));
       case ACTION -> action(event);
@@ -149,7 +152,8 @@ final class EntryFilter {
         entry.what() instanceof FactsRecorded && index + 1 < journal.size()
             ? journal.get(index + 1)
             : entry;
-    return opening.what() instanceof ReviewOpened opened && opening.stamp().equals(entry.stamp())
+    return opening.what() instanceof ReviewOpened opened
+            && opening.metadata().equals(entry.metadata())
         ? Optional.of(opened.review())
         : Optional.empty();
   }
@@ -161,7 +165,7 @@ final class EntryFilter {
       opening--;
     }
     return journal.get(opening).what() instanceof ReviewOpened opened
-        && journal.get(opening).stamp().equals(journal.get(index).stamp())
+        && journal.get(opening).metadata().equals(journal.get(index).metadata())
         && reader.referred(opened.review());
   }
 
@@ -177,14 +181,15 @@ final class EntryFilter {
 
   private boolean isOwnTask(JournalEvent event) {
     if (event instanceof StepDone done && done.agency().isPresent()) {
-      return reader.speaksFor(done.agency().get());
+      return reader.represents(done.agency().get());
     }
     return ReviewStepKey.from(event).filter(this::isOwnStep).isPresent();
   }
 
   /** What is recorded about a request as a whole may concern any of the agencies asked. */
   private boolean isOwnStep(ReviewStepKey task) {
-    return now.review(task.review())
+    return assessment
+        .review(task.review())
         .flatMap(
             review ->
                 review
@@ -210,11 +215,11 @@ final class EntryFilter {
     if (target.step().equals(Paper.REFERRAL)) {
       return seesReferral(target.review());
     }
-    if (now.plan().action(target.step(), target.review()).isPresent()) {
+    if (assessment.plan().action(target.step(), target.review()).isPresent()) {
       return seesAction(target.step());
     }
     return shared.contains(target)
-        || file.agency().map(reader::speaksFor).orElseGet(() -> isOwnStep(target));
+        || file.agency().map(reader::represents).orElseGet(() -> isOwnStep(target));
   }
 
   private Disclosure action(JournalEvent event) {
@@ -233,7 +238,8 @@ final class EntryFilter {
   }
 
   private boolean seesAction(String action) {
-    String review = now.plan().action(action).map(ActionStatus::review).orElse(ReviewType.OF_CASE);
+    String review =
+        assessment.plan().action(action).map(ActionStatus::review).orElse(ReviewType.OF_CASE);
     return seesActionPlan(review) || reader.ownsAction(action);
   }
 
@@ -266,12 +272,12 @@ final class EntryFilter {
   private JournalEntry redacted(JournalEntry entry) {
     Verdict bare = new Verdict(entry.effective(), List.of(), Map.of());
     return new JournalEntry(
-        entry.subject(), entry.place(), entry.stamp(), redacted(entry.what()), bare);
+        entry.subject(), entry.place(), entry.metadata(), redacted(entry.what()), bare);
   }
 
   private JournalEvent redacted(JournalEvent event) {
     if (event instanceof AgenciesNamed named) {
-      return new AgenciesNamed(named.review(), only(named.agencies(), reader::speaksFor));
+      return new AgenciesNamed(named.review(), only(named.agencies(), reader::represents));
     }
     if (event instanceof AgenciesAsked asked) {
       // The message is part of the request; the reason for a different deadline is not.
@@ -280,7 +286,7 @@ final class EntryFilter {
       return new AgenciesAsked(
           asked.review(),
           asked.step(),
-          only(asked.agencies(), reader::speaksFor),
+          only(asked.agencies(), reader::represents),
           asked.by(),
           asked.again(),
           message);

@@ -20,7 +20,7 @@ record LegacyAgencyAccess(CaseFile caseFile) {
 
   /** Returns when the legacy rule ended in a partnership, or empty if it never applied. */
   static Optional<Instant> until(FrameworkHistory frameworks) {
-    return frameworks.everybodyUntil();
+    return frameworks.agencyWideUntil();
   }
 
   Stream<Party> all() {
@@ -29,8 +29,8 @@ record LegacyAgencyAccess(CaseFile caseFile) {
         .map(
             then -> new CaseParticipants(caseFile, new CaseAssessor(caseFile, then, then).assess()))
         .map(
-            concerned ->
-                concerned.agencies().entrySet().stream()
+            participants ->
+                participants.agencies().entrySet().stream()
                     .map(
                         involvement ->
                             new Party(
@@ -42,6 +42,6 @@ record LegacyAgencyAccess(CaseFile caseFile) {
 
   private boolean existedAt(Instant then) {
     return !caseFile.journal().isEmpty()
-        && !caseFile.journal().get(0).stamp().recorded().isAfter(then);
+        && !caseFile.journal().get(0).metadata().recorded().isAfter(then);
   }
 }

@@ -21,16 +21,17 @@ public final class OutstandingDeclarations {
   private OutstandingDeclarations() {}
 
   public static List<CaseAccessRules.Declaration> by(
-      PersonId person, CaseFile caseFile, Assessment now) {
+      PersonId person, CaseFile caseFile, Assessment assessment) {
     List<CaseAccessRules.Declaration> asked =
         caseFile
             .frameworks()
-            .on(LondonTime.dayOf(now.about()))
+            .on(LondonTime.dayOf(assessment.about()))
             .map(Framework::access)
             .map(access -> List.copyOf(access.declarations().values()))
             .orElse(List.of());
     if (asked.isEmpty()
-        || AccessProfile.of(caseFile.frameworks(), caseFile.appointments(), person, now.about())
+        || AccessProfile.of(
+                caseFile.frameworks(), caseFile.appointments(), person, assessment.about())
             .everyCase()
             .isPresent()) {
       return List.of();

@@ -83,7 +83,7 @@ public record PaperAccessPolicy(
         .filter(known -> PaperSource.stepOf(known.what()).equals(Optional.of(step)))
         .anyMatch(
             known ->
-                known.entry().stamp().by().person().equals(person)
+                known.entry().metadata().by().person().equals(person)
                     || PaperSource.agencyOf(known.what()).map(agencies::contains).orElse(false));
   }
 

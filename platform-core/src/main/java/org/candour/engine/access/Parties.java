@@ -41,7 +41,7 @@ public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<Per
   }
 
   /** Returns the codes of an agency's stand-ins, which apply until a contact is set. */
-  public Set<String> standInsFor(String agency) {
+  public Set<String> deputiesFor(String agency) {
     return all.stream()
         .map(Party::code)
         .filter(

@@ -71,7 +71,7 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
 
   private boolean holdsFor(PersonId person, Owner.HolderOf recipient, Agency agency) {
     Authority authority = authority();
-    return authority.held().heldBy(person, authority.day()).stream()
+    return authority.appointments().heldBy(person, authority.day()).stream()
         .anyMatch(
             appointment ->
                 appointment.agency().equals(agency.id())
@@ -107,7 +107,7 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
   private Stream<PersonId> peopleMatching(Predicate<PersonId> condition) {
     Authority authority = authority();
     return authority
-        .held()
+        .appointments()
         .on(authority.day())
         .map(Appointment::person)
         .distinct()
@@ -149,7 +149,8 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
             .representativesOf(agency)
             .contact()
             .filter(
-                person -> authority.held().agenciesOf(person, authority.day()).contains(agency));
+                person ->
+                    authority.appointments().agenciesOf(person, authority.day()).contains(agency));
     if (contact.isPresent()) {
       return contact.stream();
     }
@@ -174,7 +175,7 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
         .filter(known -> ((ReviewOpened) known.what()).review().equals(review.review()))
         .flatMap(
             known -> {
-              PersonId person = known.entry().stamp().by().person();
+              PersonId person = known.entry().metadata().by().person();
               return authority.represents(person, review.agency())
                       && !authority.isBusinessUnit(person)
                   ? Stream.of(person)

@@ -70,7 +70,7 @@ public record ReportSigners(
         .flatMap(
             seats ->
                 authority
-                    .held()
+                    .appointments()
                     .on(authority.day())
                     .map(Appointment::person)
                     .distinct()

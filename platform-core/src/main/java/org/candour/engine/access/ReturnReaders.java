@@ -31,7 +31,7 @@ public final class ReturnReaders {
             .filter(
                 owner ->
                     !(owner instanceof Owner.HolderOf holder
-                        && framework.running().contains(holder.post())))
+                        && framework.businessUnitPosts().contains(holder.post())))
             .map(Owner::said);
     return Stream.concat(Stream.of("the partnership’s business unit"), others).distinct().toList();
   }
@@ -43,9 +43,9 @@ public final class ReturnReaders {
             .flatMap(
                 step ->
                     step instanceof Step.Decision decision
-                        ? decision.ladder().stream()
+                        ? decision.escalationPath().stream()
                         : Stream.empty())
-            .flatMap(id -> Stream.ofNullable(framework.ladders().get(id)))
+            .flatMap(id -> Stream.ofNullable(framework.escalationPaths().get(id)))
             .flatMap(EscalationPath::owners);
     return Stream.concat(owners, escalation);
   }

@@ -44,9 +44,9 @@ public record VisibleCase(
     limited = Set.copyOf(limited);
   }
 
-  static VisibleCase awaiting(List<CaseAccessRules.Declaration> toDeclare, Assessment whole) {
+  static VisibleCase awaiting(List<CaseAccessRules.Declaration> toDeclare, Assessment assessment) {
     return new VisibleCase(
-        whole.withheld(),
+        assessment.withheld(),
         List.of(),
         List.of(),
         List.of(),

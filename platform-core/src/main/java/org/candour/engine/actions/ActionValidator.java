@@ -36,7 +36,7 @@ public record ActionValidator(
     Assessment now,
     CaseFile caseFile,
     Proposal proposal,
-    ValidationResult judgement) {
+    ValidationResult result) {
   private static final String REASON = "reason";
 
   public void validate(ActionPlanEvent event) {
@@ -45,7 +45,7 @@ public record ActionValidator(
       return;
     }
     if (!authority.isBusinessUnit(proposal.by().person())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("Only the business unit can manage recommendations and actions.")
               .withRemedy("Ask the business unit to record it."));
     }
@@ -67,7 +67,7 @@ public record ActionValidator(
 
   private void validateReminder(ActionsReminded actionsReminded) {
     if (actionsReminded.actions().isEmpty()) {
-      judgement.addViolation(Reason.input("actions", "Select at least one action."));
+      result.addViolation(Reason.input("actions", "Select at least one action."));
     }
     actionsReminded.actions().stream()
         .sorted()
@@ -75,7 +75,7 @@ public record ActionValidator(
         .filter(action -> !action.state().isOpen())
         .forEach(
             action ->
-                judgement.addViolation(
+                result.addViolation(
                     Reason.integrity("actions", "One of these actions is no longer outstanding.")
                         .withRemedy("Select open actions only.")));
   }
@@ -87,7 +87,7 @@ public record ActionValidator(
         .recommendation()
         .filter(id -> now.plan().recommendation(id).isEmpty())
         .isPresent()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("recommendation", "That recommendation is not part of this case.")
               .withRemedy("Select one of this case’s recommendations, or add a new one."));
     }
@@ -96,14 +96,14 @@ public record ActionValidator(
 
   private void validateChange(ActionChanged actionChanged, ActionStatus action) {
     if (!action.state().isOpen()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("action", "This action is no longer open.")
               .withRemedy("Reopen it first."));
     }
     if (actionChanged.agency().equals(action.agency())
         && actionChanged.person().equals(action.person())
         && actionChanged.by().equals(action.by())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.input("by", "The action already has this owner and due date.")
               .withRemedy("Change the owner or the due date."));
     }
@@ -114,7 +114,7 @@ public record ActionValidator(
   private void validateReport(ActionReported actionReported, ActionStatus action) {
     PersonId by = proposal.by().person();
     if (!authority.isBusinessUnit(by) && !authority.represents(by, action.agency())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority(
                   "Progress on this action can only be updated by "
                       + framework.register().agencyName(action.agency())
@@ -122,7 +122,7 @@ public record ActionValidator(
               .withRemedy("Ask one of them to record it."));
     }
     if (!action.state().isOpen()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("action", "This action is no longer open.")
               .withRemedy("Ask the business unit to reopen it."));
     }
@@ -136,17 +136,17 @@ public record ActionValidator(
         });
     if (actionReported.progress() == ActionReported.Progress.DONE
         && proposal.happened().day().isAfter(action.by())) {
-      judgement.flagLate("It was due on " + LondonTime.format(action.by()) + ".");
+      result.flagLate("It was due on " + LondonTime.format(action.by()) + ".");
     }
   }
 
   private void validateResponse(ActionAnswered actionAnswered, ActionStatus action) {
     if (actionAnswered.accepted() && !action.state().waits()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("action", "This action is not awaiting sign-off.")
               .withRemedy("You can sign it off when its owner has marked it as complete."));
     } else if (!actionAnswered.accepted() && action.state().isOpen()) {
-      judgement.addViolation(Reason.integrity("action", "This action is already open."));
+      result.addViolation(Reason.integrity("action", "This action is already open."));
     }
     if (!actionAnswered.accepted()) {
       requireText(actionAnswered, ActionReported.TEXT, "Enter what still needs to be done.");
@@ -156,7 +156,7 @@ public record ActionValidator(
   private Optional<ActionStatus> action(String id) {
     Optional<ActionStatus> action = now.plan().action(id);
     if (action.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("action", "That action is not part of this case.")
               .withRemedy("Select one of this case’s actions."));
     }
@@ -168,11 +168,11 @@ public record ActionValidator(
     Optional<ReviewStatus> reviewStatus =
         review.equals(ReviewType.OF_CASE) ? Optional.empty() : now.review(review);
     if (reviewStatus.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("review", "That review is not part of this case.")
               .withRemedy("Select one of this case’s reviews."));
     } else if (step.filter(id -> reviewStatus.get().step(id).isEmpty()).isPresent()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("step", "That step is not part of this review.")
               .withRemedy("Select a step from “" + reviewStatus.get().type().name() + "”."));
     }
@@ -184,10 +184,10 @@ public record ActionValidator(
           SpellingSuggester.didYouMean(agency, framework.agencies().keySet())
               .map(" "::concat)
               .orElse("");
-      judgement.addViolation(
+      result.addViolation(
           Reason.input("agency", "Select the agency responsible for the action." + nearest));
     } else if (person.filter(who -> !authority.represents(who, agency)).isPresent()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "person",
                   "That person has no role with " + framework.register().agencyName(agency) + ".")
@@ -195,12 +195,12 @@ public record ActionValidator(
                   "Select a person from that agency, or leave it for the agency to name one."));
     }
     if (person.filter(AccessRecord.of(caseFile.journal()).excluded()::containsKey).isPresent()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("person", "That person has a conflict of interest in this case.")
               .withRemedy("Select a different person."));
     }
     if (by.isBefore(proposal.happened().day())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("by", LondonTime.format(by) + " is before the date this was agreed.")
               .withRemedy(
                   "Enter a later date. If it was agreed earlier, record it as a past event"
@@ -212,7 +212,7 @@ public record ActionValidator(
     boolean hasText =
         event.answers().get(answer) instanceof Value.Text text && !text.text().isBlank();
     if (!hasText) {
-      judgement.addViolation(Reason.input(answer, asked));
+      result.addViolation(Reason.input(answer, asked));
     }
   }
 }

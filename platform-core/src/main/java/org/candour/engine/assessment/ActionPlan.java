@@ -79,7 +79,7 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
         new Update(
             known.place(),
             known.happened(),
-            known.entry().stamp().by().person(),
+            known.entry().metadata().by().person(),
             event instanceof ActionReported actionReported
                 ? ActionStatus.state(actionReported.progress())
                 : answered(before.state(), (ActionAnswered) event),

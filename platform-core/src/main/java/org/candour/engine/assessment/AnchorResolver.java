@@ -24,7 +24,7 @@ import org.candour.engine.assessment.TimeLimitCalculator.Anchored;
  * planned times.
  */
 record AnchorResolver(
-    CaseJournalIndex record,
+    CaseJournalIndex index,
     ReviewJournalIndex review,
     WorkingCalendar calendar,
     Function<String, StepStatus> steps)
@@ -35,15 +35,15 @@ record AnchorResolver(
   @Override
   public Optional<Anchored> apply(DeadlineAnchor anchor) {
     if (anchor instanceof FactDate fact) {
-      return record
+      return index
           .facts()
           .of(fact.fact())
           .moment()
-          .map(when -> new Anchored(when, record.placeOf(fact.fact())));
+          .map(when -> new Anchored(when, index.placeOf(fact.fact())));
     }
     if (anchor instanceof StepMet step) {
-      StepStatus standing = steps.apply(step.step());
-      return standing.since().map(when -> new Anchored(when, standing.place().orElse(0L)));
+      StepStatus status = steps.apply(step.step());
+      return status.since().map(when -> new Anchored(when, status.place().orElse(0L)));
     }
     return anchor instanceof DeadlineAnchor.Referral
         ? Optional.of(new Anchored(review.opening().happened(), review.opening().place()))
@@ -57,7 +57,7 @@ record AnchorResolver(
         .anyMatch(
             part ->
                 part instanceof FactDate fact
-                    && record.facts().of(fact.fact()) instanceof Value.Partly);
+                    && index.facts().of(fact.fact()) instanceof Value.Partly);
   }
 
   private Optional<Anchored> planned(DeadlineAnchor anchor) {
@@ -82,7 +82,7 @@ record AnchorResolver(
 
   private Optional<Anchored> meeting(String body, EventTime after) {
     // A duty of the case itself waits for a meeting on any of the case's reviews.
-    List<ReviewJournalIndex> on = review.isOfCase() ? record.reviews() : List.of(review);
+    List<ReviewJournalIndex> on = review.isOfCase() ? index.reviews() : List.of(review);
     return on.stream()
         .flatMap(reviewJournalIndex -> reviewJournalIndex.meetingsOf(body).stream())
         .map(plan -> new Anchored(plan.on(), plan.place()))

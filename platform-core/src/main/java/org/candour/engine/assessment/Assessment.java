@@ -79,14 +79,14 @@ public record Assessment(
   }
 
   /** Returns a copy for an erased case, so that the missing data creates no new obligations. */
-  public Assessment erased(Reason why) {
+  public Assessment erased(Reason reason) {
     return new Assessment(
         knownAt,
         about,
         reference,
         facts,
-        reviews.stream().map(r -> r.withNothingOwed(why)).toList(),
-        itself.map(r -> r.withNothingOwed(why)),
+        reviews.stream().map(r -> r.withNothingOwed(reason)).toList(),
+        itself.map(r -> r.withNothingOwed(reason)),
         List.of(),
         mistake,
         List.of(),

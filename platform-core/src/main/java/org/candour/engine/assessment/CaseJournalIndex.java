@@ -38,7 +38,7 @@ public final class CaseJournalIndex {
   private void read(KnownEntry known, FrameworkHistory frameworks) {
     JournalEvent event = known.what();
     frameworks
-        .version(known.entry().stamp().framework())
+        .version(known.entry().metadata().framework())
         .ifPresent(f -> addFacts(FactsAnswered.in(event, f), known));
     if (event instanceof CaseOpened opened) {
       reference = Optional.of(opened.reference());

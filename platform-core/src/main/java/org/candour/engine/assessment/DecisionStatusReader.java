@@ -22,7 +22,7 @@ import org.candour.engine.validation.KnownEntry;
 record DecisionStatusReader(
     ReviewType type,
     ReviewJournalIndex review,
-    Map<String, EscalationPath> ladders,
+    Map<String, EscalationPath> escalationPaths,
     Map<String, DeemedAnswer> silent) {
 
   /** Returns the status of a decision that has been taken or is in disagreement. */
@@ -53,9 +53,9 @@ record DecisionStatusReader(
         at.what() instanceof DisagreementEscalated disagreementEscalated
             ? disagreementEscalated.rung()
             : 1;
-    return step.ladder()
-        .map(ladders::get)
-        .map(ladder -> new EscalationPosition(ladder, rung, at.happened(), at.place()));
+    return step.escalationPath()
+        .map(escalationPaths::get)
+        .map(path -> new EscalationPosition(path, rung, at.happened(), at.place()));
   }
 
   /** Returns the level that settled it, if the current decision is a settlement. */
@@ -152,7 +152,7 @@ record DecisionStatusReader(
                         && answer
                             .outcome()
                             .flatMap(((Step.Endorsement) answer.step())::outcome)
-                            .filter(EndorsementOutcome::restStands)
+                            .filter(EndorsementOutcome::keepsOtherSteps)
                             .isPresent());
   }
 

@@ -52,16 +52,16 @@ public record DeemedAnswerResolver(ReviewType type, Instant about) {
 
   /** A deadline that passed before there was a decision to answer has no effect. */
   private Optional<DeemedAnswer> deemedAnswer(Step.Endorsement endorsement, StepReader steps) {
-    StepStatus standing = steps.of(endorsement.id());
+    StepStatus status = steps.of(endorsement.id());
     EndorsementOutcome outcome = endorsement.silent().orElseThrow();
     boolean goesBack = outcome.effect() == EndorsementOutcome.Effect.RETURNS;
-    if (standing.state() != State.OPEN
-        || (goesBack && endorsement.returnLimitReached(standing.answering().sentBack()))) {
+    if (status.state() != State.OPEN
+        || (goesBack && endorsement.returnLimitReached(status.history().sentBack()))) {
       return Optional.empty();
     }
     StepStatus decision = steps.of(endorsement.of());
     Instant decided = decision.met().map(EventTime::start).orElse(Instant.MAX);
-    return steps.dueOf(standing).stream()
+    return steps.dueOf(status).stream()
         .filter(due -> !due.target() && due.dueBefore().isPresent())
         .min(StepDeadline.SOONEST)
         .filter(due -> due.dueBefore().orElseThrow().isAfter(decided))
@@ -73,7 +73,7 @@ public record DeemedAnswerResolver(ReviewType type, Instant about) {
       Step.Endorsement endorsement, EndorsementOutcome outcome, long decided, StepDeadline due) {
     boolean hours =
         due.extendedFrom().isEmpty()
-            && due.reckoning().map(r -> r.limit().endsAtExactTime()).orElse(false);
+            && due.calculation().map(r -> r.limit().endsAtExactTime()).orElse(false);
     Instant since = due.dueBefore().orElseThrow();
     EventTime end =
         hours ? new AtInstant(since.minusNanos(1000)) : new OnDate(due.day().orElseThrow());

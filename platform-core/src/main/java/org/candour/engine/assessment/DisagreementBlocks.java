@@ -39,14 +39,16 @@ public final class DisagreementBlocks {
                 review.steps().stream()
                     .flatMap(
                         step ->
-                            step.ladder().stream().flatMap(at -> bars(review.review(), step, at))));
+                            step.escalation().stream()
+                                .flatMap(position -> bars(review.review(), step, position))));
   }
 
-  private Stream<ActiveBlock> bars(String review, StepStatus on, EscalationPosition at) {
-    return at.ladder().blocks().stream()
-        .filter(block -> on.state() == State.WITH_LADDER || !block.isLiftedBy(at.settles(facts)))
+  private Stream<ActiveBlock> bars(String review, StepStatus on, EscalationPosition position) {
+    return position.path().blocks().stream()
+        .filter(
+            block -> on.state() == State.WITH_LADDER || !block.isLiftedBy(position.settles(facts)))
         .filter(block -> !isExempt(block))
-        .map(block -> new ActiveBlock(review, on, at, block));
+        .map(block -> new ActiveBlock(review, on, position, block));
   }
 
   private boolean isExempt(EscalationPath.Block block) {

@@ -16,15 +16,17 @@ import org.candour.engine.assessment.StepStatus.State;
 record EscalationDeadlines(
     ReviewJournalIndex review, Facts facts, WorkingCalendar calendar, Instant about) {
 
-  Optional<StepDeadline> of(StepStatus standing) {
-    return standing
-        .ladder()
-        .filter(at -> standing.state() == State.WITH_LADDER)
-        .flatMap(at -> at.deadline(facts, calendar).map(time -> due(standing.step(), at, time)));
+  Optional<StepDeadline> of(StepStatus status) {
+    return status
+        .escalation()
+        .filter(position -> status.state() == State.WITH_LADDER)
+        .flatMap(
+            position ->
+                position.deadline(facts, calendar).map(time -> due(status.step(), position, time)));
   }
 
-  private StepDeadline due(Step step, EscalationPosition at, DeadlineCalculation time) {
-    Owner owner = at.settles(facts).orElseThrow();
+  private StepDeadline due(Step step, EscalationPosition position, DeadlineCalculation time) {
+    Owner owner = position.settles(facts).orElseThrow();
     String says =
         time.words()
             + ". Counted from the date the disagreement was escalated to "
@@ -34,7 +36,7 @@ record EscalationDeadlines(
         review.id(),
         step.id(),
         "Settle the disagreement: " + step.name(),
-        at.rule(facts),
+        position.rule(facts),
         owner.code(),
         owner.name(),
         false,
@@ -43,7 +45,7 @@ record EscalationDeadlines(
         Optional.empty(),
         Optional.of(time.tooLateFrom()),
         says,
-        at.place(),
+        position.place(),
         Optional.empty(),
         Optional.empty());
   }

@@ -17,11 +17,11 @@ import org.candour.domain.time.WorkingCalendar;
  * @param since when it reached that level
  * @param place the sequence number of the entry that took it there
  */
-public record EscalationPosition(EscalationPath ladder, int from, EventTime since, long place) {
+public record EscalationPosition(EscalationPath path, int from, EventTime since, long place) {
 
   /** Returns the level it currently rests with. */
   public Optional<EscalationPath.ReachedLevel> with(Facts facts) {
-    return ladder.from(from, facts);
+    return path.from(from, facts);
   }
 
   /** Returns who has to settle it now, or empty if that is unknown. */
@@ -31,19 +31,19 @@ public record EscalationPosition(EscalationPath ladder, int from, EventTime sinc
 
   /** Returns the next level, or empty after the last. */
   public Optional<EscalationPath.ReachedLevel> next(Facts facts) {
-    return with(facts).flatMap(reachedLevel -> ladder.from(reachedLevel.number() + 1, facts));
+    return with(facts).flatMap(reachedLevel -> path.from(reachedLevel.number() + 1, facts));
   }
 
   /** Returns the current level's deadline, if it has a time limit. */
   Optional<DeadlineCalculation> deadline(Facts facts, WorkingCalendar calendar) {
     return with(facts)
         .filter(reachedLevel -> reachedLevel.owner().isPresent())
-        .flatMap(reachedLevel -> reachedLevel.rung().within())
+        .flatMap(reachedLevel -> reachedLevel.level().within())
         .map(limit -> limit.from(since, calendar));
   }
 
   /** Returns the rule of the current level. */
   Rule rule(Facts facts) {
-    return with(facts).flatMap(reachedLevel -> reachedLevel.rung().rule()).orElse(ladder.rule());
+    return with(facts).flatMap(reachedLevel -> reachedLevel.level().rule()).orElse(path.rule());
   }
 }

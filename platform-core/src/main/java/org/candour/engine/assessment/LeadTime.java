@@ -61,15 +61,15 @@ record LeadTime(ReviewType type, Function<String, StepStatus> steps, WorkingCale
 
   /** Until the earlier step is done, count from today, which is the soonest it can be done. */
   private EarliestDate opening(Step first, TimeLimit limit, Instant about) {
-    StepStatus standing = steps.apply(first.id());
-    EventTime from = standing.met().orElse(new AtInstant(about));
+    StepStatus status = steps.apply(first.id());
+    EventTime from = status.met().orElse(new AtInstant(about));
     DeadlineCalculation opens =
         ((TimeLimitShape.Ahead) limit.shape()).gap().gap().from(from, calendar);
     String counted =
-        standing.met().isPresent()
+        status.met().isPresent()
             ? ". Counted from: “" + first.name() + "”."
             : ". Counted from today, because “" + first.name() + "” has not been recorded.";
     return new EarliestDate(
-        limit, opens, "Not before " + opens.words() + counted, standing.place().orElse(0L));
+        limit, opens, "Not before " + opens.words() + counted, status.place().orElse(0L));
   }
 }

@@ -14,8 +14,8 @@ import org.candour.domain.time.EventTime;
 public record OpenedByMistake(long place, EventTime when, Optional<String> instead) {
 
   /** Reads the marker from the journal. Empty if there is none or it was withdrawn. */
-  public static Optional<OpenedByMistake> in(CaseJournalIndex record) {
-    return record.all().stream()
+  public static Optional<OpenedByMistake> in(CaseJournalIndex index) {
+    return index.all().stream()
         .filter(known -> known.isActive() && known.what() instanceof CaseSetAside)
         .reduce((first, second) -> second)
         .map(

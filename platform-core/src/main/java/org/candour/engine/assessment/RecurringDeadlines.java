@@ -22,26 +22,26 @@ record RecurringDeadlines(
     Function<String, StepStatus> steps,
     Instant about) {
 
-  List<StepDeadline> of(TimeLimitShape.Again again, StepStatus standing, StepDeadline due) {
+  List<StepDeadline> of(TimeLimitShape.Again again, StepStatus status, StepDeadline due) {
     return clock
         .anchors()
         .apply(again.anchor())
-        .map(at -> of(again, standing, at.when(), due))
+        .map(at -> of(again, status, at.when(), due))
         .orElse(List.of(due));
   }
 
   private List<StepDeadline> of(
-      TimeLimitShape.Again again, StepStatus standing, EventTime first, StepDeadline due) {
+      TimeLimitShape.Again again, StepStatus status, EventTime first, StepDeadline due) {
     Recurrence.Occurrences rounds =
         again
             .recurrence()
-            .on(cutOff(again), first, review.done(standing.step().id()), clock.calendar());
+            .on(cutOff(again), first, review.done(status.step().id()), clock.calendar());
     List<StepDeadline> all = new ArrayList<>();
     rounds
         .missed()
         .forEach(
             on -> all.add(at(due, on, StepDeadline.State.MISSED, "Missed: " + on.words() + ". ")));
-    if (standing.state() != State.MET) {
+    if (status.state() != State.MET) {
       DeadlineCalculation soonest = rounds.soonest();
       String says = (rounds.due().isPresent() ? "" : "Up to date. Next due: ") + soonest.words();
       all.add(at(due, soonest, state(due, soonest), says + ". "));
@@ -65,7 +65,7 @@ record RecurringDeadlines(
         due.step(),
         due.stepName(),
         due.rule(),
-        due.owes(),
+        due.responsibleParty(),
         due.owesName(),
         due.target(),
         state,

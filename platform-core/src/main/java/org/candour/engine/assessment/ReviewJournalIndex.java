@@ -43,7 +43,7 @@ public final class ReviewJournalIndex {
   private final Set<String> involved = new TreeSet<>();
 
   ReviewJournalIndex(KnownEntry opening, ReviewOpened opened) {
-    this(opening, opened, opening.entry().stamp().framework());
+    this(opening, opened, opening.entry().metadata().framework());
   }
 
   private ReviewJournalIndex(KnownEntry opening, ReviewOpened opened, int version) {
@@ -121,7 +121,7 @@ public final class ReviewJournalIndex {
         .filter(
             known ->
                 ReviewStepKey.from(known.what())
-                    .map(of -> known.place() > since.getOrDefault(of.step(), 0L))
+                    .map(key -> known.place() > since.getOrDefault(key.step(), 0L))
                     .orElse(true))
         .forEach(left::add);
     left.involved.addAll(involved);
@@ -131,7 +131,7 @@ public final class ReviewJournalIndex {
   /** Returns the steps after a decision that this entry sent back, except its endorsements. */
   private static Stream<String> afterSentBack(ReviewType type, KnownEntry known) {
     return ReviewStepKey.from(known.what())
-        .flatMap(of -> type.step(of.step()))
+        .flatMap(key -> type.step(key.step()))
         .filter(Step.Endorsement.class::isInstance)
         .map(Step.Endorsement.class::cast)
         .filter(step -> reopensAll(step, known.what()))
@@ -146,7 +146,7 @@ public final class ReviewJournalIndex {
     return event instanceof EndorsementGiven endorsementGiven
         && step.outcome(endorsementGiven.outcome())
             .filter(outcome -> outcome.effect() == EndorsementOutcome.Effect.RETURNS)
-            .filter(outcome -> !outcome.restStands())
+            .filter(outcome -> !outcome.keepsOtherSteps())
             .isPresent();
   }
 
@@ -160,14 +160,14 @@ public final class ReviewJournalIndex {
 
   private static Stream<String> stepsReopenedBy(ReviewType type, KnownEntry known) {
     return ReviewStepKey.from(known.what())
-        .flatMap(of -> type.step(of.step()))
+        .flatMap(key -> type.step(key.step()))
         .map(
             step ->
                 outcomeOf(known.what()).stream()
                     .flatMap(
                         outcome ->
                             Stream.concat(
-                                step.sequel(outcome).reopens().stream(),
+                                step.effect(outcome).reopens().stream(),
                                 reopenedBySubstitution(type, step, outcome))))
         .orElse(Stream.empty());
   }
@@ -179,7 +179,7 @@ public final class ReviewJournalIndex {
             .flatMap(
                 option ->
                     type.step(endorsement.of()).stream()
-                        .flatMap(decision -> decision.sequel(option).reopens().stream()))
+                        .flatMap(decision -> decision.effect(option).reopens().stream()))
         : Stream.empty();
   }
 
@@ -212,7 +212,7 @@ public final class ReviewJournalIndex {
       extensions.put(key(extended.step(), extended.rule()), extended.until());
     } else {
       ReviewStepKey.from(known.what())
-          .ifPresent(of -> byStep.computeIfAbsent(of.step(), s -> new ArrayList<>()).add(known));
+          .ifPresent(key -> byStep.computeIfAbsent(key.step(), s -> new ArrayList<>()).add(known));
     }
   }
 

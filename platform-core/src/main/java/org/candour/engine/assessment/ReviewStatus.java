@@ -49,21 +49,21 @@ public record ReviewStatus(
   }
 
   /** Returns a copy that notes deadlines whose responsible role is vacant. */
-  public ReviewStatus owedBy(OwnerVacancyCheck responsible) {
+  public ReviewStatus owedBy(OwnerVacancyCheck vacancies) {
     return with(
         steps.stream()
-            .map(s -> s.withDeadlines(s.due().stream().map(d -> d.owedBy(responsible)).toList()))
+            .map(s -> s.withDeadlines(s.due().stream().map(d -> d.owedBy(vacancies)).toList()))
             .toList());
   }
 
   /** Returns a copy in which no step is required any longer, for this reason. */
-  ReviewStatus withNothingOwed(Reason why) {
+  ReviewStatus withNothingOwed(Reason reason) {
     return with(steps.stream()
             .map(
                 s ->
                     s.isDone()
                         ? s
-                        : StepStatus.bare(s.step(), StepStatus.State.NOT_ASKED, List.of(why))
+                        : StepStatus.bare(s.step(), StepStatus.State.NOT_ASKED, List.of(reason))
                             .answeredBy(s.byAgency()))
             .toList())
         .withOffers(List.of());

@@ -15,11 +15,11 @@ import org.candour.domain.time.LondonTime;
 /**
  * A deadline: who owes a step, by when, and counted from what.
  *
- * @param owes the code of the responsible party; the individual agency if each involved agency owes
- *     it
+ * @param responsibleParty the code of the responsible party; the individual agency if each involved
+ *     agency owes it
  * @param owesName that party's display name
- * @param reckoning how the date was calculated; empty if its anchor has not occurred or no limit is
- *     set
+ * @param calculation how the date was calculated; empty if its anchor has not occurred or no limit
+ *     is set
  * @param opens the start of the window, before which it is too early
  * @param says a full description, even if there is no date
  * @param anchorPlace the sequence number of the entry it counts from, or 0; with the due time it
@@ -27,18 +27,18 @@ import org.candour.domain.time.LondonTime;
  * @param extendedFrom the due date before any extension
  * @param barred the blackout days
  * @param met when it was met; empty until then
- * @param nobody a message if no one holds the responsible role; otherwise empty
+ * @param unassignedReason a message if no one holds the responsible role; otherwise empty
  */
 public record StepDeadline(
     String review,
     String step,
     String stepName,
     Rule rule,
-    String owes,
+    String responsibleParty,
     String owesName,
     boolean target,
     State state,
-    Optional<DeadlineCalculation> reckoning,
+    Optional<DeadlineCalculation> calculation,
     Optional<DeadlineCalculation> opens,
     Optional<Instant> dueBefore,
     String says,
@@ -46,7 +46,7 @@ public record StepDeadline(
     Optional<LocalDate> extendedFrom,
     Optional<BlackoutDays> barred,
     Optional<EventTime> met,
-    Optional<String> nobody) {
+    Optional<String> unassignedReason) {
   /** Creates a deadline that has not been met. */
   public StepDeadline(
       String review,
@@ -104,8 +104,8 @@ public record StepDeadline(
 
   /** The agency that owes it, where each agency answers separately. */
   public Optional<String> agency() {
-    return owes.startsWith("agency:")
-        ? Optional.of(owes.substring("agency:".length()))
+    return responsibleParty.startsWith("agency:")
+        ? Optional.of(responsibleParty.substring("agency:".length()))
         : Optional.empty();
   }
 
@@ -116,7 +116,7 @@ public record StepDeadline(
 
   /** Returns a copy with the time at which it was met. */
   StepDeadline met(Optional<EventTime> when) {
-    return with(when, nobody);
+    return with(when, unassignedReason);
   }
 
   /**
@@ -133,11 +133,11 @@ public record StepDeadline(
         step,
         stepName,
         rule,
-        owes,
+        responsibleParty,
         owesName,
         target,
         missed ? State.MISSED : State.NO_LONGER_ASKED,
-        reckoning,
+        calculation,
         opens,
         dueBefore,
         says,
@@ -147,8 +147,8 @@ public record StepDeadline(
   }
 
   /** Returns a copy that notes if the responsible role is vacant. */
-  StepDeadline owedBy(OwnerVacancyCheck responsible) {
-    return isOpen() ? with(met, responsible.vacancyMessage(owes)) : this;
+  StepDeadline owedBy(OwnerVacancyCheck vacancies) {
+    return isOpen() ? with(met, vacancies.vacancyMessage(responsibleParty)) : this;
   }
 
   private StepDeadline with(Optional<EventTime> when, Optional<String> left) {
@@ -157,11 +157,11 @@ public record StepDeadline(
         step,
         stepName,
         rule,
-        owes,
+        responsibleParty,
         owesName,
         target,
         state,
-        reckoning,
+        calculation,
         opens,
         dueBefore,
         says,
@@ -185,7 +185,7 @@ public record StepDeadline(
   public Optional<String> lateAt(EventTime when) {
     return dueBefore.flatMap(
         before ->
-            reckoning.flatMap(
+            calculation.flatMap(
                 deadlineCalculation ->
                     new Lateness(unit(deadlineCalculation), before, deadlineCalculation.calendar())
                         .at(when)));
@@ -197,7 +197,7 @@ public record StepDeadline(
         ? Optional.empty()
         : day()
             .flatMap(
-                last -> reckoning.flatMap(r -> Lateness.dayOf(r, last, LondonTime.dayOf(now))));
+                last -> calculation.flatMap(r -> Lateness.dayOf(r, last, LondonTime.dayOf(now))));
   }
 
   /** Extensions run to the end of a day, so an extended limit no longer counts in hours. */
@@ -208,7 +208,7 @@ public record StepDeadline(
 
   /** Returns why the due date is not a working day, or empty if it is one. */
   public Optional<String> closed() {
-    return day().flatMap(day -> reckoning.flatMap(r -> r.calendar().closed(day)));
+    return day().flatMap(day -> calculation.flatMap(r -> r.calendar().closed(day)));
   }
 
   /** Returns the last day on which it is on time. */

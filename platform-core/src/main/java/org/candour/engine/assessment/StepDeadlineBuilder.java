@@ -36,17 +36,17 @@ record StepDeadlineBuilder(
 
   private static final String AGENCY = "agency:";
 
-  List<StepDeadline> of(StepStatus standing) {
-    if (standing.state() == State.NOT_ASKED && !standing.overtaken()) {
+  List<StepDeadline> of(StepStatus status) {
+    if (status.state() == State.NOT_ASKED && !status.overtaken()) {
       return List.of();
     }
     List<StepDeadline> all = new ArrayList<>();
-    for (TimeLimit limit : limits(standing.step())) {
+    for (TimeLimit limit : limits(status.step())) {
       Optional<Finding> only = limit.onlyWhen().map(evaluator);
       if (only.filter(finding -> finding.answer() == Answer.NO).isPresent()) {
         continue;
       }
-      Optional<ExtensionCalculator.ExtendedDate> extended = extensions.to(standing.step(), limit);
+      Optional<ExtensionCalculator.ExtendedDate> extended = extensions.to(status.step(), limit);
       CalculatedLimit calculated =
           only.filter(finding -> finding.answer() == Answer.NOT_KNOWN)
               .map(StepDeadlineBuilder::undetermined)
@@ -58,17 +58,15 @@ record StepDeadlineBuilder(
           extended.filter(
               extendedDate ->
                   calculated.closes().map(r -> !extendedDate.day().isBefore(r.day())).orElse(true));
-      for (OwedBy owedBy : owing(standing)) {
+      for (OwedBy owedBy : owing(status)) {
         Optional<ExtensionCalculator.ExtendedDate> own =
-            individualDeadline(standing.step(), limit, owedBy);
-        StepDeadline due = due(standing, limit, calculated, own.or(() -> later), owedBy);
-        all.addAll(expandRecurrence(limit, standing, due));
+            individualDeadline(status.step(), limit, owedBy);
+        StepDeadline due = due(status, limit, calculated, own.or(() -> later), owedBy);
+        all.addAll(expandRecurrence(limit, status, due));
       }
     }
-    leadTimes
-        .of(standing.step().id(), about)
-        .forEach(opening -> all.add(opened(standing, opening)));
-    escalationDeadlines.of(standing).ifPresent(all::add);
+    leadTimes.of(status.step().id(), about).forEach(opening -> all.add(opened(status, opening)));
+    escalationDeadlines.of(status).ifPresent(all::add);
     return all;
   }
 
@@ -90,19 +88,19 @@ record StepDeadlineBuilder(
   }
 
   private List<StepDeadline> expandRecurrence(
-      TimeLimit limit, StepStatus standing, StepDeadline due) {
+      TimeLimit limit, StepStatus status, StepDeadline due) {
     return limit.shape() instanceof TimeLimitShape.Again again
-        ? new RecurringDeadlines(review, clock, leadTimes.steps(), about).of(again, standing, due)
+        ? new RecurringDeadlines(review, clock, leadTimes.steps(), about).of(again, status, due)
         : List.of(due);
   }
 
-  private StepDeadline opened(StepStatus standing, LeadTime.EarliestDate opening) {
-    Owner owner = standing.step().owner();
+  private StepDeadline opened(StepStatus status, LeadTime.EarliestDate opening) {
+    Owner owner = status.step().owner();
     CalculatedLimit calculated =
         new CalculatedLimit(
             Optional.of(opening.opens()), Optional.empty(), opening.says(), opening.place());
     return due(
-        standing,
+        status,
         opening.limit(),
         calculated,
         Optional.empty(),
@@ -113,23 +111,23 @@ record StepDeadlineBuilder(
   private record OwedBy(String code, String name) {}
 
   /** A disputed decision is owed by its current escalation level, if that is known. */
-  private Owner owes(StepStatus standing) {
-    return standing.escalationPosition().isPresent() && !standing.isDone()
-        ? standing.takenBy(escalationDeadlines.facts()).orElse(standing.step().owner())
-        : standing.step().owner();
+  private Owner responsibleParty(StepStatus status) {
+    return status.escalationPosition().isPresent() && !status.isDone()
+        ? status.takenBy(escalationDeadlines.facts()).orElse(status.step().owner())
+        : status.step().owner();
   }
 
   /**
    * Each asked agency that has not answered owes individually. Until any is asked, they owe as a
    * group.
    */
-  private List<OwedBy> owing(StepStatus standing) {
-    Owner owner = owes(standing);
+  private List<OwedBy> owing(StepStatus status) {
+    Owner owner = responsibleParty(status);
     Set<String> open =
         owner instanceof Owner.ByAgency each
-            ? new AskedAgencies(review, framework.register()).of(standing.step(), each)
+            ? new AskedAgencies(review, framework.register()).of(status.step(), each)
             : new TreeSet<>();
-    open.removeAll(standing.byAgency().keySet());
+    open.removeAll(status.byAgency().keySet());
     if (open.isEmpty()) {
       return List.of(new OwedBy(owner.code(), owner.name()));
     }
@@ -159,7 +157,7 @@ record StepDeadlineBuilder(
   }
 
   private StepDeadline due(
-      StepStatus standing,
+      StepStatus status,
       TimeLimit limit,
       CalculatedLimit calculated,
       Optional<ExtensionCalculator.ExtendedDate> given,
@@ -177,13 +175,13 @@ record StepDeadlineBuilder(
             .orElse(calculated.says());
     return new StepDeadline(
             review.id(),
-            standing.step().id(),
-            standing.step().taskName(),
+            status.step().id(),
+            status.step().taskName(),
             limit.rule(),
             owedBy.code(),
             owedBy.name(),
             limit.target(),
-            state(standing, limit, before, isRunning(standing, limit, calculated)),
+            state(status, limit, before, isRunning(status, limit, calculated)),
             calculated.closes(),
             calculated.opens(),
             before,
@@ -191,32 +189,31 @@ record StepDeadlineBuilder(
             calculated.anchorPlace(),
             extended.flatMap(day -> calculated.closes().map(DeadlineCalculation::day)),
             calculated.barred())
-        .met(standing.met());
+        .met(status.met());
   }
 
   /**
    * An endorser who sent a decision back has answered, and owes nothing until there is a new
    * decision. The decision itself is owed again, under its own limit.
    */
-  private static boolean done(StepStatus standing) {
-    return standing.state() == State.MET
-        || (standing.state() == State.RETURNED && standing.step() instanceof Step.Endorsement);
+  private static boolean done(StepStatus status) {
+    return status.state() == State.MET
+        || (status.state() == State.RETURNED && status.step() instanceof Step.Endorsement);
   }
 
   /** Returns whether a limit without a due date is nevertheless running. */
-  private static boolean isRunning(
-      StepStatus standing, TimeLimit limit, CalculatedLimit calculated) {
+  private static boolean isRunning(StepStatus status, TimeLimit limit, CalculatedLimit calculated) {
     return limit.shape() instanceof TimeLimitShape.SetByCase
-        ? standing.state() != State.WAITS
+        ? status.state() != State.WAITS
         : calculated.opens().isPresent() || calculated.barred().isPresent();
   }
 
   private StepDeadline.State state(
-      StepStatus standing, TimeLimit limit, Optional<Instant> before, boolean runs) {
-    if (done(standing)) {
-      return standing.met().isPresent()
+      StepStatus status, TimeLimit limit, Optional<Instant> before, boolean runs) {
+    if (done(status)) {
+      return status.met().isPresent()
               && before.isPresent()
-              && !standing.met().get().start().isBefore(before.get())
+              && !status.met().get().start().isBefore(before.get())
           ? StepDeadline.State.MET_LATE
           : StepDeadline.State.MET;
     }

@@ -34,7 +34,7 @@ public final class StepReader {
   private final ReviewJournalIndex review;
   private final DutyStatusReader duties;
   private final DecisionStatusReader decisions;
-  private final CaseJournalIndex record;
+  private final CaseJournalIndex index;
   private final Prohibitions prohibitions;
 
   /** An ending imposed from outside; empty if only the review's own steps can end it. */
@@ -52,7 +52,7 @@ public final class StepReader {
       Framework framework,
       ReviewType type,
       ReviewJournalIndex review,
-      CaseJournalIndex record,
+      CaseJournalIndex index,
       WorkingCalendar calendar,
       Instant about,
       Map<String, DeemedAnswer> silent,
@@ -60,22 +60,22 @@ public final class StepReader {
     this.type = type;
     this.ended = ended;
     this.review = review;
-    this.duties = new DutyStatusReader(review, framework.register(), record.facts());
-    this.decisions = new DecisionStatusReader(type, review, framework.ladders(), silent);
-    this.record = record;
+    this.duties = new DutyStatusReader(review, framework.register(), index.facts());
+    this.decisions = new DecisionStatusReader(type, review, framework.escalationPaths(), silent);
+    this.index = index;
     this.closingSteps = type.steps().stream().filter(Step::mayClose).toList();
-    this.prohibitions = new Prohibitions(type, record.facts());
+    this.prohibitions = new Prohibitions(type, index.facts());
     this.byId = type.byId();
-    TimeLimitCalculator clock =
-        new TimeLimitCalculator(calendar, new AnchorResolver(record, review, calendar, this::of));
+    TimeLimitCalculator calculator =
+        new TimeLimitCalculator(calendar, new AnchorResolver(index, review, calendar, this::of));
     this.deadlines =
         new StepDeadlineBuilder(
             framework,
             review,
-            clock,
-            new ExtensionCalculator(type, review, clock),
+            calculator,
+            new ExtensionCalculator(type, review, calculator),
             new LeadTime(type, this::of, calendar),
-            new EscalationDeadlines(review, record.facts(), calendar, about),
+            new EscalationDeadlines(review, index.facts(), calendar, about),
             this::evaluate,
             about);
   }
@@ -114,15 +114,15 @@ public final class StepReader {
             .orElse(false);
   }
 
-  private Optional<EventTime> planned(StepStatus standing) {
-    return review.planned(standing.step().id()).map(ReviewJournalIndex.Planned::on);
+  private Optional<EventTime> planned(StepStatus status) {
+    return review.planned(status.step().id()).map(ReviewJournalIndex.Planned::on);
   }
 
   /** Returns a step's deadlines. Call it only when every step they may count from can be read. */
-  List<StepDeadline> dueOf(StepStatus standing) {
-    List<StepDeadline> due = deadlines.of(standing);
-    return standing.overtaken()
-        ? overtakingDecision(standing.step())
+  List<StepDeadline> dueOf(StepStatus status) {
+    List<StepDeadline> due = deadlines.of(status);
+    return status.overtaken()
+        ? overtakingDecision(status.step())
             .flatMap(StepStatus::met)
             .map(decided -> due.stream().map(d -> d.overtakenAt(decided)).toList())
             .orElse(due)
@@ -154,7 +154,7 @@ public final class StepReader {
         .filter(stepStatus -> stepStatus.state() == State.MET)
         .filter(
             stepStatus ->
-                stepStatus.outcome().map(step::sequel).map(OutcomeEffect::closes).orElse(false))
+                stepStatus.outcome().map(step::effect).map(OutcomeEffect::closes).orElse(false))
         .map(
             stepStatus ->
                 new ReviewEnding(
@@ -176,15 +176,15 @@ public final class StepReader {
 
   /** Steps still outstanding when the review ends are no longer required. */
   private StepStatus computeStatus(Step step) {
-    StepStatus standing = unlessOvertaken(whileOpen(step));
-    return standing.isDone()
-        ? standing
+    StepStatus status = unlessOvertaken(whileOpen(step));
+    return status.isDone()
+        ? status
         : closed()
             .filter(closed -> !closed.stillAllows(step))
             .map(
                 closed ->
                     StepStatus.bare(step, State.NOT_ASKED, List.of(closed.reason(step.name()))))
-            .orElse(standing);
+            .orElse(status);
   }
 
   /** Closes an outstanding step once the decision that it was needed for has been made. */
@@ -193,14 +193,14 @@ public final class StepReader {
     if (status.isDone() || overtakingDecision(step).isEmpty()) {
       return status;
     }
-    Reason why =
+    Reason reason =
         Reason.of(
             step.rule(),
             "step",
             "“" + step.taskName() + "” is no longer needed because the decision has been made.");
     return status.state() == State.OPEN
-        ? status.asOvertaken(why)
-        : StepStatus.bare(step, State.NOT_ASKED, List.of(why));
+        ? status.asOvertaken(reason)
+        : StepStatus.bare(step, State.NOT_ASKED, List.of(reason));
   }
 
   /** Reads only what was recorded, because the decision's own guard may refer back to the step. */
@@ -314,7 +314,7 @@ public final class StepReader {
                         step.state() == State.NOT_ASKED
                             ? Criterion.CameTo.NOT_ASKED
                             : step.outcome().orElse(""))));
-    return criterion.evaluate(outcomes.isEmpty() ? record.facts() : record.facts().with(outcomes));
+    return criterion.evaluate(outcomes.isEmpty() ? index.facts() : index.facts().with(outcomes));
   }
 
   private void endorsable(Step.Endorsement step, List<Reason> waits) {

@@ -24,8 +24,9 @@ import org.candour.engine.validation.KnownEntry;
  * @param planned its latest planned date
  * @param byAgency each agency's answer if agencies answer individually, as an empty string if
  *     withheld; a missing agency still owes one
- * @param ladder the level that a disagreement has reached or was settled at; empty if there is none
- * @param answering the endorsement history
+ * @param escalation the level that a disagreement has reached or was settled at; empty if there is
+ *     none
+ * @param history the endorsement history
  * @param overtaken whether a decision closed it as no longer needed; its state is then {@code
  *     NOT_ASKED}, but it may still be recorded
  */
@@ -40,8 +41,8 @@ public record StepStatus(
     Optional<EventTime> met,
     Optional<EventTime> planned,
     Map<String, String> byAgency,
-    Optional<EscalationPosition> ladder,
-    EndorsementHistory answering,
+    Optional<EscalationPosition> escalation,
+    EndorsementHistory history,
     boolean overtaken) {
   public StepStatus {
     waitsFor = List.copyOf(waitsFor);
@@ -62,7 +63,7 @@ public record StepStatus(
       Optional<EventTime> planned,
       Map<String, String> byAgency,
       Optional<EscalationPosition> ladder,
-      EndorsementHistory answering) {
+      EndorsementHistory history) {
     this(
         step,
         state,
@@ -75,16 +76,16 @@ public record StepStatus(
         planned,
         byAgency,
         ladder,
-        answering,
+        history,
         false);
   }
 
   /** Returns a copy that is closed as no longer needed, keeping its deadlines and answers. */
-  public StepStatus asOvertaken(Reason why) {
+  public StepStatus asOvertaken(Reason reason) {
     return new StepStatus(
         step,
         State.NOT_ASKED,
-        List.of(why),
+        List.of(reason),
         due,
         outcome,
         outcomeLabel,
@@ -92,8 +93,8 @@ public record StepStatus(
         met,
         planned,
         byAgency,
-        ladder,
-        answering,
+        escalation,
+        history,
         true);
   }
 
@@ -177,8 +178,8 @@ public record StepStatus(
         met,
         planned,
         byAgency,
-        ladder,
-        new EndorsementHistory(sentBack, answering.silence()));
+        escalation,
+        new EndorsementHistory(sentBack, history.silence()));
   }
 
   /** Returns a copy in which an endorser's answer has replaced the decision. */
@@ -194,7 +195,7 @@ public record StepStatus(
         met,
         planned,
         byAgency,
-        ladder,
+        escalation,
         new EndorsementHistory(0, Optional.empty(), Optional.of(since)));
   }
 
@@ -203,7 +204,7 @@ public record StepStatus(
    * decision's own lateness depends on when it was first made.
    */
   Optional<EventTime> since() {
-    return answering.instead().or(() -> met);
+    return history.instead().or(() -> met);
   }
 
   /** Returns whether the step is met or not required. */
@@ -213,13 +214,13 @@ public record StepStatus(
 
   /** Returns the current escalation level's deadline, if it has a limit. */
   public Optional<StepDeadline> escalationDeadline() {
-    return ladder.flatMap(
-        at -> due.stream().filter(d -> d.anchorPlace() == at.place()).findFirst());
+    return escalation.flatMap(
+        position -> due.stream().filter(d -> d.anchorPlace() == position.place()).findFirst());
   }
 
   /** Returns the level that a disagreement has reached or was settled at. */
   public Optional<EscalationPosition> escalationPosition() {
-    return ladder;
+    return escalation;
   }
 
   /**
@@ -227,8 +228,8 @@ public record StepStatus(
    * disagreement, otherwise its owner. Empty if that level's owner is unknown.
    */
   public Optional<Owner> takenBy(Facts facts) {
-    return state == State.WITH_LADDER || ladder.isPresent()
-        ? escalationPosition().flatMap(at -> at.settles(facts))
+    return state == State.WITH_LADDER || escalation.isPresent()
+        ? escalationPosition().flatMap(position -> position.settles(facts))
         : Optional.of(step.owner());
   }
 
@@ -245,7 +246,7 @@ public record StepStatus(
         planned,
         byAgency,
         escalationPosition,
-        answering,
+        history,
         overtaken);
   }
 
@@ -267,8 +268,8 @@ public record StepStatus(
         met,
         planned,
         byAgency,
-        ladder,
-        answering,
+        escalation,
+        history,
         overtaken);
   }
 
@@ -284,8 +285,8 @@ public record StepStatus(
         met,
         planned,
         byAgency,
-        ladder,
-        answering,
+        escalation,
+        history,
         overtaken);
   }
 
@@ -301,8 +302,8 @@ public record StepStatus(
         Optional.of(when),
         planned,
         byAgency,
-        ladder,
-        answering,
+        escalation,
+        history,
         overtaken);
   }
 
@@ -318,8 +319,8 @@ public record StepStatus(
         met,
         day,
         byAgency,
-        ladder,
-        answering,
+        escalation,
+        history,
         overtaken);
   }
 
@@ -335,8 +336,8 @@ public record StepStatus(
         met,
         planned,
         byAgency,
-        ladder,
-        answering,
+        escalation,
+        history,
         overtaken);
   }
 
@@ -352,8 +353,8 @@ public record StepStatus(
         met,
         planned,
         agencies,
-        ladder,
-        answering,
+        escalation,
+        history,
         overtaken);
   }
 
@@ -377,15 +378,18 @@ public record StepStatus(
         met,
         planned,
         left,
-        ladder,
-        answering,
+        escalation,
+        history,
         overtaken);
   }
 
   /** Returns a copy with only one agency's deadlines, for a step that agencies owe individually. */
   public StepStatus owedBy(Optional<String> agency) {
     return agency
-        .map(a -> withDeadlines(due.stream().filter(d -> d.owes().equals("agency:" + a)).toList()))
+        .map(
+            a ->
+                withDeadlines(
+                    due.stream().filter(d -> d.responsibleParty().equals("agency:" + a)).toList()))
         .orElse(this);
   }
 

@@ -223,7 +223,7 @@ record TimeLimitCalculator(
     return new CalculatedLimit(Optional.empty(), Optional.empty(), says, 0);
   }
 
-  private static String words(DeadlineCalculation reckoning, DeadlineAnchor anchor) {
-    return reckoning.words() + ". Counted from: " + anchor.name() + ".";
+  private static String words(DeadlineCalculation calculation, DeadlineAnchor anchor) {
+    return calculation.words() + ". Counted from: " + anchor.name() + ".";
   }
 }

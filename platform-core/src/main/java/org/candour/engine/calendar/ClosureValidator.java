@@ -19,13 +19,13 @@ import org.candour.engine.validation.ValidationResult;
  * move dates that people rely on, and a change that affects the past needs a second person.
  *
  * @param by the caller
- * @param runs whether the caller is in the business unit
+ * @param inBusinessUnit whether the caller is in the business unit
  * @param reported whether the change is reported as having happened elsewhere
  * @param calendar the current calendar
  */
 public record ClosureValidator(
     PersonId by,
-    boolean runs,
+    boolean inBusinessUnit,
     boolean reported,
     LocalDate today,
     Closures closures,
@@ -42,34 +42,34 @@ public record ClosureValidator(
   private static final int YEARS_AHEAD = 2;
 
   /** Validates a closure, a reopening or a second person's response. */
-  public void validate(JournalEvent event, ValidationResult judgement) {
-    if (!runs) {
-      judgement.addViolation(
+  public void validate(JournalEvent event, ValidationResult result) {
+    if (!inBusinessUnit) {
+      result.addViolation(
           Reason.authority("Only the business unit can add or remove non-working days.")
               .withRemedy("Ask the business unit to do it."));
       return;
     }
     if (reported) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("basis", "Non-working days cannot be recorded as a past event.")
               .withRemedy("Add them now. You can include dates in the past."));
     }
     if (event instanceof DaysClosed daysClosed) {
-      validateClosure(daysClosed, judgement);
+      validateClosure(daysClosed, result);
     } else if (event instanceof DaysOpened daysOpened) {
-      validateReopening(daysOpened, judgement);
+      validateReopening(daysOpened, result);
     } else {
-      validateResponse((DaysAnswered) event, judgement);
+      validateResponse((DaysAnswered) event, result);
     }
   }
 
-  private void validateClosure(DaysClosed daysClosed, ValidationResult judgement) {
-    judgement.addViolation(checkName(daysClosed.name()));
+  private void validateClosure(DaysClosed daysClosed, ValidationResult result) {
+    result.addViolation(checkName(daysClosed.name()));
     Optional<Reason> period = checkPeriod(daysClosed.from(), daysClosed.until());
-    judgement.addViolation(period.or(() -> checkNoOverlap(daysClosed)));
+    result.addViolation(period.or(() -> checkNoOverlap(daysClosed)));
     // A future closure clears nothing that is overdue; deadlines counted back from a later day only
     // move earlier.
-    requireApprovalIfRetroactive(daysClosed.from(), false, judgement);
+    requireApprovalIfRetroactive(daysClosed.from(), false, result);
   }
 
   private static Optional<Reason> checkName(String name) {
@@ -157,19 +157,19 @@ public record ClosureValidator(
             + " is already a non-working day.";
   }
 
-  private void validateReopening(DaysOpened daysOpened, ValidationResult judgement) {
+  private void validateReopening(DaysOpened daysOpened, ValidationResult result) {
     Optional<Closure> closure = closures.at(daysOpened.place());
-    judgement.addViolation(
+    result.addViolation(
         closure
             .map(ClosureValidator::mayOpen)
             .orElseGet(
                 () -> Optional.of(Reason.integrity("place", "That closure could not be found."))));
     if (lacksReason(daysOpened)) {
-      judgement.addViolation(Reason.input(REASON, "Enter why these should be working days again."));
+      result.addViolation(Reason.input(REASON, "Enter why these should be working days again."));
     }
     closure.ifPresent(
         otherClosure ->
-            requireApprovalIfRetroactive(otherClosure.from(), daysOpened.clears(), judgement));
+            requireApprovalIfRetroactive(otherClosure.from(), daysOpened.clears(), result));
   }
 
   private static Optional<Reason> mayOpen(Closure closure) {
@@ -191,34 +191,34 @@ public record ClosureValidator(
 
   /** A change that moves a deadline that may already have been missed needs a second person. */
   private void requireApprovalIfRetroactive(
-      LocalDate from, boolean clears, ValidationResult judgement) {
+      LocalDate from, boolean clears, ValidationResult result) {
     if (from.isBefore(today)) {
-      judgement.waits("The dates are in the past, so a colleague must approve the change.");
+      result.waits("The dates are in the past, so a colleague must approve the change.");
     } else if (clears) {
-      judgement.waits(
+      result.waits(
           "An overdue task would no longer be overdue, so a colleague must approve the change.");
     }
   }
 
-  private void validateResponse(DaysAnswered daysAnswered, ValidationResult judgement) {
+  private void validateResponse(DaysAnswered daysAnswered, ValidationResult result) {
     Optional<Closure> closure = closures.awaitingApprovalAt(daysAnswered.place());
     if (closure.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("place", "This change is not awaiting approval.")
               .withRemedy(
                   "A colleague may have dealt with it. Check the list of non-working days."));
       return;
     }
-    boolean ownEntry = closure.get().asked().orElseThrow().stamp().by().person().equals(by);
+    boolean ownEntry = closure.get().asked().orElseThrow().metadata().by().person().equals(by);
     if (daysAnswered.agreed() && ownEntry) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("You cannot approve your own change.")
               .withRemedy(
                   "Ask a colleague in the business unit. If there is no one else, add a"
                       + " colleague first."));
     }
     if (!daysAnswered.agreed() && !ownEntry && lacksReason(daysAnswered)) {
-      judgement.addViolation(Reason.input(REASON, "Enter a reason for rejecting the change."));
+      result.addViolation(Reason.input(REASON, "Enter a reason for rejecting the change."));
     }
   }
 

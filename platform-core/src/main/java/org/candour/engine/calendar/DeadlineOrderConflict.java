@@ -85,7 +85,7 @@ public record DeadlineOrderConflict(StepDeadline first, StepDeadline next) {
     Map<String, StepDeadline> byOwner = new TreeMap<>();
     step.due().stream()
         .filter(DeadlineOrderConflict::isBinding)
-        .forEach(due -> byOwner.merge(due.owes(), due, DeadlineOrderConflict::sooner));
+        .forEach(due -> byOwner.merge(due.responsibleParty(), due, DeadlineOrderConflict::sooner));
     return byOwner.values().stream().max(Comparator.comparing(DeadlineOrderConflict::before));
   }
 
@@ -138,7 +138,7 @@ public record DeadlineOrderConflict(StepDeadline first, StepDeadline next) {
   }
 
   private static String formatDueDate(StepDeadline due) {
-    return due.reckoning()
+    return due.calculation()
         .filter(
             deadlineCalculation ->
                 deadlineCalculation.limit().endsAtExactTime() && due.extendedFrom().isEmpty())

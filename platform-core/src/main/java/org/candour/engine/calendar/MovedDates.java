@@ -25,10 +25,15 @@ public record MovedDates(List<MovedDate> all, List<DeadlineOrderConflict> outOfO
   }
 
   /** Identifies an obligation independently of its date. */
-  private record ObligationKey(String review, String step, String rule, String owes, long anchor) {
+  private record ObligationKey(
+      String review, String step, String rule, String responsibleParty, long anchor) {
     static ObligationKey of(StepDeadline due) {
       return new ObligationKey(
-          due.review(), due.step(), due.rule().id().value(), due.owes(), due.anchorPlace());
+          due.review(),
+          due.step(),
+          due.rule().id().value(),
+          due.responsibleParty(),
+          due.anchorPlace());
     }
   }
 
@@ -66,7 +71,7 @@ public record MovedDates(List<MovedDate> all, List<DeadlineOrderConflict> outOfO
   }
 
   private static Optional<LocalDate> dueInOfficeDays(StepDeadline due) {
-    return due.reckoning()
+    return due.calculation()
         .filter(
             deadlineCalculation ->
                 !deadlineCalculation.limit().skippingClosures().equals(deadlineCalculation.limit()))

@@ -66,9 +66,9 @@ public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
         .filter(review -> review.version() > to.version())
         .map(this::downgradeReason)
         .forEach(against::add);
-    PendingDecisions underway = new PendingDecisions(caseFile, now);
+    PendingDecisions pending = new PendingDecisions(caseFile, now);
     Stream.concat(open(), now.itself().stream())
-        .forEach(review -> against.addAll(underway.in(review)));
+        .forEach(review -> against.addAll(pending.in(review)));
     open().forEach(review -> against.addAll(new VersionCompatibilityCheck(to, review).all()));
     return List.copyOf(against);
   }
@@ -106,7 +106,7 @@ public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
       return Optional.of(version.version());
     }
     return entry.what() instanceof CaseOpened
-        ? Optional.of(entry.stamp().framework())
+        ? Optional.of(entry.metadata().framework())
         : Optional.empty();
   }
 
@@ -124,7 +124,7 @@ public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
   }
 
   /** Returns whether a step is complete, so that its outcome is carried over. */
-  static boolean isTaken(StepStatus standing) {
-    return standing.state() == StepStatus.State.MET && standing.outcome().isPresent();
+  static boolean isTaken(StepStatus status) {
+    return status.state() == StepStatus.State.MET && status.outcome().isPresent();
   }
 }

@@ -22,29 +22,29 @@ public final class CaseMigrationValidator {
   public static void validate(
       GoesByVersion version,
       CaseFile caseFile,
-      Assessment now,
+      Assessment assessment,
       Framework today,
       boolean isBusinessUnit,
       EntryBasis basis,
-      ValidationResult judgement) {
+      ValidationResult result) {
     if (!isBusinessUnit) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("Only the business unit can move a case to another policy version.")
               .withRemedy("Ask the business unit."));
     }
     if (basis == EntryBasis.REPORT) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("basis", "A move to another policy version cannot be backdated."));
     }
     if (version.version() != today.version()) {
-      judgement.addViolation(notInForce(version.version(), caseFile, today));
+      result.addViolation(notInForce(version.version(), caseFile, today));
       return;
     }
-    CaseMigration migration = new CaseMigration(caseFile, now, today);
-    judgement.addViolation(migration.blockingReasons());
+    CaseMigration migration = new CaseMigration(caseFile, assessment, today);
+    result.addViolation(migration.blockingReasons());
     Set<String> open = migration.entry().reviews();
     if (!version.reviews().equals(open)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "reviews", "All open reviews in the case must move to the new version together.")
               .withRemedy(

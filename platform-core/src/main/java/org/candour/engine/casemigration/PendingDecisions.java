@@ -28,27 +28,27 @@ record PendingDecisions(CaseFile caseFile, Assessment now) {
         .toList();
   }
 
-  private Optional<Reason> of(ReviewStatus review, StepStatus standing) {
-    Step step = standing.step();
-    if (standing.state() == State.WITH_LADDER) {
+  private Optional<Reason> of(ReviewStatus review, StepStatus status) {
+    Step step = status.step();
+    if (status.state() == State.WITH_LADDER) {
       return Optional.of(
           reason("There is an unresolved disagreement on “" + step.name() + "”.")
               .withRemedy("Settle the disagreement first."));
     }
-    if (standing.state() == State.RETURNED && step instanceof Step.Decision) {
+    if (status.state() == State.RETURNED && step instanceof Step.Decision) {
       return Optional.of(
           reason("“" + step.name() + "” was sent back and is awaiting a new decision.")
               .withRemedy("Record the decision first."));
     }
     if (step instanceof Step.Endorsement endorsement
-        && standing.state() == State.OPEN
+        && status.state() == State.OPEN
         && isBinding(step)) {
       String decision = review.type().step(endorsement.of()).map(Step::name).orElse("The decision");
       return Optional.of(
           reason("“" + decision + "” is awaiting a response: “" + step.name() + "”.")
               .withRemedy("Record the response first."));
     }
-    return meetingStarted(standing);
+    return meetingStarted(status);
   }
 
   /** An endorsement whose rule only triggers a reminder does not block migration. */
@@ -57,16 +57,16 @@ record PendingDecisions(CaseFile caseFile, Assessment now) {
   }
 
   /** A meeting that has started decides under the version it started under. */
-  private Optional<Reason> meetingStarted(StepStatus standing) {
-    return standing
+  private Optional<Reason> meetingStarted(StepStatus status) {
+    return status
         .planned()
-        .filter(on -> !standing.isDone() && !(standing.step() instanceof Step.Obligation))
+        .filter(on -> !status.isDone() && !(status.step() instanceof Step.Obligation))
         .filter(on -> !on.start().isAfter(now.about()))
         .map(
             on ->
                 reason(
                         "“"
-                            + standing.step().name()
+                            + status.step().name()
                             + "” was due to be decided on "
                             + on.words()
                             + ", but no decision has been recorded.")
@@ -84,8 +84,8 @@ record PendingDecisions(CaseFile caseFile, Assessment now) {
                     && entry.what().basedOnSitting().isPresent()
                     && !since.isSuperseded(entry))
         .flatMap(entry -> ReviewStepKey.from(entry.what()).stream())
-        .filter(of -> of.review().equals(review.review()))
-        .flatMap(of -> review.type().step(of.step()).stream())
+        .filter(key -> key.review().equals(review.review()))
+        .flatMap(key -> review.type().step(key.step()).stream())
         .distinct()
         .map(
             step ->

@@ -29,7 +29,7 @@ public final class PreMigrationView {
 
   private static boolean isLater(JournalEntry entry, EventTime happened) {
     return entry.what() instanceof GoesByVersion
-        && entry.stamp().happened().start().isAfter(happened.start());
+        && entry.metadata().happened().start().isAfter(happened.start());
   }
 
   /**
@@ -37,6 +37,7 @@ public final class PreMigrationView {
    * positions.
    */
   private static JournalEntry ineffective(JournalEntry entry) {
-    return new JournalEntry(entry.subject(), entry.place(), entry.stamp(), entry.what(), NOT_YET);
+    return new JournalEntry(
+        entry.subject(), entry.place(), entry.metadata(), entry.what(), NOT_YET);
   }
 }

@@ -36,27 +36,26 @@ record VersionCompatibilityCheck(Framework to, ReviewStatus review) {
         : review.steps().stream().flatMap(step -> outcome(type.get(), step).stream()).toList();
   }
 
-  private Optional<Reason> outcome(ReviewType type, StepStatus standing) {
-    return standing
+  private Optional<Reason> outcome(ReviewType type, StepStatus status) {
+    return status
         .outcome()
         .filter(
-            outcome ->
-                CaseMigration.isTaken(standing) && outcomesOf(standing.step()).contains(outcome))
+            outcome -> CaseMigration.isTaken(status) && outcomesOf(status.step()).contains(outcome))
         .filter(
             outcome ->
-                type.step(standing.step().id())
+                type.step(status.step().id())
                     .map(s -> !outcomesOf(s).contains(outcome))
                     .orElse(false))
-        .map(outcome -> missingOutcome(standing));
+        .map(outcome -> missingOutcome(status));
   }
 
-  private Reason missingOutcome(StepStatus standing) {
+  private Reason missingOutcome(StepStatus status) {
     return Reason.integrity(
             "version",
             "“"
-                + standing.step().name()
+                + status.step().name()
                 + "” had the outcome “"
-                + standing.outcomeLabel().orElse("")
+                + status.outcomeLabel().orElse("")
                 + "”, which version "
                 + to.version()
                 + " no longer includes.")

@@ -15,57 +15,56 @@ import org.candour.engine.validation.ValidationResult;
 final class AgencyEventValidator {
   private AgencyEventValidator() {}
 
-  static void validate(AgencyEvent event, CaseContext context, ValidationResult judgement) {
+  static void validate(AgencyEvent event, CaseContext context, ValidationResult result) {
     if (event instanceof AgenciesNamed agenciesNamed) {
-      validateAgenciesNamed(agenciesNamed, context, judgement);
+      validateAgenciesNamed(agenciesNamed, context, result);
     } else if (event instanceof AgenciesAsked agenciesAsked) {
-      validateAgenciesAsked(agenciesAsked, context, judgement);
+      validateAgenciesAsked(agenciesAsked, context, result);
     } else {
       throw new IllegalArgumentException("No validation for " + event.getClass());
     }
   }
 
   private static void validateAgenciesNamed(
-      AgenciesNamed agenciesNamed, CaseContext context, ValidationResult judgement) {
+      AgenciesNamed agenciesNamed, CaseContext context, ValidationResult result) {
     if (agenciesNamed.review().equals(ReviewType.OF_CASE)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.input("review", "Select the review that the agencies are being added to."));
     } else {
       context
-          .review(agenciesNamed.review(), judgement)
+          .review(agenciesNamed.review(), result)
           .flatMap(ReviewStatus::closed)
-          .ifPresent(closed -> judgement.addViolation(closed.reason("Adding agencies")));
+          .ifPresent(closed -> result.addViolation(closed.reason("Adding agencies")));
     }
     if (!context.isBusinessUnit()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("Only the business unit can add agencies to a review.")
               .withRemedy("Ask the business unit to add the agency."));
     }
     if (agenciesNamed.agencies().isEmpty()) {
-      judgement.addViolation(Reason.input("agencies", "Select at least one agency."));
+      result.addViolation(Reason.input("agencies", "Select at least one agency."));
     }
     Set<String> known = context.framework().agencies().keySet();
     agenciesNamed.agencies().stream()
         .filter(a -> !known.contains(a))
         .forEach(
-            a ->
-                judgement.addViolation(CaseEventValidator.unknown(a, "agencies", known, "agency")));
+            a -> result.addViolation(CaseEventValidator.unknown(a, "agencies", known, "agency")));
   }
 
   private static void validateAgenciesAsked(
-      AgenciesAsked agenciesAsked, CaseContext context, ValidationResult judgement) {
+      AgenciesAsked agenciesAsked, CaseContext context, ValidationResult result) {
     context
-        .review(agenciesAsked.review(), judgement)
+        .review(agenciesAsked.review(), result)
         .flatMap(
-            review -> context.step(review, agenciesAsked.step(), Step.Obligation.class, judgement))
+            review -> context.step(review, agenciesAsked.step(), Step.Obligation.class, result))
         .ifPresent(
-            standing ->
+            status ->
                 new AgencyRequestValidator(
                         context.authority(),
                         context.framework(),
                         context.assessment().facts(),
                         context.proposal(),
-                        judgement)
-                    .validate(agenciesAsked, standing));
+                        result)
+                    .validate(agenciesAsked, status));
   }
 }

@@ -20,24 +20,19 @@ import org.candour.engine.validation.ValidationResult;
 
 /** Validates one member's agreement to an act of their body. */
 record AgreementValidator(
-    Agreed it,
-    StepStatus standing,
-    CaseContext context,
-    CaseFile caseFile,
-    ValidationResult judgement) {
+    Agreed it, StepStatus status, CaseContext context, CaseFile caseFile, ValidationResult result) {
   static void validate(
-      Agreed agreed, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+      Agreed agreed, CaseContext context, CaseFile caseFile, ValidationResult result) {
     context
-        .review(agreed.review(), judgement)
-        .flatMap(r -> context.step(r, agreed.step(), Step.class, judgement))
+        .review(agreed.review(), result)
+        .flatMap(r -> context.step(r, agreed.step(), Step.class, result))
         .ifPresent(
-            standing ->
-                new AgreementValidator(agreed, standing, context, caseFile, judgement).validate());
+            status -> new AgreementValidator(agreed, status, context, caseFile, result).validate());
   }
 
   private void validate() {
     if (context.reported()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "basis",
                   "Each member must give their own agreement. It cannot be recorded as a past"
@@ -46,11 +41,11 @@ record AgreementValidator(
     }
     Optional<Owner.OfBody> body = bodies().filter(context::holds).findFirst();
     if (body.isEmpty()) {
-      judgement.addViolation(notAMember());
+      result.addViolation(notAMember());
       return;
     }
     if (hasAgreed()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("step", "You have already agreed to this.")
               .withRemedy("It takes effect when enough members have agreed."));
     }
@@ -62,7 +57,7 @@ record AgreementValidator(
     return who.isEmpty()
         ? Reason.integrity(
                 "act",
-                "“" + standing.step().name() + "” is not decided by members agreeing individually.")
+                "“" + status.step().name() + "” is not decided by members agreeing individually.")
             .withRemedy("Ask the person responsible to record it.")
         : Reason.authority("Only members of " + who + " can agree to this.")
             .withRemedy("Ask " + who + " to agree it.");
@@ -73,18 +68,18 @@ record AgreementValidator(
     Stream<Owner> owners =
         switch (it.act()) {
           case ENDORSE ->
-              standing.step() instanceof Step.Endorsement endorsement
+              status.step() instanceof Step.Endorsement endorsement
                   ? Stream.of(endorsement.owner())
                   : Stream.empty();
           case EXTEND ->
-              standing.step().limits().stream()
+              status.step().limits().stream()
                   .filter(limit -> limit.rule().id().value().equals(it.to()))
                   .flatMap(limit -> limit.extension().stream())
                   .flatMap(TimeLimit.Extension::chain)
                   .flatMap(extension -> extension.by().stream());
           case SETTLE ->
-              standing.escalationPosition().isPresent()
-                  ? standing.takenBy(context.assessment().facts()).stream()
+              status.escalationPosition().isPresent()
+                  ? status.takenBy(context.assessment().facts()).stream()
                   : Stream.empty();
         };
     return owners.filter(Owner.OfBody.class::isInstance).map(Owner.OfBody.class::cast);
@@ -93,13 +88,13 @@ record AgreementValidator(
   private void checkPreconditions() {
     Optional<JournalEvent> event = it.said();
     if (event.isEmpty()) {
-      judgement.addViolation(Reason.input("until", "Enter the new due date."));
+      result.addViolation(Reason.input("until", "Enter the new due date."));
     } else if (event.get() instanceof EndorsementGiven endorsement) {
-      EndorsementValidator.checkPreconditions(endorsement, standing, context, judgement);
+      EndorsementValidator.checkPreconditions(endorsement, status, context, result);
     } else if (event.get() instanceof Extended extended) {
-      ExtensionValidator.checkPreconditions(extended, standing, context, caseFile, judgement);
+      ExtensionValidator.checkPreconditions(extended, status, context, caseFile, result);
     } else {
-      new SettlementValidator((DisagreementSettled) event.get(), standing, context, judgement)
+      new SettlementValidator((DisagreementSettled) event.get(), status, context, result)
           .checkPreconditions(caseFile);
     }
   }
@@ -107,9 +102,9 @@ record AgreementValidator(
   private boolean hasAgreed() {
     long since =
         switch (it.act()) {
-          case ENDORSE -> since(standing, context);
+          case ENDORSE -> since(status, context);
           case EXTEND -> lastExtended(it.review(), it.step(), it.to(), caseFile);
-          case SETTLE -> standing.escalationPosition().map(EscalationPosition::place).orElse(0L);
+          case SETTLE -> status.escalationPosition().map(EscalationPosition::place).orElse(0L);
         };
     return Optional.ofNullable(
             MemberConsensusValidator.latestAgreements(it, since, context, caseFile)
@@ -122,17 +117,17 @@ record AgreementValidator(
    * Returns the sequence number since which an answer has been required. Earlier agreements were
    * about something else.
    */
-  static long since(StepStatus standing, CaseContext context) {
+  static long since(StepStatus status, CaseContext context) {
     long decided =
-        standing.step() instanceof Step.Endorsement endorsement
+        status.step() instanceof Step.Endorsement endorsement
             ? context.assessment().all().stream()
-                .filter(review -> review.steps().contains(standing))
+                .filter(review -> review.steps().contains(status))
                 .flatMap(review -> review.step(endorsement.of()).stream())
                 .flatMap(decision -> decision.place().stream())
                 .findFirst()
                 .orElse(0L)
             : 0L;
-    return Math.max(decided, standing.place().orElse(0L));
+    return Math.max(decided, status.place().orElse(0L));
   }
 
   /** Returns the sequence number of the last extension under this rule, or 0 if there is none. */

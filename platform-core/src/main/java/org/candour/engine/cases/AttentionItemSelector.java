@@ -15,7 +15,7 @@ import org.candour.engine.validation.KnownEntry;
  * referral that started no review, and a decision that would now be invalid. Any other entry
  * without effect leaves its step outstanding, so it is already on the work list.
  */
-record AttentionItemSelector(CaseJournalIndex record) {
+record AttentionItemSelector(CaseJournalIndex index) {
   private static final String REFER_ANEW =
       "Open the review in this case again with the missing information, or close the case"
           + " if it was opened by mistake.";
@@ -49,7 +49,7 @@ record AttentionItemSelector(CaseJournalIndex record) {
         ? Optional.of(
             new WorkListItem(
                 attention.place(),
-                known.entry().stamp().recorded(),
+                known.entry().metadata().recorded(),
                 !known.entry().effective(),
                 attention.reason().rule()))
         : Optional.empty();
@@ -62,10 +62,10 @@ record AttentionItemSelector(CaseJournalIndex record) {
   }
 
   private boolean referredSince(long place) {
-    return record.reviews().stream().anyMatch(review -> review.opening().place() > place);
+    return index.reviews().stream().anyMatch(review -> review.opening().place() > place);
   }
 
   private Optional<KnownEntry> entry(long place) {
-    return record.all().stream().filter(known -> known.place() == place).findFirst();
+    return index.all().stream().filter(known -> known.place() == place).findFirst();
   }
 }

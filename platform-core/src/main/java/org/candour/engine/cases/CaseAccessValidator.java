@@ -29,7 +29,7 @@ import org.candour.engine.validation.ValidationResult;
  * Validates events about access to a case: conflicts of interest, declarations, access requests and
  * participation.
  */
-record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationResult result) {
   /** The longest grant of access, in days, if the framework sets no limit. */
   private static final int DEFAULT_MAX_DAYS = 366;
 
@@ -55,7 +55,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
           new AnswerAgreed(
               accessEnded.person(), AnswerAgreed.Reply.END, Optional.empty(), Map.of()));
     } else if (event instanceof AnswerAgreed answerAgreed) {
-      new JointAccessDecisionValidator(answerAgreed, context, caseFile, judgement)
+      new JointAccessDecisionValidator(answerAgreed, context, caseFile, result)
           .validateAgreement(accessManager());
       checkPreconditions(answerAgreed);
     } else if (event instanceof TakesPart takesPart) {
@@ -65,15 +65,19 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
     } else {
       throw new IllegalArgumentException("No validation for " + event.getClass());
     }
-    if (context.authority().held().heldBy(context.proposal().by().person(), today()).isEmpty()) {
-      judgement.addViolation(
+    if (context
+        .authority()
+        .appointments()
+        .heldBy(context.proposal().by().person(), today())
+        .isEmpty()) {
+      result.addViolation(
           Reason.authority("You do not have a role in this partnership.")
               .withRemedy("Ask the business unit to give you a role."));
     }
   }
 
   private ParticipationValidator participationValidator() {
-    return new ParticipationValidator(context, caseFile, judgement);
+    return new ParticipationValidator(context, caseFile, result);
   }
 
   private AccessRecord record() {
@@ -100,11 +104,11 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
 
   private void validateConflictDeclared(PersonId person) {
     if (record().excluded().containsKey(person)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("person", "This conflict of interest has already been declared."));
     }
     if (!isCaller(person) && !accessManager().mayDeclareConflicts()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority(
                   "Only the business unit or a chair can declare a conflict of interest"
                       + " for another person.")
@@ -115,7 +119,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
     if (runners.contains(person)
         && runners.stream()
             .allMatch(personId -> personId.equals(person) || excluded.contains(personId))) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "person", "This would leave no one in the business unit able to open the case.")
               .withRemedy("Add another person to the business unit first."));
@@ -124,11 +128,11 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
 
   private void validateConflictEnded(PersonId person) {
     if (!record().excluded().containsKey(person)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("person", "That person has no conflict of interest in this case."));
     }
     if (isCaller(person) || !accessManager().mayDeclareConflicts()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority(
                   "Only the business unit or a chair can end a conflict of interest, and"
                       + " they cannot end their own.")
@@ -141,16 +145,16 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
   private void declarations(DeclarationsMade declarationsMade) {
     Set<String> known = context.framework().access().declarations().keySet();
     if (declarationsMade.declarations().isEmpty()) {
-      judgement.addViolation(Reason.input("declarations", "Select at least one declaration."));
+      result.addViolation(Reason.input("declarations", "Select at least one declaration."));
     }
     declarationsMade.declarations().stream()
         .filter(id -> !known.contains(id))
         .forEach(
             id ->
-                judgement.addViolation(
+                result.addViolation(
                     CaseEventValidator.unknown(id, "declarations", known, "declaration")));
     if (!isCaller(declarationsMade.person()) && !context.isBusinessUnit()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("You cannot make a declaration for another person.")
               .withRemedy("If they signed it on paper, the business unit can record it."));
     }
@@ -160,14 +164,14 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
 
   private void validateRequest(AccessAsked accessAsked) {
     if (!isCaller(accessAsked.person())) {
-      judgement.addViolation(Reason.authority("You cannot request access for another person."));
+      result.addViolation(Reason.authority("You cannot request access for another person."));
     }
     if (record().waiting().containsKey(accessAsked.person())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("person", "This request is already awaiting a decision."));
     }
     if (blank(accessAsked.answers())) {
-      judgement.addViolation(Reason.input(AccessRecord.REASON, "Enter why you need access."));
+      result.addViolation(Reason.input(AccessRecord.REASON, "Enter why you need access."));
     }
   }
 
@@ -194,7 +198,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
     } else {
       requirePendingRequest(answerAgreed.person());
       if (answerAgreed.said().isEmpty()) {
-        judgement.addViolation(Reason.input("until", "Enter the date their access ends."));
+        result.addViolation(Reason.input("until", "Enter the date their access ends."));
       }
     }
   }
@@ -202,19 +206,19 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
   private void checkPreconditions(AccessGiven accessGiven) {
     requirePendingRequest(accessGiven.person());
     if (record().excluded().containsKey(accessGiven.person())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("person", "That person has a conflict of interest in this case.")
               .withRemedy("Refuse the request, or first record that the conflict has ended."));
     }
     if (accessGiven.until().isBefore(today())) {
-      judgement.addViolation(Reason.input("until", "The end date must be today or in the future."));
+      result.addViolation(Reason.input("until", "The end date must be today or in the future."));
     }
     LocalDate last = latestAllowedDay();
     if (accessGiven.until().isAfter(last)) {
       Reason tooLong =
           Reason.input(
               "until", "The end date must be on or before " + LondonTime.format(last) + ".");
-      judgement.addViolation(
+      result.addViolation(
           context.framework().access().rule().map(tooLong::withRule).orElse(tooLong));
     }
   }
@@ -231,7 +235,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
   /** A decision requires a pending request. */
   private void requirePendingRequest(PersonId person) {
     if (!record().waiting().containsKey(person)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("person", "That person has no access request awaiting a decision.")
               .withRemedy("Ask them to request access and give a reason."));
     }
@@ -245,7 +249,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
           .jointBody()
           .ifPresent(
               body ->
-                  new JointAccessDecisionValidator(answer, context, caseFile, judgement)
+                  new JointAccessDecisionValidator(answer, context, caseFile, result)
                       .requireEnoughAgreed(body));
     } else {
       Reason reason =
@@ -258,14 +262,13 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
                               .reduce("", String::concat)
                           + ".")
               .withRemedy("Ask them to decide it.");
-      judgement.addViolation(
-          context.framework().access().rule().map(reason::withRule).orElse(reason));
+      result.addViolation(context.framework().access().rule().map(reason::withRule).orElse(reason));
     }
   }
 
   private void requireActiveGrant(PersonId person) {
     if (!record().hasGrantOn(person, today())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("person", "That person has not been granted access to this case."));
     }
   }

@@ -36,72 +36,72 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
    * many cases.
    */
   public Assessment assessStatusOnly() {
-    CaseJournalIndex record = new CaseJournalIndex(knownAt, caseFile);
-    List<ReviewStatus> alone = reviewsInIsolation(record);
-    DisagreementBlocks blocks = new DisagreementBlocks(alone, record.facts());
+    CaseJournalIndex index = new CaseJournalIndex(knownAt, caseFile);
+    List<ReviewStatus> alone = reviewsInIsolation(index);
+    DisagreementBlocks blocks = new DisagreementBlocks(alone, index.facts());
     Assessment assessment =
         new Assessment(
             knownAt,
             about,
-            record.reference(),
-            record.facts(),
+            index.reference(),
+            index.facts(),
             alone.stream().map(r -> r.blockedBy(blocks)).toList(),
-            record
+            index
                 .itself()
-                .flatMap(reviewJournalIndex -> caseDuties(record, reviewJournalIndex, alone)),
+                .flatMap(reviewJournalIndex -> caseDuties(index, reviewJournalIndex, alone)),
             List.of());
-    return ended(record, assessment);
+    return ended(index, assessment);
   }
 
   /** Nothing is owed in a case that was opened by mistake or has been erased. */
-  private static Assessment ended(CaseJournalIndex record, Assessment assessment) {
+  private static Assessment ended(CaseJournalIndex index, Assessment assessment) {
     Assessment left =
-        OpenedByMistake.in(record).map(assessment::asOpenedByMistake).orElse(assessment);
-    return RetentionValidator.erased(record.all()).map(left::erased).orElse(left);
+        OpenedByMistake.in(index).map(assessment::asOpenedByMistake).orElse(assessment);
+    return RetentionValidator.erased(index.all()).map(left::erased).orElse(left);
   }
 
-  private List<ReviewStatus> reviewsInIsolation(CaseJournalIndex record) {
-    return record.reviews().stream().flatMap(r -> review(record, r).stream()).toList();
+  private List<ReviewStatus> reviewsInIsolation(CaseJournalIndex index) {
+    return index.reviews().stream().flatMap(r -> review(index, r).stream()).toList();
   }
 
   /** Returns the full assessment. */
   public Assessment assess() {
-    CaseJournalIndex record = new CaseJournalIndex(knownAt, caseFile);
-    List<ReviewStatus> alone = reviewsInIsolation(record);
-    DisagreementBlocks blocks = new DisagreementBlocks(alone, record.facts());
+    CaseJournalIndex index = new CaseJournalIndex(knownAt, caseFile);
+    List<ReviewStatus> alone = reviewsInIsolation(index);
+    DisagreementBlocks blocks = new DisagreementBlocks(alone, index.facts());
     List<ReviewStatus> reviews = alone.stream().map(r -> r.blockedBy(blocks)).toList();
-    AttentionItemSelector looking = new AttentionItemSelector(record);
+    AttentionItemSelector selector = new AttentionItemSelector(index);
     List<Attention> findings =
-        looking.unresolved(new OpenFindings(caseFile, record, reviews).all());
+        selector.unresolved(new OpenFindings(caseFile, index, reviews).all());
     Set<Long> flaggedEntries = findings.stream().map(Attention::place).collect(Collectors.toSet());
     Assessment assessment =
         new Assessment(
             knownAt,
             about,
-            record.reference(),
-            record.facts(),
-            reviews.stream().map(r -> withOffers(record, r, flaggedEntries, blocks)).toList(),
-            record
+            index.reference(),
+            index.facts(),
+            reviews.stream().map(r -> withOffers(index, r, flaggedEntries, blocks)).toList(),
+            index
                 .itself()
-                .flatMap(reviewJournalIndex -> caseDuties(record, reviewJournalIndex, alone))
-                .map(review -> withOffers(record, review, flaggedEntries, blocks)),
+                .flatMap(reviewJournalIndex -> caseDuties(index, reviewJournalIndex, alone))
+                .map(review -> withOffers(index, review, flaggedEntries, blocks)),
             findings,
             Optional.empty(),
-            looking.all(findings),
-            ActionPlan.of(record.all()));
-    return ended(record, assessment);
+            selector.all(findings),
+            ActionPlan.of(index.all()));
+    return ended(index, assessment);
   }
 
   private ReviewStatus withOffers(
-      CaseJournalIndex record,
+      CaseJournalIndex index,
       ReviewStatus review,
       Set<Long> flaggedEntries,
       DisagreementBlocks blocks) {
-    return review.withOffers(new LazyList<>(() -> offers(record, review, flaggedEntries, blocks)));
+    return review.withOffers(new LazyList<>(() -> offers(index, review, flaggedEntries, blocks)));
   }
 
   private List<Offer> offers(
-      CaseJournalIndex record,
+      CaseJournalIndex index,
       ReviewStatus review,
       Set<Long> flaggedEntries,
       DisagreementBlocks blocks) {
@@ -111,7 +111,7 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
         .map(
             f ->
                 new OfferBuilder(
-                    f, record.facts(), about, review.type(), review.steps(), flaggedEntries))
+                    f, index.facts(), about, review.type(), review.steps(), flaggedEntries))
         .map(
             o ->
                 review.steps().stream()
@@ -127,19 +127,19 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
   }
 
   /** A review cannot be read without its framework version, but the store never loses one. */
-  private Optional<ReviewStatus> review(CaseJournalIndex record, ReviewJournalIndex review) {
+  private Optional<ReviewStatus> review(CaseJournalIndex index, ReviewJournalIndex review) {
     return caseFile
         .frameworks()
         .version(review.version())
         .flatMap(
             f ->
                 Optional.ofNullable(f.reviews().get(review.type()))
-                    .map(t -> read(record, review, f, t, Optional.empty())));
+                    .map(t -> read(index, review, f, t, Optional.empty())));
   }
 
   /** Assesses the case's own duties. The case closes with its last review, once all have closed. */
   private Optional<ReviewStatus> caseDuties(
-      CaseJournalIndex record, ReviewJournalIndex itself, List<ReviewStatus> reviews) {
+      CaseJournalIndex index, ReviewJournalIndex itself, List<ReviewStatus> reviews) {
     List<ReviewEnding> closed = reviews.stream().flatMap(r -> r.closed().stream()).toList();
     Optional<ReviewEnding> last =
         closed.size() < reviews.size()
@@ -149,11 +149,11 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
     return caseFile
         .frameworks()
         .version(itself.version())
-        .flatMap(f -> f.ofCase().map(t -> read(record, itself, f, t, last)));
+        .flatMap(f -> f.ofCase().map(t -> read(index, itself, f, t, last)));
   }
 
   private ReviewStatus read(
-      CaseJournalIndex record,
+      CaseJournalIndex index,
       ReviewJournalIndex whole,
       Framework framework,
       ReviewType type,
@@ -164,14 +164,7 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
             .read(
                 silent ->
                     new StepReader(
-                        framework,
-                        type,
-                        review,
-                        record,
-                        caseFile.calendar(),
-                        about,
-                        silent,
-                        ended));
+                        framework, type, review, index, caseFile.calendar(), about, silent, ended));
     List<StepStatus> all = steps.all();
     Optional<ReviewEnding> closed = steps.closed();
     return new ReviewStatus(
@@ -180,17 +173,17 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
             review.version(),
             review.opening().happened(),
             review.agency(),
-            ReviewStatus.tests(type, record.facts()),
+            ReviewStatus.tests(type, index.facts()),
             all,
             List.of(),
             closed,
             type.isOfCase() ? closed : closed.or(() -> ReviewEnding.byLastStep(all)),
-            new Prohibitions(type, record.facts()).all())
-        .owedBy(responsible(framework, record));
+            new Prohibitions(type, index.facts()).all())
+        .owedBy(responsible(framework, index));
   }
 
-  private OwnerVacancyCheck responsible(Framework framework, CaseJournalIndex record) {
+  private OwnerVacancyCheck responsible(Framework framework, CaseJournalIndex index) {
     Authority then = Authority.at(about, caseFile.frameworks(), caseFile.appointments());
-    return new OwnerVacancyCheck(then.seats(framework, record.facts()), then.day());
+    return new OwnerVacancyCheck(then.seats(framework, index.facts()), then.day());
   }
 }

@@ -68,7 +68,7 @@ record CaseContext(
   /** Returns whether the caller has a role that allows them to record case content. */
   boolean mayRecordContent() {
     return (isBusinessUnit() || !isScrutineer())
-        && !authority.held().heldBy(person(), authority.day()).isEmpty();
+        && !authority.appointments().heldBy(person(), authority.day()).isEmpty();
   }
 
   /** Returns the refusal for a caller who has no role here or is only a scrutineer. */
@@ -111,10 +111,10 @@ record CaseContext(
   void checkJointAct(
       Owner.OfBody body,
       Step step,
-      ValidationResult judgement,
+      ValidationResult result,
       Supplier<MemberConsensusValidator> members) {
     if (isBusinessUnit() && reported()) {
-      judgement.note(
+      result.note(
           Optional.empty(),
           "Reported by the business unit, with no record of the meeting at which "
               + body.said()
@@ -122,20 +122,20 @@ record CaseContext(
       return;
     }
     Optional<Reason> refusal = checkAuthority(body, step.rule(), step.name());
-    judgement.addViolation(refusal);
+    result.addViolation(refusal);
     if (refusal.isEmpty()) {
-      members.get().validate(judgement);
+      members.get().validate(result);
     }
   }
 
-  Optional<ReviewStatus> review(String id, ValidationResult judgement) {
+  Optional<ReviewStatus> review(String id, ValidationResult result) {
     Optional<ReviewStatus> review = assessment.review(id);
     if (review.isEmpty() && id.equals(ReviewType.OF_CASE)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("review", "The policy has no tasks that belong to the case as a whole.")
               .withRemedy("Select the review that it belongs to."));
     } else if (review.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("review", "That review is not part of this case.")
               .withRemedy("Select one of this case’s reviews."));
     }
@@ -143,10 +143,10 @@ record CaseContext(
   }
 
   <S extends Step> Optional<StepStatus> step(
-      ReviewStatus review, String id, Class<S> kind, ValidationResult judgement) {
+      ReviewStatus review, String id, Class<S> kind, ValidationResult result) {
     Optional<StepStatus> step = review.step(id);
     if (step.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           CaseEventValidator.unknown(id, "step", review.type().byId().keySet(), "step")
               .withRemedy(
                   review.type().isOfCase()
@@ -154,7 +154,7 @@ record CaseContext(
                       : "Select a step from “" + review.type().name() + "”."));
     } else if (!kind.isInstance(step.get().step())) {
       String name = step.get().step().name();
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("step", "“" + name + "” is not " + describeKind(kind) + ".")
               .withRemedy("Select a different step, or record this one from its own task."));
     }
@@ -226,35 +226,36 @@ record CaseContext(
   }
 
   /** Refuses an outcome that a disagreement or the review itself blocks. */
-  void checkNotBlocked(String review, StepStatus step, String outcome, ValidationResult judgement) {
+  void checkNotBlocked(String review, StepStatus step, String outcome, ValidationResult result) {
     assessment
         .review(review)
         .ifPresent(
             reviewStatus ->
-                judgement.addViolation(
+                result.addViolation(
                     new DisagreementBlocks(assessment.reviews(), assessment.facts())
                         .againstOutcome(reviewStatus, step, outcome)));
   }
 
   /** Checks that the step is available now, and whether it is early or late. */
-  void checkTiming(StepStatus step, ValidationResult judgement) {
+  void checkTiming(StepStatus step, ValidationResult result) {
     // A late return is still evidence, so an overtaken step can be recorded.
     if (!step.overtaken()) {
       if (step.state() == StepStatus.State.NOT_ASKED) {
-        judgement.addViolation(notRequiredReason(step));
+        result.addViolation(notRequiredReason(step));
       }
-      judgement.addViolation(step.waitsFor());
+      result.addViolation(step.waitsFor());
     }
-    new StepTimingValidator(framework, step, judgement).checkCompleted(happened());
+    new StepTimingValidator(framework, step, result).checkCompleted(happened());
     new RequiredReasons(step.step(), assessment.facts())
         .owed(sitting(step.step().id()))
-        .forEach(judgement::addViolation);
+        .forEach(result::addViolation);
   }
 
   /** Returns the meeting at which a step is taken, if any. */
   private Optional<Sitting> sitting(String step) {
     return proposal.what().stream()
-        .filter(event -> ReviewStepKey.from(event).filter(of -> of.step().equals(step)).isPresent())
+        .filter(
+            event -> ReviewStepKey.from(event).filter(key -> key.step().equals(step)).isPresent())
         .flatMap(event -> event.basedOnSitting().stream())
         .findFirst();
   }

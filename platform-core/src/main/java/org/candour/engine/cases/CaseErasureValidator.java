@@ -11,19 +11,16 @@ final class CaseErasureValidator {
   private CaseErasureValidator() {}
 
   static void validate(
-      ValuesErased valuesErased,
-      CaseContext context,
-      CaseFile caseFile,
-      ValidationResult judgement) {
+      ValuesErased valuesErased, CaseContext context, CaseFile caseFile, ValidationResult result) {
     ErasureValidator.validate(
         valuesErased,
         context.isBusinessUnit(),
         context.proposal().basis(),
         caseFile.journal(),
-        judgement);
+        result);
     if (context.isBusinessUnit()) {
-      ScrutinyValidator.validateErasure(valuesErased, caseFile, judgement);
-      judgement.addViolation(RetentionValidator.heldInCase(caseFile.journal()));
+      ScrutinyValidator.validateErasure(valuesErased, caseFile, result);
+      result.addViolation(RetentionValidator.heldInCase(caseFile.journal()));
     }
   }
 }

@@ -54,8 +54,8 @@ public final class CaseEventValidator {
       CaseContext context,
       CaseFile caseFile,
       Readership readership,
-      ValidationResult judgement) {
-    if (MistakenCaseValidator.validateIfHandled(event, context, judgement)) {
+      ValidationResult result) {
+    if (MistakenCaseValidator.validateIfHandled(event, context, result)) {
       return;
     }
     Optional<Reason> erased =
@@ -65,7 +65,7 @@ public final class CaseEventValidator {
             .map(RetentionValidator::erased);
     if (erased.isPresent()
         && (event instanceof Corrected || !MistakenCaseValidator.isStillAllowed(event))) {
-      judgement.addViolation(erased);
+      result.addViolation(erased);
       return;
     }
     if (event instanceof StepDone
@@ -73,9 +73,9 @@ public final class CaseEventValidator {
         || event instanceof EndorsementGiven
         || event instanceof NoticeSent) {
       ReviewStepKey.from(event)
-          .ifPresent(of -> checkSeparationOfDuties(of, context, caseFile, judgement));
+          .ifPresent(key -> checkSeparationOfDuties(key, context, caseFile, result));
     }
-    dispatch(event, context, caseFile, readership, judgement);
+    dispatch(event, context, caseFile, readership, result);
   }
 
   private static void dispatch(
@@ -83,27 +83,27 @@ public final class CaseEventValidator {
       CaseContext context,
       CaseFile caseFile,
       Readership readership,
-      ValidationResult judgement) {
+      ValidationResult result) {
     if (event instanceof ReviewEvent reviewEvent) {
-      ReviewEventValidator.validate(reviewEvent, context, judgement);
+      ReviewEventValidator.validate(reviewEvent, context, result);
     } else if (event instanceof AgencyEvent agencyEvent) {
-      AgencyEventValidator.validate(agencyEvent, context, judgement);
+      AgencyEventValidator.validate(agencyEvent, context, result);
     } else if (event instanceof ProgressEvent progressEvent) {
-      ProgressEventValidator.validate(progressEvent, context, caseFile, judgement);
+      ProgressEventValidator.validate(progressEvent, context, caseFile, result);
     } else if (event instanceof DecisionEvent decisionEvent) {
-      DecisionEventValidator.validate(decisionEvent, context, caseFile, judgement);
+      DecisionEventValidator.validate(decisionEvent, context, caseFile, result);
     } else if (event instanceof CorrectionEvent correctionEvent) {
-      CorrectionEventValidator.validate(correctionEvent, context, caseFile, judgement);
+      CorrectionEventValidator.validate(correctionEvent, context, caseFile, result);
     } else if (event instanceof ScrutinyEvent scrutinyEvent) {
-      ScrutinyValidator.validate(scrutinyEvent, context, caseFile, judgement);
+      ScrutinyValidator.validate(scrutinyEvent, context, caseFile, result);
     } else if (event instanceof FamilyEvent familyEvent) {
-      FamilyValidator.validate(familyEvent, context, caseFile, judgement);
+      FamilyValidator.validate(familyEvent, context, caseFile, result);
     } else if (event instanceof ReportEvent reportEvent) {
-      new ReportValidator(context, caseFile, readership, judgement).validate(reportEvent);
+      new ReportValidator(context, caseFile, readership, result).validate(reportEvent);
     } else if (event instanceof NoteEvent noteEvent) {
-      NoteValidator.validate(noteEvent, context, caseFile, readership, judgement);
+      NoteValidator.validate(noteEvent, context, caseFile, readership, result);
     } else if (event instanceof AccessEvent accessEvent) {
-      new CaseAccessValidator(context, caseFile, judgement).validate(accessEvent);
+      new CaseAccessValidator(context, caseFile, result).validate(accessEvent);
     } else if (event instanceof ActionPlanEvent actionPlanEvent) {
       new ActionValidator(
               context.authority(),
@@ -111,15 +111,15 @@ public final class CaseEventValidator {
               context.assessment(),
               caseFile,
               context.proposal(),
-              judgement)
+              result)
           .validate(actionPlanEvent);
     } else if (event instanceof ValuesErased valuesErased) {
-      CaseErasureValidator.validate(valuesErased, context, caseFile, judgement);
+      CaseErasureValidator.validate(valuesErased, context, caseFile, result);
     } else if (event instanceof RetentionEvent retentionEvent) {
-      new RetentionValidator(context.authority(), context.proposal(), judgement)
+      new RetentionValidator(context.authority(), context.proposal(), result)
           .validate(retentionEvent, caseFile.journal(), context.assessment());
     } else if (event instanceof FileAttached fileAttached) {
-      new AttachmentValidator(context.authority(), context.proposal().by().person(), judgement)
+      new AttachmentValidator(context.authority(), context.proposal().by().person(), result)
           .validate(
               fileAttached,
               context.assessment(),
@@ -134,9 +134,9 @@ public final class CaseEventValidator {
           context.framework(),
           context.isBusinessUnit(),
           context.proposal().basis(),
-          judgement);
+          result);
     } else {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
               "what", "This must be recorded against a group or meeting, not a case."));
     }
@@ -147,15 +147,15 @@ public final class CaseEventValidator {
    * another step or made the referral.
    */
   private static void checkSeparationOfDuties(
-      ReviewStepKey of, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
-    Optional<ReviewStatus> review = context.assessment().review(of.review());
-    Optional<StepStatus> taken = review.flatMap(reviewStatus -> reviewStatus.step(of.step()));
+      ReviewStepKey key, CaseContext context, CaseFile caseFile, ValidationResult result) {
+    Optional<ReviewStatus> review = context.assessment().review(key.review());
+    Optional<StepStatus> taken = review.flatMap(reviewStatus -> reviewStatus.step(key.step()));
     if (taken.isEmpty()) {
       return;
     }
     SeparationOfDuties separation =
         new SeparationOfDuties(taken.get().step(), context.authority(), context.proposal());
-    for (StepGuard.Separation apart : taken.get().step().guard().apart()) {
+    for (StepGuard.Separation apart : taken.get().step().guard().separations()) {
       Optional<StepStatus> earlier = apart.step().flatMap(id -> review.get().step(id));
       String earlierActor =
           earlier
@@ -169,23 +169,23 @@ public final class CaseEventValidator {
                       entry ->
                           entry.effective()
                               && entry.what() instanceof ReviewOpened reviewOpened
-                              && reviewOpened.review().equals(of.review()))
+                              && reviewOpened.review().equals(key.review()))
                   .map(JournalEntry::place)
                   .findFirst();
       place
           .flatMap(sequenceNumber -> SeparationOfDuties.entryAt(sequenceNumber, caseFile.journal()))
-          .ifPresent(entry -> separation.validate(apart, entry, earlierActor, judgement));
+          .ifPresent(entry -> separation.validate(apart, entry, earlierActor, result));
     }
   }
 
   /** Refuses future dates in facts, unless the framework allows them. */
   static void checkNotInFuture(
-      Map<String, Value> facts, CaseContext context, ValidationResult judgement) {
+      Map<String, Value> facts, CaseContext context, ValidationResult result) {
     facts.forEach(
         (id, value) ->
             Optional.ofNullable(context.framework().facts().get(id))
                 .flatMap(field -> field.validateNotInFuture(value, context.proposal().now()))
-                .ifPresent(judgement::addViolation));
+                .ifPresent(result::addViolation));
   }
 
   /**

@@ -41,27 +41,27 @@ public record CaseProposalValidator(
     List<JournalEntry> entries = new ArrayList<>();
     Authority authority =
         Authority.at(proposal.now(), caseFile.frameworks(), caseFile.appointments());
-    OverrideContext asking = OverrideContext.of(proposal, authority);
+    OverrideContext override = OverrideContext.of(proposal, authority);
     for (JournalEvent event : proposal.what()) {
       CaseFile then = asThen(current, event);
-      Assessment now =
+      Assessment assessment =
           entries.isEmpty() && then.equals(caseFile) ? initialAssessment() : assess(then);
-      Optional<Framework> framework = framework(now, event);
+      Optional<Framework> framework = framework(assessment, event);
       if (framework.isEmpty()) {
         refused.add(noFramework());
         break;
       }
-      ValidationResult judgement = new ValidationResult();
+      ValidationResult result = new ValidationResult();
       Map<String, Value> answered = FactsAnswered.in(event, framework.get());
-      Assessment knowing = now.withFacts(answered);
-      CaseContext context = new CaseContext(knowing, framework.get(), authority, proposal);
-      CaseEventValidator.validate(event, context, then, readership, judgement);
-      CaseEventValidator.checkNotInFuture(answered, context, judgement);
-      EventOrderValidator.validate(event, context, then, judgement);
-      refused.addAll(judgement.refusals(asking));
+      Assessment withKnownFacts = assessment.withFacts(answered);
+      CaseContext context = new CaseContext(withKnownFacts, framework.get(), authority, proposal);
+      CaseEventValidator.validate(event, context, then, readership, result);
+      CaseEventValidator.checkNotInFuture(answered, context, result);
+      EventOrderValidator.validate(event, context, then, result);
+      refused.addAll(result.refusals(override));
       JournalEntry entry =
-          new EntryFactory(proposal, asking, framework.get(), caseFile.calendar())
-              .entry(caseFile.subject(), current.journal(), event, judgement);
+          new EntryFactory(proposal, override, framework.get(), caseFile.calendar())
+              .entry(caseFile.subject(), current.journal(), event, result);
       entries.add(entry);
       current = current.plus(entry);
     }
@@ -110,12 +110,12 @@ public record CaseProposalValidator(
    * the version of the entry it corrects, and access events use today's version whatever their
    * date. All other events use the version in force on their date.
    */
-  private Optional<Framework> framework(Assessment now, JournalEvent event) {
+  private Optional<Framework> framework(Assessment assessment, JournalEvent event) {
     if (event instanceof Corrected corrected) {
       return caseFile.journal().stream()
           .filter(e -> e.place() == corrected.place())
           .findFirst()
-          .flatMap(e -> caseFile.frameworks().version(e.stamp().framework()))
+          .flatMap(e -> caseFile.frameworks().version(e.metadata().framework()))
           .or(() -> caseFile.frameworks().on(proposal.happened().day()));
     }
     if (event instanceof AccessEvent) {
@@ -127,7 +127,7 @@ public record CaseProposalValidator(
                 event instanceof FileAttached fileAttached
                     ? fileAttached.review()
                     : Optional.empty())
-        .flatMap(now::review)
+        .flatMap(assessment::review)
         .flatMap(r -> caseFile.frameworks().version(r.version()))
         .or(() -> caseFile.frameworks().on(proposal.happened().day()));
   }

@@ -11,11 +11,11 @@ final class CorrectionEventValidator {
   private CorrectionEventValidator() {}
 
   static void validate(
-      CorrectionEvent event, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+      CorrectionEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
     if (event instanceof Corrected corrected) {
-      CorrectionValidator.validate(corrected, context, caseFile, judgement);
+      CorrectionValidator.validate(corrected, context, caseFile, result);
     } else if (event instanceof RecordAnswered recordAnswered) {
-      new MeetingRecordResponseValidator(recordAnswered, context, caseFile, judgement).validate();
+      new MeetingRecordResponseValidator(recordAnswered, context, caseFile, result).validate();
     } else {
       throw new IllegalArgumentException("No validation for " + event.getClass());
     }

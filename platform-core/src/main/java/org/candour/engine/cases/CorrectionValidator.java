@@ -40,32 +40,32 @@ final class CorrectionValidator {
   private CorrectionValidator() {}
 
   static void validate(
-      Corrected corrected, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+      Corrected corrected, CaseContext context, CaseFile caseFile, ValidationResult result) {
     Optional<KnownEntry> known =
         KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal()).stream()
             .filter(k -> k.place() == corrected.place())
             .findFirst();
     if (known.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("place", "That entry is not in this case’s history.")
               .withRemedy("Select an entry from the history."));
       return;
     }
-    mayCorrect(known.get().entry(), context, caseFile, judgement);
+    mayCorrect(known.get().entry(), context, caseFile, result);
     if (known.get().withdrawn()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("place", "That entry has already been withdrawn.")
               .withRemedy("Add a new entry for what happened."));
     }
-    validateValue(corrected, known.get().what(), context, judgement);
+    validateValue(corrected, known.get().what(), context, result);
   }
 
   private static void mayCorrect(
-      JournalEntry entry, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
-    boolean own = entry.stamp().by().person().equals(context.proposal().by().person());
+      JournalEntry entry, CaseContext context, CaseFile caseFile, ValidationResult result) {
+    boolean own = entry.metadata().by().person().equals(context.proposal().by().person());
     if (entry.what() instanceof ScrutinyNoted) {
       if (!(own && context.isScrutineer())) {
-        judgement.addViolation(
+        result.addViolation(
             Reason.authority("Only the scrutineer who wrote this note can correct it.")
                 .withRemedy("Respond to the note, or ask the scrutineer to correct it."));
       }
@@ -73,7 +73,7 @@ final class CorrectionValidator {
     }
     if (Authority.isPersonalStatement(entry, caseFile.frameworks(), caseFile.appointments())) {
       if (!(own && (context.mayRecordContent() || context.isScrutineer()))) {
-        judgement.addViolation(
+        result.addViolation(
             Reason.authority("Only the person who made this statement can correct it.")
                 .withRemedy("Ask them to correct it, or record a new decision."));
       }
@@ -82,7 +82,7 @@ final class CorrectionValidator {
     if (!context.isBusinessUnit()
         && !(own && context.mayRecordContent())
         && !isFromCallersAgency(entry, context)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority(
                   "Only the person who recorded this entry, or the business unit, can"
                       + " correct it.")
@@ -97,33 +97,33 @@ final class CorrectionValidator {
   }
 
   private static void validateValue(
-      Corrected corrected, JournalEvent event, CaseContext context, ValidationResult judgement) {
+      Corrected corrected, JournalEvent event, CaseContext context, ValidationResult result) {
     if (event instanceof RetentionEvent) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("place", "Entries about legal holds and erasure cannot be corrected.")
               .withRemedy("Lift the legal hold, or place a new one."));
       return;
     }
     if (event instanceof FamilyEvent) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("place", "The family’s details cannot be corrected in the history.")
               .withRemedy("Change or remove the person in the family instead."));
       return;
     }
     if (event instanceof ReportEvent) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("place", "The history of a report cannot be corrected.")
               .withRemedy("Edit the report and send it for sign-off again."));
       return;
     }
     if (event instanceof GoesByVersion) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("place", "A move to another policy version cannot be withdrawn.")
               .withRemedy("Publish a corrected version and move the case to it."));
       return;
     }
     if (event.attachedFile().isPresent() && event.answers().containsKey(corrected.field())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("field", "An attached file cannot be changed or renamed.")
               .withRemedy("Attach the correct file as a new version, or withdraw this one."));
       return;
@@ -132,15 +132,15 @@ final class CorrectionValidator {
         .filter(id -> !id.equals(corrected.field()) && !id.equals(ReferralValidator.WHY))
         .forEach(
             id ->
-                judgement.addViolation(
+                result.addViolation(
                     Reason.input(id, "You can only correct one answer at a time.")
                         .withRemedy("Correct “" + labelOf(id, event, context) + "” separately.")));
     if (corrected.field().equals(Corrected.WITHDRAWN)) {
-      validateWithdrawal(event, judgement);
+      validateWithdrawal(event, result);
     } else if (corrected.field().equals(Corrected.HAPPENED)) {
-      validateEventTime(corrected.answers(), context, judgement);
+      validateEventTime(corrected.answers(), context, result);
     } else if (!event.answers().containsKey(corrected.field())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "field",
                   "That entry has no answer for “"
@@ -148,9 +148,9 @@ final class CorrectionValidator {
                       + "”.")
               .withRemedy("Select one of the answers in the entry."));
     } else if (!corrected.answers().containsKey(corrected.field())) {
-      judgement.addViolation(Reason.input("value", "Enter the correct answer."));
+      result.addViolation(Reason.input("value", "Enter the correct answer."));
     } else {
-      validateReplacement(corrected, event, context, judgement);
+      validateReplacement(corrected, event, context, result);
     }
   }
 
@@ -167,21 +167,21 @@ final class CorrectionValidator {
 
   /** The replacement must be a valid answer to the same question. */
   private static void validateReplacement(
-      Corrected corrected, JournalEvent event, CaseContext context, ValidationResult judgement) {
+      Corrected corrected, JournalEvent event, CaseContext context, ValidationResult result) {
     if (event instanceof FactsRecorded) {
       Optional.ofNullable(context.framework().facts().get(corrected.field()))
           .flatMap(
               f ->
                   f.validate(
                       corrected.answers().getOrDefault(corrected.field(), new Value.NotKnown())))
-          .ifPresent(judgement::addViolation);
-      CaseEventValidator.checkNotInFuture(corrected.answers(), context, judgement);
+          .ifPresent(result::addViolation);
+      CaseEventValidator.checkNotInFuture(corrected.answers(), context, result);
     } else {
       asks(event, context).stream()
           .filter(a -> a.field().id().equals(corrected.field()))
           .forEach(
               a ->
-                  judgement.addViolation(
+                  result.addViolation(
                       a.validate(corrected.answers(), context.assessment().facts())));
     }
   }
@@ -194,7 +194,7 @@ final class CorrectionValidator {
           .orElse(List.of());
     }
     return ReviewStepKey.from(event)
-        .flatMap(of -> step(of, context))
+        .flatMap(key -> step(key, context))
         .map(Step::asks)
         .orElse(List.of());
   }
@@ -203,42 +203,42 @@ final class CorrectionValidator {
    * Looks up the step in the version that validated the entry, because the review may since have
    * migrated.
    */
-  private static Optional<Step> step(ReviewStepKey of, CaseContext context) {
+  private static Optional<Step> step(ReviewStepKey key, CaseContext context) {
     return context
         .assessment()
-        .review(of.review())
+        .review(key.review())
         .map(review -> review.type().id())
         .flatMap(context.framework()::pathway)
-        .flatMap(type -> type.step(of.step()));
+        .flatMap(type -> type.step(key.step()));
   }
 
-  private static void validateWithdrawal(JournalEvent event, ValidationResult judgement) {
+  private static void validateWithdrawal(JournalEvent event, ValidationResult result) {
     boolean never =
         event instanceof CaseOpened
             || event instanceof ReviewOpened
             || event instanceof Corrected
             || event instanceof AttendanceCorrected;
     if (never) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "field",
                   "You cannot withdraw a correction, or the entry that opened a case or review.")
               .withRemedy("Make a further correction instead."));
     }
     if (event instanceof ValuesErased) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("field", "An erasure is permanent and cannot be withdrawn."));
     }
   }
 
   private static void validateEventTime(
-      Map<String, Value> answers, CaseContext context, ValidationResult judgement) {
+      Map<String, Value> answers, CaseContext context, ValidationResult result) {
     Value value = answers.get(Corrected.HAPPENED);
     Optional<EventTime> when = value == null ? Optional.empty() : value.moment();
     if (when.isEmpty()) {
-      judgement.addViolation(Reason.input("value", "Enter the date it happened."));
+      result.addViolation(Reason.input("value", "Enter the date it happened."));
     } else if (when.get().start().isAfter(context.proposal().now())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "value",
                   "The date must not be in the future. You entered " + when.get().words() + ".")

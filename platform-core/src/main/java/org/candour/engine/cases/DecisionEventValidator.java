@@ -17,21 +17,21 @@ final class DecisionEventValidator {
   private DecisionEventValidator() {}
 
   static void validate(
-      DecisionEvent event, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+      DecisionEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
     if (event instanceof DecisionMade decisionMade) {
-      DecisionValidator.validate(decisionMade, context, caseFile, judgement);
+      DecisionValidator.validate(decisionMade, context, caseFile, result);
     } else if (event instanceof EndorsementGiven endorsementGiven) {
-      EndorsementValidator.validate(endorsementGiven, context, caseFile, judgement);
+      EndorsementValidator.validate(endorsementGiven, context, caseFile, result);
     } else if (event instanceof DisagreementRaised disagreementRaised) {
-      DisagreementValidator.raised(disagreementRaised, context, judgement);
+      DisagreementValidator.raised(disagreementRaised, context, result);
     } else if (event instanceof DisagreementEscalated disagreementEscalated) {
-      DisagreementValidator.escalated(disagreementEscalated, context, judgement);
+      DisagreementValidator.escalated(disagreementEscalated, context, result);
     } else if (event instanceof DisagreementSettled disagreementSettled) {
-      DisagreementValidator.settled(disagreementSettled, context, caseFile, judgement);
+      DisagreementValidator.settled(disagreementSettled, context, caseFile, result);
     } else if (event instanceof AttendanceCorrected attendanceCorrected) {
-      validateAttendanceCorrection(attendanceCorrected, context, caseFile, judgement);
+      validateAttendanceCorrection(attendanceCorrected, context, caseFile, result);
     } else if (event instanceof Agreed agreed) {
-      AgreementValidator.validate(agreed, context, caseFile, judgement);
+      AgreementValidator.validate(agreed, context, caseFile, result);
     } else {
       throw new IllegalArgumentException("No validation for " + event.getClass());
     }
@@ -45,7 +45,7 @@ final class DecisionEventValidator {
       AttendanceCorrected attendanceCorrected,
       CaseContext context,
       CaseFile caseFile,
-      ValidationResult judgement) {
+      ValidationResult result) {
     boolean rests =
         caseFile.journal().stream()
             .flatMap(e -> e.what().basedOnSitting().stream())
@@ -56,9 +56,9 @@ final class DecisionEventValidator {
                         attendanceCorrected.meeting(),
                         attendanceCorrected.item()));
     if (!rests) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("item", "Nothing was recorded in this case at that agenda item."));
     }
-    judgement.addViolation(context.outsiderRefusal());
+    result.addViolation(context.outsiderRefusal());
   }
 }

@@ -31,54 +31,50 @@ final class DecisionValidator {
   private DecisionValidator() {}
 
   static void validate(
-      DecisionMade decisionMade,
-      CaseContext context,
-      CaseFile caseFile,
-      ValidationResult judgement) {
+      DecisionMade decisionMade, CaseContext context, CaseFile caseFile, ValidationResult result) {
     context
-        .review(decisionMade.review(), judgement)
-        .flatMap(r -> context.step(r, decisionMade.step(), Step.Decision.class, judgement))
-        .ifPresent(standing -> validate(decisionMade, standing, context, caseFile, judgement));
+        .review(decisionMade.review(), result)
+        .flatMap(r -> context.step(r, decisionMade.step(), Step.Decision.class, result))
+        .ifPresent(status -> validate(decisionMade, status, context, caseFile, result));
   }
 
   private static void validate(
       DecisionMade decisionMade,
-      StepStatus standing,
+      StepStatus status,
       CaseContext context,
       CaseFile caseFile,
-      ValidationResult judgement) {
-    Step.Decision step = (Step.Decision) standing.step();
-    requireOpen(step, standing, context, judgement);
-    context.checkTiming(standing, judgement);
-    context.checkNotBlocked(decisionMade.review(), standing, decisionMade.option(), judgement);
-    validateOption(decisionMade.option(), step, context, judgement);
+      ValidationResult result) {
+    Step.Decision step = (Step.Decision) status.step();
+    requireOpen(step, status, context, result);
+    context.checkTiming(status, result);
+    context.checkNotBlocked(decisionMade.review(), status, decisionMade.option(), result);
+    validateOption(decisionMade.option(), step, context, result);
     ReferralValidator.AnswerSetValidator.validate(
         step.asks(),
         decisionMade.option(),
         decisionMade.answers(),
         context.assessment().facts(),
-        judgement);
+        result);
     decisionMade
         .adopts()
         .ifPresent(
             place ->
-                validateAdoption(place, decisionMade, decisionMade.option(), caseFile, judgement));
+                validateAdoption(place, decisionMade, decisionMade.option(), caseFile, result));
     if (step.owner() instanceof Owner.OfBody body) {
-      atMeeting(decisionMade.sitting(), step, body, Optional.empty(), context, judgement);
+      atMeeting(decisionMade.sitting(), step, body, Optional.empty(), context, result);
     } else {
-      judgement.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name()));
+      result.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name()));
     }
-    recordTestResults(decisionMade.review(), context, judgement);
-    ScrutinyValidator.beforeDeciding(context, caseFile, judgement);
+    recordTestResults(decisionMade.review(), context, result);
+    ScrutinyValidator.beforeDeciding(context, caseFile, result);
   }
 
   /** Stores the result of each of the review's criteria tests with the decision. */
-  static void recordTestResults(String review, CaseContext context, ValidationResult judgement) {
+  static void recordTestResults(String review, CaseContext context, ValidationResult result) {
     context
         .assessment()
         .review(review)
-        .ifPresent(
-            r -> r.tests().forEach(t -> judgement.recordFinding(t.test().rule(), t.finding())));
+        .ifPresent(r -> r.tests().forEach(t -> result.recordFinding(t.test().rule(), t.finding())));
   }
 
   /** Checks that the body may act at this meeting and that the caller may record it. */
@@ -88,7 +84,7 @@ final class DecisionValidator {
       Owner.OfBody body,
       Optional<EscalationPosition> level,
       CaseContext context,
-      ValidationResult judgement) {
+      ValidationResult result) {
     new BodyDecisionValidator(
             context.framework(),
             context.assessment().facts(),
@@ -96,28 +92,28 @@ final class DecisionValidator {
             step,
             body,
             level,
-            judgement)
+            result)
         .validate(at);
-    at.ifPresent(sitting -> mayRecord(sitting, body, context, judgement));
+    at.ifPresent(sitting -> mayRecord(sitting, body, context, result));
   }
 
   /**
    * A body's act at a meeting is recorded by the business unit or by a member who was seated there.
    */
   static void mayRecord(
-      Sitting sitting, Owner.OfBody body, CaseContext context, ValidationResult judgement) {
+      Sitting sitting, Owner.OfBody body, CaseContext context, ValidationResult result) {
     boolean present =
         sitting.present().stream()
             .anyMatch(a -> a.as().seated() && a.person().equals(context.proposal().by().person()));
     if (!present && !context.isBusinessUnit()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority(
                   "A decision of "
                       + body.name()
                       + " can only be recorded by the business unit or a member who attended.")
               .withRemedy("Ask the business unit to record it."));
     } else if (!context.isBusinessUnit() && !chairs(sitting, body, context)) {
-      judgement.waits(
+      result.waits(
           "Recorded by a member. It takes effect when the meeting’s chair or the business"
               + " unit confirms it.");
     }
@@ -146,21 +142,21 @@ final class DecisionValidator {
    * level.
    */
   static void requireOpen(
-      Step.Decision step, StepStatus standing, CaseContext context, ValidationResult judgement) {
-    if (standing.state() == State.MET && !context.needsReconsidering(standing)) {
-      judgement.addViolation(alreadyDecided(standing));
-    } else if (standing.state() != State.WITH_LADDER && standing.escalationPosition().isPresent()) {
-      String who = escalationOwnerName(standing, context);
-      judgement.addViolation(
+      Step.Decision step, StepStatus status, CaseContext context, ValidationResult result) {
+    if (status.state() == State.MET && !context.needsReconsidering(status)) {
+      result.addViolation(alreadyDecided(status));
+    } else if (status.state() != State.WITH_LADDER && status.escalationPosition().isPresent()) {
+      String who = escalationOwnerName(status, context);
+      result.addViolation(
           escalatedReason(
               step,
               context,
               "The disagreement on “" + step.name() + "” was settled by " + who + ".",
               "Ask " + who + " to reconsider it."));
     }
-    if (standing.state() == State.WITH_LADDER) {
-      String who = escalationOwnerName(standing, context);
-      judgement.addViolation(
+    if (status.state() == State.WITH_LADDER) {
+      String who = escalationOwnerName(status, context);
+      result.addViolation(
           escalatedReason(
               step,
               context,
@@ -173,19 +169,19 @@ final class DecisionValidator {
     }
   }
 
-  static Reason alreadyDecided(StepStatus standing) {
+  static Reason alreadyDecided(StepStatus status) {
     return Reason.integrity(
             "step",
             "“"
-                + standing.step().name()
+                + status.step().name()
                 + "” has already been decided: "
-                + standing.outcomeLabel().orElse("")
+                + status.outcomeLabel().orElse("")
                 + ".")
         .withRemedy("If the record is wrong, correct that entry.");
   }
 
-  private static String escalationOwnerName(StepStatus standing, CaseContext context) {
-    return standing
+  private static String escalationOwnerName(StepStatus status, CaseContext context) {
+    return status
         .takenBy(context.assessment().facts())
         .map(Owner::name)
         .orElse("the decision makers named in the policy");
@@ -193,17 +189,18 @@ final class DecisionValidator {
 
   private static Reason escalatedReason(
       Step.Decision step, CaseContext context, String says, String remedy) {
-    Optional<EscalationPath> ladder = step.ladder().map(context.framework().ladders()::get);
+    Optional<EscalationPath> ladder =
+        step.escalationPath().map(context.framework().escalationPaths()::get);
     return Reason.of(ladder.map(EscalationPath::rule).orElse(step.rule()), "step", says)
         .withRemedy(remedy);
   }
 
   static void validateOption(
-      String option, Step.Decision step, CaseContext context, ValidationResult judgement) {
+      String option, Step.Decision step, CaseContext context, ValidationResult result) {
     Optional<DecisionOption> choice = step.option(option);
     if (choice.isEmpty()) {
       List<String> labels = step.options().stream().map(DecisionOption::label).toList();
-      judgement.addViolation(
+      result.addViolation(
           Reason.input(
                   "option",
                   "“"
@@ -213,18 +210,14 @@ final class DecisionValidator {
                       + ".")
               .withRule(step.rule()));
     } else {
-      judgement.addViolation(
+      result.addViolation(
           new DecisionOptions(context.assessment().facts()).unavailableReason(step, choice.get()));
     }
   }
 
   /** Only a report without effect can be adopted, and only for the same step and option. */
   static void validateAdoption(
-      long place,
-      JournalEvent event,
-      String option,
-      CaseFile caseFile,
-      ValidationResult judgement) {
+      long place, JournalEvent event, String option, CaseFile caseFile, ValidationResult result) {
     boolean fits =
         caseFile.journal().stream()
             .filter(e -> e.place() == place && !e.effective())
@@ -235,7 +228,7 @@ final class DecisionValidator {
                         && ReviewStepKey.from(w).equals(ReviewStepKey.from(event))
                         && ReviewJournalIndex.outcomeOf(w).equals(Optional.of(option)));
     if (!fits) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "adopts", "That entry is not an earlier, invalid report of the same decision.")
               .withRemedy("Select the report to adopt, or record a new decision."));

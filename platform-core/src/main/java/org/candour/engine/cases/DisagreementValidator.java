@@ -24,32 +24,32 @@ final class DisagreementValidator {
   private DisagreementValidator() {}
 
   static void raised(
-      DisagreementRaised disagreementRaised, CaseContext context, ValidationResult judgement) {
+      DisagreementRaised disagreementRaised, CaseContext context, ValidationResult result) {
     context
-        .review(disagreementRaised.review(), judgement)
-        .flatMap(r -> context.step(r, disagreementRaised.step(), Step.Decision.class, judgement))
-        .ifPresent(standing -> raised(standing, context, judgement));
+        .review(disagreementRaised.review(), result)
+        .flatMap(r -> context.step(r, disagreementRaised.step(), Step.Decision.class, result))
+        .ifPresent(status -> raised(status, context, result));
   }
 
-  private static void raised(StepStatus standing, CaseContext context, ValidationResult judgement) {
-    Step.Decision step = (Step.Decision) standing.step();
-    if (step.ladder().isEmpty()) {
-      judgement.addViolation(
+  private static void raised(StepStatus status, CaseContext context, ValidationResult result) {
+    Step.Decision step = (Step.Decision) status.step();
+    if (step.escalationPath().isEmpty()) {
+      result.addViolation(
           Reason.of(
                   step.rule(),
                   "step",
                   "The escalation route for “" + step.name() + "” is not set in the policy.")
               .withRemedy("Explain how the partners resolved it in the reasons for the decision."));
     }
-    if (standing.state() == State.WITH_LADDER) {
-      judgement.addViolation(
+    if (status.state() == State.WITH_LADDER) {
+      result.addViolation(
           Reason.integrity(
                   "step", "A disagreement on “" + step.name() + "” has already been recorded.")
               .withRemedy("Record how it was settled."));
-    } else if (standing.state() == State.NOT_ASKED && !standing.waitsFor().isEmpty()) {
-      judgement.addViolation(standing.waitsFor());
-    } else if (!mayDisagree(standing, context)) {
-      judgement.addViolation(
+    } else if (status.state() == State.NOT_ASKED && !status.waitsFor().isEmpty()) {
+      result.addViolation(status.waitsFor());
+    } else if (!mayDisagree(status, context)) {
+      result.addViolation(
           Reason.integrity(
                   "step",
                   "“"
@@ -59,7 +59,7 @@ final class DisagreementValidator {
     }
     // One dissenter is enough, so any member may record it without a meeting.
     if (!context.isBusinessUnit() && !context.holds(step.owner())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority(
                   "A disagreement can only be recorded by "
                       + step.owner().name()
@@ -68,24 +68,24 @@ final class DisagreementValidator {
     }
   }
 
-  private static boolean mayDisagree(StepStatus standing, CaseContext context) {
-    return standing.escalationPosition().isEmpty()
-        && (standing.state() == State.OPEN
-            || standing.state() == State.RETURNED
-            || context.needsReconsidering(standing));
+  private static boolean mayDisagree(StepStatus status, CaseContext context) {
+    return status.escalationPosition().isEmpty()
+        && (status.state() == State.OPEN
+            || status.state() == State.RETURNED
+            || context.needsReconsidering(status));
   }
 
   static void settled(
       DisagreementSettled disagreementSettled,
       CaseContext context,
       CaseFile caseFile,
-      ValidationResult judgement) {
+      ValidationResult result) {
     context
-        .review(disagreementSettled.review(), judgement)
-        .flatMap(r -> context.step(r, disagreementSettled.step(), Step.Decision.class, judgement))
+        .review(disagreementSettled.review(), result)
+        .flatMap(r -> context.step(r, disagreementSettled.step(), Step.Decision.class, result))
         .ifPresent(
-            standing ->
-                new SettlementValidator(disagreementSettled, standing, context, judgement)
+            status ->
+                new SettlementValidator(disagreementSettled, status, context, result)
                     .validate(caseFile));
   }
 
@@ -112,23 +112,23 @@ final class DisagreementValidator {
    * @param what the start of the sentence, such as "Who settles"
    */
   static Reason levelOwnerUnknown(
-      EscalationPath ladder, int number, Facts facts, String what, Step step) {
+      EscalationPath path, int number, Facts facts, String what, Step step) {
     String question = what + " “" + step.name() + "” in this case ";
-    if (ladder.from(number, facts).isEmpty()) {
-      return Reason.of(ladder.rule(), question + "is not set in the policy.")
+    if (path.from(number, facts).isEmpty()) {
+      return Reason.of(path.rule(), question + "is not set in the policy.")
           .withRemedy("Check that the case details are correct.");
     }
-    return Reason.of(ladder.rule(), question + "depends on information that has not been recorded.")
+    return Reason.of(path.rule(), question + "depends on information that has not been recorded.")
         .withRemedy(
             "Confirm the following in the case details: "
-                + String.join("; ", ladder.missingFacts(number, facts))
+                + String.join("; ", path.missingFacts(number, facts))
                 + ".");
   }
 
   /** Builds the refusal for a meeting acting on a matter that is with a post holder. */
-  static Reason notAtMeeting(EscalationPath ladder, Step step, Owner owner) {
+  static Reason notAtMeeting(EscalationPath path, Step step, Owner owner) {
     return Reason.of(
-            ladder.rule().at(Enforcement.REFUSE),
+            path.rule().at(Enforcement.REFUSE),
             "meeting",
             "“"
                 + step.name()
@@ -140,15 +140,15 @@ final class DisagreementValidator {
 
   /** A level cannot act on a disagreement before it arrives there. The same day is allowed. */
   static void checkNotBeforeEscalation(
-      EscalationPosition at, Step step, CaseContext context, ValidationResult judgement) {
-    if (context.happened().day().isBefore(at.since().day())) {
-      judgement.addViolation(
+      EscalationPosition position, Step step, CaseContext context, ValidationResult result) {
+    if (context.happened().day().isBefore(position.since().day())) {
+      result.addViolation(
           Reason.integrity(
                   "happened",
                   "The disagreement on “"
                       + step.name()
                       + "” was escalated on "
-                      + at.since().words()
+                      + position.since().words()
                       + ". You entered "
                       + context.happened().words()
                       + ".")
@@ -157,27 +157,26 @@ final class DisagreementValidator {
   }
 
   static void escalated(
-      DisagreementEscalated disagreementEscalated,
-      CaseContext context,
-      ValidationResult judgement) {
+      DisagreementEscalated disagreementEscalated, CaseContext context, ValidationResult result) {
     context
-        .review(disagreementEscalated.review(), judgement)
-        .flatMap(r -> context.step(r, disagreementEscalated.step(), Step.Decision.class, judgement))
+        .review(disagreementEscalated.review(), result)
+        .flatMap(r -> context.step(r, disagreementEscalated.step(), Step.Decision.class, result))
         .ifPresent(
-            standing ->
-                standing
-                    .ladder()
-                    .filter(at -> standing.state() == State.WITH_LADDER)
+            status ->
+                status
+                    .escalation()
+                    .filter(position -> status.state() == State.WITH_LADDER)
                     .ifPresentOrElse(
-                        at ->
+                        position ->
                             new EscalationValidator(
-                                    disagreementEscalated, standing, at, context, judgement)
+                                    disagreementEscalated, status, position, context, result)
                                 .validate(),
-                        () -> judgement.addViolation(nothingToEscalate(standing, context))));
+                        () -> result.addViolation(nothingToEscalate(status, context))));
   }
 
-  private static Reason nothingToEscalate(StepStatus standing, CaseContext context) {
-    Step.Decision step = (Step.Decision) standing.step();
-    return notReached(step, step.ladder().map(context.framework().ladders()::get), "escalate");
+  private static Reason nothingToEscalate(StepStatus status, CaseContext context) {
+    Step.Decision step = (Step.Decision) status.step();
+    return notReached(
+        step, step.escalationPath().map(context.framework().escalationPaths()::get), "escalate");
   }
 }

@@ -48,7 +48,7 @@ record DisputedMeetingRecords(List<KnownEntry> all) {
             k -> {
               if (k.what() instanceof RecordAnswered recordAnswered
                   && recordAnswered.place() == known.place()) {
-                last.put(k.entry().stamp().by().person(), recordAnswered.answer());
+                last.put(k.entry().metadata().by().person(), recordAnswered.answer());
               }
             });
     return Stream.of(Answer.NOT_THERE, Answer.VOTED_OTHERWISE)

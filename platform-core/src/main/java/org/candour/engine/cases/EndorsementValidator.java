@@ -24,33 +24,33 @@ final class EndorsementValidator {
       EndorsementGiven endorsementGiven,
       CaseContext context,
       CaseFile caseFile,
-      ValidationResult judgement) {
+      ValidationResult result) {
     context
-        .review(endorsementGiven.review(), judgement)
-        .flatMap(r -> context.step(r, endorsementGiven.step(), Step.Endorsement.class, judgement))
+        .review(endorsementGiven.review(), result)
+        .flatMap(r -> context.step(r, endorsementGiven.step(), Step.Endorsement.class, result))
         .ifPresent(
-            standing -> {
-              checkPreconditions(endorsementGiven, standing, context, judgement);
-              checkEndorser(endorsementGiven, standing, context, caseFile, judgement);
+            status -> {
+              checkPreconditions(endorsementGiven, status, context, result);
+              checkEndorser(endorsementGiven, status, context, caseFile, result);
             });
   }
 
   /** An answer given in time may still be reported after the deadline. */
-  private static boolean answeredAlready(StepStatus standing, CaseContext context) {
+  private static boolean answeredAlready(StepStatus status, CaseContext context) {
     boolean inTime =
-        standing
-            .answering()
+        status
+            .history()
             .silence()
             .map(silent -> context.happened().start().isBefore(silent.since()))
             .orElse(false);
-    return (standing.state() == State.MET || standing.state() == State.RETURNED)
+    return (status.state() == State.MET || status.state() == State.RETURNED)
         && !inTime
-        && !context.needsReconsidering(standing);
+        && !context.needsReconsidering(status);
   }
 
-  private static Reason alreadyAnsweredReason(StepStatus standing) {
-    return standing
-        .answering()
+  private static Reason alreadyAnsweredReason(StepStatus status) {
+    return status
+        .history()
         .silence()
         .map(
             silent ->
@@ -58,19 +58,19 @@ final class EndorsementValidator {
                     .why()
                     .withRemedy(
                         "If the response was given in time, record it as a past event with that date."))
-        .orElseGet(() -> explicitlyAnsweredReason(standing));
+        .orElseGet(() -> explicitlyAnsweredReason(status));
   }
 
-  private static Reason explicitlyAnsweredReason(StepStatus standing) {
+  private static Reason explicitlyAnsweredReason(StepStatus status) {
     return Reason.integrity(
             "step",
             "“"
-                + standing.step().name()
+                + status.step().name()
                 + "” already has a response: "
-                + standing.outcomeLabel().orElse("")
+                + status.outcomeLabel().orElse("")
                 + ".")
         .withRemedy(
-            standing.state() == State.RETURNED
+            status.state() == State.RETURNED
                 ? "You can respond again when there is a new decision."
                 : "If the record is wrong, correct that entry.");
   }
@@ -91,37 +91,36 @@ final class EndorsementValidator {
   /** Checks that this answer can be given now, regardless of who gives it. */
   static void checkPreconditions(
       EndorsementGiven endorsementGiven,
-      StepStatus standing,
+      StepStatus status,
       CaseContext context,
-      ValidationResult judgement) {
-    Step.Endorsement step = (Step.Endorsement) standing.step();
-    if (answeredAlready(standing, context)) {
-      judgement.addViolation(alreadyAnsweredReason(standing));
+      ValidationResult result) {
+    Step.Endorsement step = (Step.Endorsement) status.step();
+    if (answeredAlready(status, context)) {
+      result.addViolation(alreadyAnsweredReason(status));
     }
-    context.checkTiming(standing, judgement);
-    context.checkNotBlocked(
-        endorsementGiven.review(), standing, endorsementGiven.outcome(), judgement);
+    context.checkTiming(status, result);
+    context.checkNotBlocked(endorsementGiven.review(), status, endorsementGiven.outcome(), result);
     if (step.outcome(endorsementGiven.outcome()).isEmpty()) {
       String options =
           step.outcomes().stream().map(EndorsementOutcome::label).collect(Collectors.joining(", "));
-      judgement.addViolation(
+      result.addViolation(
           Reason.input("outcome", "Select one of: " + options + ".").withRule(step.rule()));
     }
     step.outcome(endorsementGiven.outcome())
         .filter(outcome -> outcome.effect() == EndorsementOutcome.Effect.RETURNS)
-        .filter(outcome -> step.returnLimitReached(standing.answering().sentBack()))
-        .ifPresent(outcome -> judgement.addViolation(sendBackLimitReached(step, outcome)));
+        .filter(outcome -> step.returnLimitReached(status.history().sentBack()))
+        .ifPresent(outcome -> result.addViolation(sendBackLimitReached(step, outcome)));
     step.outcome(endorsementGiven.outcome())
         .flatMap(EndorsementOutcome::instead)
         .ifPresent(
             option ->
-                validateSubstitution(option, endorsementGiven.review(), step, context, judgement));
+                validateSubstitution(option, endorsementGiven.review(), step, context, result));
     ReferralValidator.AnswerSetValidator.validate(
         step.asks(),
         endorsementGiven.outcome(),
         endorsementGiven.answers(),
         context.assessment().facts(),
-        judgement);
+        result);
   }
 
   /** An endorser cannot substitute an option that could not have been decided in this case. */
@@ -130,36 +129,36 @@ final class EndorsementValidator {
       String review,
       Step.Endorsement step,
       CaseContext context,
-      ValidationResult judgement) {
+      ValidationResult result) {
     context
         .assessment()
         .review(review)
         .flatMap(reviewStatus -> reviewStatus.step(step.of()))
         .ifPresent(
             decision -> {
-              context.checkNotBlocked(review, decision, option, judgement);
+              context.checkNotBlocked(review, decision, option, result);
               DecisionValidator.validateOption(
-                  option, (Step.Decision) decision.step(), context, judgement);
+                  option, (Step.Decision) decision.step(), context, result);
             });
   }
 
   private static void checkEndorser(
       EndorsementGiven endorsementGiven,
-      StepStatus standing,
+      StepStatus status,
       CaseContext context,
       CaseFile caseFile,
-      ValidationResult judgement) {
-    Step step = standing.step();
+      ValidationResult result) {
+    Step step = status.step();
     if (!(step.owner() instanceof Owner.OfBody body)) {
-      judgement.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name()));
+      result.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name()));
     } else if (endorsementGiven.sitting().isPresent()) {
       DecisionValidator.atMeeting(
-          endorsementGiven.sitting(), step, body, Optional.empty(), context, judgement);
+          endorsementGiven.sitting(), step, body, Optional.empty(), context, result);
     } else {
       context.checkJointAct(
           body,
           step,
-          judgement,
+          result,
           () ->
               new MemberConsensusValidator(
                   context,
@@ -167,7 +166,7 @@ final class EndorsementValidator {
                   Optional.empty(),
                   MemberConsensusValidator.to(
                       Agreed.to(endorsementGiven),
-                      AgreementValidator.since(standing, context),
+                      AgreementValidator.since(status, context),
                       context,
                       caseFile),
                   step.rule()));

@@ -20,35 +20,35 @@ import org.candour.engine.validation.ValidationResult;
  */
 record EscalationValidator(
     DisagreementEscalated it,
-    StepStatus standing,
+    StepStatus status,
     EscalationPosition at,
     CaseContext context,
-    ValidationResult judgement) {
+    ValidationResult result) {
 
   void validate() {
     Facts facts = context.assessment().facts();
     Optional<Owner> owner = at.settles(facts);
     Optional<EscalationPath.ReachedLevel> next = at.next(facts);
     if (owner.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           DisagreementValidator.levelOwnerUnknown(
-              at.ladder(), at.from(), facts, "Who settles", standing.step()));
+              at.path(), at.from(), facts, "Who settles", status.step()));
     } else if (next.isEmpty()) {
-      judgement.addViolation(finalLevelReason(owner.get()));
+      result.addViolation(finalLevelReason(owner.get()));
     } else {
-      DisagreementValidator.checkNotBeforeEscalation(at, standing.step(), context, judgement);
+      DisagreementValidator.checkNotBeforeEscalation(at, status.step(), context, result);
       checkTargetLevel(next.get(), it.rung());
       checkEscalator(owner.get());
     }
   }
 
   private String name() {
-    return standing.step().name();
+    return status.step().name();
   }
 
   private Reason finalLevelReason(Owner owner) {
     return Reason.of(
-            at.ladder().rule(),
+            at.path().rule(),
             "rung",
             "“"
                 + name()
@@ -60,22 +60,22 @@ record EscalationValidator(
 
   private void checkTargetLevel(EscalationPath.ReachedLevel next, int level) {
     if (next.owner().isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           DisagreementValidator.levelOwnerUnknown(
-              at.ladder(),
+              at.path(),
               next.number(),
               context.assessment().facts(),
               "Who next settles",
-              standing.step()));
+              status.step()));
     } else if (level < next.number()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("rung", "“" + name() + "” has already reached that stage.")
               .withRemedy("Check the case to see who it is with now."));
     } else if (level > next.number()) {
       String to = next.owner().get().name();
-      judgement.addViolation(
+      result.addViolation(
           Reason.of(
-                  at.ladder().rule(),
+                  at.path().rule(),
                   "rung",
                   "“" + name() + "” must go to " + to + " next. You cannot skip a stage.")
               .withRemedy("Escalate it to " + to + " first."));
@@ -84,21 +84,20 @@ record EscalationValidator(
 
   private void checkEscalator(Owner owner) {
     if (it.sitting().isEmpty()) {
-      judgement.addViolation(checkAuthority(owner));
+      result.addViolation(checkAuthority(owner));
     } else if (owner instanceof Owner.OfBody body) {
       new BodyDecisionValidator(
               context.framework(),
               context.assessment().facts(),
               context.happened().day(),
-              (Step.Decision) standing.step(),
+              (Step.Decision) status.step(),
               body,
               Optional.of(at),
-              judgement)
+              result)
           .validateEscalation(it.sitting().get());
-      DecisionValidator.mayRecord(it.sitting().get(), body, context, judgement);
+      DecisionValidator.mayRecord(it.sitting().get(), body, context, result);
     } else {
-      judgement.addViolation(
-          DisagreementValidator.notAtMeeting(at.ladder(), standing.step(), owner));
+      result.addViolation(DisagreementValidator.notAtMeeting(at.path(), status.step(), owner));
     }
   }
 
@@ -108,11 +107,8 @@ record EscalationValidator(
     if (!body && (context.holds(owner) || (context.isBusinessUnit() && context.reported()))) {
       return Optional.empty();
     }
-    if (context.isBusinessUnit() || context.holds(standing.step().owner())) {
-      return standing
-          .escalationDeadline()
-          .filter(this::stillHasTime)
-          .map(due -> tooSoon(due, owner));
+    if (context.isBusinessUnit() || context.holds(status.step().owner())) {
+      return status.escalationDeadline().filter(this::stillHasTime).map(due -> tooSoon(due, owner));
     }
     return Optional.of(
         body && context.holds(owner) ? meetingRequired(owner) : notAuthorised(owner));
@@ -125,7 +121,7 @@ record EscalationValidator(
                 + "” is with "
                 + owner.said()
                 + ", which can only escalate it at a meeting.")
-        .withRule(at.ladder().rule())
+        .withRule(at.path().rule())
         .withRemedy(
             "Record on the agenda item at a meeting of "
                 + owner.said()
@@ -139,7 +135,7 @@ record EscalationValidator(
                 + "” can only be escalated by "
                 + owner.said()
                 + " or by those who disagree.")
-        .withRule(at.ladder().rule())
+        .withRule(at.path().rule())
         .withRemedy("Ask " + owner.said() + " to escalate it.");
   }
 
@@ -149,7 +145,7 @@ record EscalationValidator(
 
   private Reason tooSoon(StepDeadline due, Owner owner) {
     return Reason.of(
-            at.ladder().rule(),
+            at.path().rule(),
             "rung",
             owner.name() + " still has time to settle “" + name() + "”. " + due.says())
         .withRemedy("Wait until then, or ask " + owner.name() + " to escalate it.");

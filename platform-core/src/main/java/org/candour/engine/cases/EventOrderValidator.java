@@ -39,27 +39,27 @@ import org.candour.engine.validation.ValidationResult;
 record EventOrderValidator(ReviewStatus review) {
 
   static void validate(
-      JournalEvent event, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
-    FactDateOrderValidator.validate(event, context, caseFile, judgement);
+      JournalEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
+    FactDateOrderValidator.validate(event, context, caseFile, result);
     if (event instanceof Corrected corrected) {
-      corrected(corrected, context, caseFile, judgement);
+      corrected(corrected, context, caseFile, result);
     } else if (!(event instanceof Extended)) {
       ReviewStepKey.from(event)
-          .flatMap(of -> in(context, of))
+          .flatMap(key -> in(context, key))
           .ifPresent(
               at ->
-                  judgement.addViolation(
+                  result.addViolation(
                       at.order().tooEarly(at.step().step(), day(event, context), "happened")));
     }
   }
 
   private record StepInReview(EventOrderValidator order, StepStatus step) {}
 
-  private static Optional<StepInReview> in(CaseContext context, ReviewStepKey of) {
+  private static Optional<StepInReview> in(CaseContext context, ReviewStepKey key) {
     return context
         .assessment()
-        .review(of.review())
-        .flatMap(r -> r.step(of.step()).map(s -> new StepInReview(new EventOrderValidator(r), s)));
+        .review(key.review())
+        .flatMap(r -> r.step(key.step()).map(s -> new StepInReview(new EventOrderValidator(r), s)));
   }
 
   /**
@@ -78,7 +78,7 @@ record EventOrderValidator(ReviewStatus review) {
    * depend on it.
    */
   private static void corrected(
-      Corrected corrected, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+      Corrected corrected, CaseContext context, CaseFile caseFile, ValidationResult result) {
     Optional<EventTime> when =
         Optional.ofNullable(corrected.answers().get(Corrected.HAPPENED)).flatMap(v -> v.moment());
     Optional<JournalEvent> what =
@@ -90,23 +90,23 @@ record EventOrderValidator(ReviewStatus review) {
       return;
     }
     if (what.get() instanceof ReviewEvent.ReviewOpened opened) {
-      Assessment now = context.assessment();
-      boolean first = now.reviews().stream().findFirst().equals(now.review(opened.review()));
+      Assessment assessment = context.assessment();
+      boolean first =
+          assessment.reviews().stream().findFirst().equals(assessment.review(opened.review()));
       Stream.concat(
-              now.review(opened.review()).stream(), first ? now.itself().stream() : Stream.empty())
-          .forEach(
-              r -> judgement.addViolation(new EventOrderValidator(r).referralAfter(when.get())));
+              assessment.review(opened.review()).stream(),
+              first ? assessment.itself().stream() : Stream.empty())
+          .forEach(r -> result.addViolation(new EventOrderValidator(r).referralAfter(when.get())));
     } else if (!(what.get() instanceof Extended)) {
       ReviewStepKey.from(what.get())
-          .flatMap(of -> in(context, of))
+          .flatMap(key -> in(context, key))
           .ifPresent(
               at -> {
-                judgement.addViolation(
+                result.addViolation(
                     at.order().tooEarly(at.step().step(), when.get(), Corrected.HAPPENED));
-                judgement.addViolation(
-                    at.order().tooLate(at.step(), corrected.place(), when.get()));
+                result.addViolation(at.order().tooLate(at.step(), corrected.place(), when.get()));
                 if (completesStep(what.get())) {
-                  new StepTimingValidator(context.framework(), at.step(), judgement)
+                  new StepTimingValidator(context.framework(), at.step(), result)
                       .checkCorrected(when.get());
                 }
               });

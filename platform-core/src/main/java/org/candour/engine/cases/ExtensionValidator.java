@@ -29,14 +29,14 @@ final class ExtensionValidator {
   private ExtensionValidator() {}
 
   static void validate(
-      Extended extended, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+      Extended extended, CaseContext context, CaseFile caseFile, ValidationResult result) {
     context
-        .review(extended.review(), judgement)
-        .flatMap(r -> context.step(r, extended.step(), Step.class, judgement))
+        .review(extended.review(), result)
+        .flatMap(r -> context.step(r, extended.step(), Step.class, result))
         .ifPresent(
-            standing -> {
-              if (checkPreconditions(extended, standing, context, caseFile, judgement)) {
-                checkGrantor(extended, standing, context, caseFile, judgement);
+            status -> {
+              if (checkPreconditions(extended, status, context, caseFile, result)) {
+                checkGrantor(extended, status, context, caseFile, result);
               }
             });
   }
@@ -44,58 +44,57 @@ final class ExtensionValidator {
   /** Checks that an extension of this length is allowed, regardless of who grants it. */
   static boolean checkPreconditions(
       Extended extended,
-      StepStatus standing,
+      StepStatus status,
       CaseContext context,
       CaseFile caseFile,
-      ValidationResult judgement) {
-    Optional<TimeLimit> limit = limit(extended, standing);
+      ValidationResult result) {
+    Optional<TimeLimit> limit = limit(extended, status);
     if (limit.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
-                  "rule", "“" + standing.step().name() + "” has no deadline under that rule.")
+                  "rule", "“" + status.step().name() + "” has no deadline under that rule.")
               .withRemedy("Select one of its deadlines."));
       return false;
     }
-    requireRunning(standing, judgement);
+    requireRunning(status, result);
     if (!(limit.get().shape() instanceof TimeLimitShape.SetByCase)) {
-      requireLaterDate(extended, standing, judgement);
+      requireLaterDate(extended, status, result);
     }
     Optional<Reason> past = checkNotPast(extended, context);
-    judgement.addViolation(past);
+    result.addViolation(past);
     if (blank(extended.answers().get("reason"))) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.input("reason", "Enter a reason for the new date.").withRule(limit.get().rule()));
     }
     Optional<TimeLimit.Extension> extension = limit.get().extension();
     if (extension.isEmpty()) {
-      judgement.addViolation(notExtendable(limit.get(), standing));
+      result.addViolation(notExtendable(limit.get(), status));
       return false;
     }
     int given = AgreementValidator.extensionCount(extended, caseFile);
     Optional<Reason> against =
-        checkNotExpired(extended, extension.get(), standing, context)
-            .or(() -> usedUp(extension.get(), given, standing))
+        checkNotExpired(extended, extension.get(), status, context)
+            .or(() -> usedUp(extension.get(), given, status))
             .or(
                 () ->
-                    sufficientExtensions(extended, extension.get(), given, standing).isEmpty()
+                    sufficientExtensions(extended, extension.get(), given, status).isEmpty()
                         ? Optional.of(
-                            tooFar(
-                                extension.get(), standing, originalCalculation(extended, standing)))
+                            tooFar(extension.get(), status, originalCalculation(extended, status)))
                         : Optional.empty());
-    judgement.addViolation(against);
+    result.addViolation(against);
     return against.isEmpty() && past.isEmpty();
   }
 
-  private static Optional<TimeLimit> limit(Extended extended, StepStatus standing) {
-    return standing.step().limits().stream()
+  private static Optional<TimeLimit> limit(Extended extended, StepStatus status) {
+    return status.step().limits().stream()
         .filter(l -> l.rule().id().value().equals(extended.rule()))
         .findFirst();
   }
 
   /** An expired deadline cannot be extended, because that would turn late into on time. */
   private static Optional<Reason> checkNotExpired(
-      Extended extended, TimeLimit.Extension extension, StepStatus standing, CaseContext context) {
-    return standing.due().stream()
+      Extended extended, TimeLimit.Extension extension, StepStatus status, CaseContext context) {
+    return status.due().stream()
         .filter(d -> !d.target() && d.rule().id().value().equals(extended.rule()))
         .filter(
             d ->
@@ -110,7 +109,7 @@ final class ExtensionValidator {
                         extension.rule().at(Enforcement.REFUSE),
                         "until",
                         "The deadline for “"
-                            + standing.step().name()
+                            + status.step().name()
                             + "” passed on "
                             + LondonTime.format(day)
                             + ". It can only be extended before it passes.")
@@ -135,24 +134,23 @@ final class ExtensionValidator {
   }
 
   /** A completed step cannot be extended, because that would silently turn late into on time. */
-  private static void requireRunning(StepStatus standing, ValidationResult judgement) {
+  private static void requireRunning(StepStatus status, ValidationResult result) {
     boolean done =
-        standing.state() == State.MET
-            || (standing.state() == State.RETURNED && standing.step() instanceof Step.Endorsement);
+        status.state() == State.MET
+            || (status.state() == State.RETURNED && status.step() instanceof Step.Endorsement);
     if (done) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "step",
                   "“"
-                      + standing.step().name()
+                      + status.step().name()
                       + "” has already been completed, so its deadline cannot be changed.")
               .withRemedy("If the record is wrong, correct that entry."));
-    } else if (standing.state() == State.NOT_ASKED && !standing.waitsFor().isEmpty()) {
-      judgement.addViolation(standing.waitsFor());
-    } else if (standing.state() == State.NOT_ASKED) {
-      judgement.addViolation(
-          Reason.integrity(
-                  "step", "“" + standing.step().name() + "” is not asked for in this case.")
+    } else if (status.state() == State.NOT_ASKED && !status.waitsFor().isEmpty()) {
+      result.addViolation(status.waitsFor());
+    } else if (status.state() == State.NOT_ASKED) {
+      result.addViolation(
+          Reason.integrity("step", "“" + status.step().name() + "” is not asked for in this case.")
               .withRemedy("If the case details are wrong, correct them first."));
     }
   }
@@ -165,26 +163,25 @@ final class ExtensionValidator {
    * Extending a fixed limit is always refused, even if missing the limit would only trigger a
    * reminder.
    */
-  private static Reason notExtendable(TimeLimit limit, StepStatus standing) {
+  private static Reason notExtendable(TimeLimit limit, StepStatus status) {
     return Reason.of(
             limit.rule().at(Enforcement.REFUSE),
             "rule",
-            "The deadline for “" + standing.step().name() + "” cannot be extended.")
+            "The deadline for “" + status.step().name() + "” cannot be extended.")
         .withRemedy("If you miss it, you can still complete the task. It will be marked as late.");
   }
 
   private static Optional<DeadlineCalculation> originalCalculation(
-      Extended extended, StepStatus standing) {
-    return standing.due().stream()
-        .filter(
-            d -> !isCompanionTarget(d, standing) && d.rule().id().value().equals(extended.rule()))
-        .flatMap(d -> d.reckoning().stream())
+      Extended extended, StepStatus status) {
+    return status.due().stream()
+        .filter(d -> !isCompanionTarget(d, status) && d.rule().id().value().equals(extended.rule()))
+        .flatMap(d -> d.calculation().stream())
         .findFirst();
   }
 
   /** Refuses an extension once the allowed number has been granted. */
   private static Optional<Reason> usedUp(
-      TimeLimit.Extension extension, int given, StepStatus standing) {
+      TimeLimit.Extension extension, int given, StepStatus status) {
     return extension.after(given).findAny().isPresent()
         ? Optional.empty()
         : Optional.of(
@@ -197,7 +194,7 @@ final class ExtensionValidator {
                         .at(Enforcement.REFUSE),
                     "until",
                     "“"
-                        + standing.step().name()
+                        + status.step().name()
                         + "” has been extended "
                         + (given == 1 ? "once" : given == 2 ? "twice" : given + " times")
                         + ", which is the most that the policy allows.")
@@ -206,8 +203,8 @@ final class ExtensionValidator {
   }
 
   private static List<TimeLimit.Extension> sufficientExtensions(
-      Extended extended, TimeLimit.Extension extension, int given, StepStatus standing) {
-    Optional<DeadlineCalculation> first = originalCalculation(extended, standing);
+      Extended extended, TimeLimit.Extension extension, int given, StepStatus status) {
+    Optional<DeadlineCalculation> first = originalCalculation(extended, status);
     return extension.after(given).filter(e -> reaches(e, first, extended.until())).toList();
   }
 
@@ -217,13 +214,13 @@ final class ExtensionValidator {
    */
   private static void checkGrantor(
       Extended extended,
-      StepStatus standing,
+      StepStatus status,
       CaseContext context,
       CaseFile caseFile,
-      ValidationResult judgement) {
-    TimeLimit.Extension all = limit(extended, standing).flatMap(TimeLimit::extension).orElseThrow();
+      ValidationResult result) {
+    TimeLimit.Extension all = limit(extended, status).flatMap(TimeLimit::extension).orElseThrow();
     int given = AgreementValidator.extensionCount(extended, caseFile);
-    List<TimeLimit.Extension> enough = sufficientExtensions(extended, all, given, standing);
+    List<TimeLimit.Extension> enough = sufficientExtensions(extended, all, given, status);
     List<Owner> owners = enough.stream().flatMap(e -> e.by().stream()).toList();
     Optional<Owner.OfBody> body =
         owners.stream()
@@ -238,14 +235,14 @@ final class ExtensionValidator {
     }
     if (body.isEmpty()
         || (context.isBusinessUnit() && !reportedByBusinessUnit && !context.holds(body.get()))) {
-      authority(all.after(given).toList(), enough, originalCalculation(extended, standing), context)
-          .ifPresent(judgement::addViolation);
+      authority(all.after(given).toList(), enough, originalCalculation(extended, status), context)
+          .ifPresent(result::addViolation);
       return;
     }
     context.checkJointAct(
         body.get(),
-        standing.step(),
-        judgement,
+        status.step(),
+        result,
         () ->
             new MemberConsensusValidator(
                 context,
@@ -270,19 +267,19 @@ final class ExtensionValidator {
   }
 
   private static Reason tooFar(
-      TimeLimit.Extension extension, StepStatus standing, Optional<DeadlineCalculation> first) {
+      TimeLimit.Extension extension, StepStatus status, Optional<DeadlineCalculation> first) {
     TimeLimit.Extension most = extension.chain().reduce((a, b) -> b).orElseThrow();
     String says =
         first
             .map(
                 f ->
                     "“"
-                        + standing.step().name()
+                        + status.step().name()
                         + "” cannot be extended that far. The longest extension allowed is "
                         + upTo(most, f)
                         + ".")
             .orElse(
-                "“" + standing.step().name() + "” has no due date yet, so it cannot be extended.");
+                "“" + status.step().name() + "” has no due date yet, so it cannot be extended.");
     return Reason.of(most.rule().at(Enforcement.REFUSE), "until", says)
         .withRemedy(
             first.isPresent()
@@ -333,23 +330,22 @@ final class ExtensionValidator {
   }
 
   /** Returns whether this is a target date that accompanies a limit under the same rule. */
-  private static boolean isCompanionTarget(StepDeadline due, StepStatus standing) {
+  private static boolean isCompanionTarget(StepDeadline due, StepStatus status) {
     return due.target()
-        && standing.step().limits().stream()
+        && status.step().limits().stream()
             .anyMatch(l -> l.rule().equals(due.rule()) && !l.target());
   }
 
   private static void requireLaterDate(
-      Extended extended, StepStatus standing, ValidationResult judgement) {
-    standing.due().stream()
-        .filter(
-            d -> !isCompanionTarget(d, standing) && d.rule().id().value().equals(extended.rule()))
+      Extended extended, StepStatus status, ValidationResult result) {
+    status.due().stream()
+        .filter(d -> !isCompanionTarget(d, status) && d.rule().id().value().equals(extended.rule()))
         .flatMap(d -> d.day().stream())
         .filter(day -> !extended.until().isAfter(day))
         .findFirst()
         .ifPresent(
             day ->
-                judgement.addViolation(
+                result.addViolation(
                     Reason.input(
                         "until",
                         "The new due date must be after " + LondonTime.format(day) + ".")));

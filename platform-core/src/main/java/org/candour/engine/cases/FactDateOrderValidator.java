@@ -44,7 +44,7 @@ public final class FactDateOrderValidator {
   }
 
   static void validate(
-      JournalEvent event, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+      JournalEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
     Map<String, Value> newFacts = factsSetBy(event, context, caseFile);
     if (newFacts.isEmpty()) {
       return;
@@ -55,21 +55,21 @@ public final class FactDateOrderValidator {
     constraintsOf(context.framework())
         .filter(order -> newFacts.keySet().stream().anyMatch(order::involves))
         .filter(order -> order.isViolatedBy(facts))
-        .forEach(order -> reportViolation(order, newFacts.keySet(), judgement));
+        .forEach(order -> reportViolation(order, newFacts.keySet(), result));
   }
 
   private static void reportViolation(
-      DateOrderConstraint order, Set<String> newFactIds, ValidationResult judgement) {
+      DateOrderConstraint order, Set<String> newFactIds, ValidationResult result) {
     if (order.certain()) {
       String field =
           newFactIds.contains(order.later().id()) ? order.later().id() : order.earlier().id();
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(field, order.message())
               .withRemedy(
                   "Check both dates. If you are not sure of one, enter just the month and"
                       + " year, or the year."));
     } else {
-      judgement.note(Optional.empty(), order.message() + " Check both dates.");
+      result.note(Optional.empty(), order.message() + " Check both dates.");
     }
   }
 

@@ -24,27 +24,27 @@ import org.candour.engine.validation.ValidationResult;
  * its rule requires.
  */
 record JointAccessDecisionValidator(
-    AnswerAgreed answer, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+    AnswerAgreed answer, CaseContext context, CaseFile caseFile, ValidationResult result) {
 
   /** Validates one member's agreement. */
-  void validateAgreement(AccessManagementRights keeper) {
+  void validateAgreement(AccessManagementRights rights) {
     PersonId by = context.proposal().by().person();
     if (by.equals(answer.person())) {
-      judgement.addViolation(Reason.authority("You cannot decide your own access request."));
-    } else if (keeper.jointBody().isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(Reason.authority("You cannot decide your own access request."));
+    } else if (rights.jointBody().isEmpty()) {
+      result.addViolation(
           Reason.authority(
                   "Only members of a group that decides access requests can agree to this.")
               .withRemedy(
                   "If you can decide access requests on your own, grant or refuse this one."));
     } else if (context.reported()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
               "basis",
               "Each member must give their own agreement. It cannot be recorded as a past"
                   + " event."));
     } else if (Optional.ofNullable(latestAgreements().get(by)).filter(answer::isSame).isPresent()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("person", "You have already agreed to this.")
               .withRemedy("It takes effect when enough members have agreed."));
     }
@@ -67,7 +67,7 @@ record JointAccessDecisionValidator(
                             .map(Map.Entry::getKey)
                             .collect(Collectors.toSet()),
                         rule)
-                    .validate(judgement));
+                    .validate(result));
   }
 
   /** Returns each member's latest agreement since the request or the last decision on it. */
@@ -80,7 +80,7 @@ record JointAccessDecisionValidator(
     for (KnownEntry entry : known) {
       if (entry.what() instanceof AnswerAgreed answerAgreed
           && answerAgreed.person().equals(answer.person())) {
-        last.put(entry.entry().stamp().by().person(), answerAgreed);
+        last.put(entry.entry().metadata().by().person(), answerAgreed);
       } else if (resetsAgreements(entry.what())) {
         last.clear();
       }

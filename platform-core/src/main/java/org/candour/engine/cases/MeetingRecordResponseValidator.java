@@ -22,18 +22,17 @@ import org.candour.engine.validation.ValidationResult;
  * its own author.
  */
 record MeetingRecordResponseValidator(
-    RecordAnswered it, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+    RecordAnswered it, CaseContext context, CaseFile caseFile, ValidationResult result) {
   void validate() {
     List<KnownEntry> known = KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal());
     Optional<KnownEntry> entry =
         known.stream().filter(k -> k.place() == it.place() && !k.withdrawn()).findFirst();
     Optional<Sitting> sitting = entry.flatMap(k -> k.what().basedOnSitting());
     if (context.reported()) {
-      judgement.addViolation(
-          Reason.integrity("basis", "You cannot record this for another person."));
+      result.addViolation(Reason.integrity("basis", "You cannot record this for another person."));
     }
     if (sitting.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("place", "That entry is not a meeting record in this case.")
               .withRemedy("Select an entry that was recorded at a meeting."));
     } else if (it.answer() == Answer.CONFIRMED) {
@@ -49,18 +48,18 @@ record MeetingRecordResponseValidator(
 
   private void validateAttendeeResponse(Sitting sitting, List<KnownEntry> known) {
     if (sitting.present().stream().noneMatch(attendee -> attendee.person().equals(person()))) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("You are not recorded as attending that meeting.")
               .withRemedy("If you attended, ask the business unit to correct the attendance."));
     }
     if (previousResponse(known).filter(before -> before == it.answer()).isPresent()) {
-      judgement.addViolation(Reason.integrity("answer", "You have already given this response."));
+      result.addViolation(Reason.integrity("answer", "You have already given this response."));
     }
   }
 
   private Optional<Answer> previousResponse(List<KnownEntry> known) {
     return known.stream()
-        .filter(k -> k.isActive() && k.entry().stamp().by().person().equals(person()))
+        .filter(k -> k.isActive() && k.entry().metadata().by().person().equals(person()))
         .filter(
             k ->
                 k.what() instanceof RecordAnswered recordAnswered
@@ -70,9 +69,9 @@ record MeetingRecordResponseValidator(
   }
 
   private void validateConfirmation(KnownEntry entry, Sitting sitting, List<KnownEntry> known) {
-    boolean own = entry.entry().stamp().by().person().equals(person());
+    boolean own = entry.entry().metadata().by().person().equals(person());
     if (own || !(context.isBusinessUnit() || sitting.chair().equals(Optional.of(person())))) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority(
                   own
                       ? "You recorded this, so another person must confirm it."
@@ -80,7 +79,7 @@ record MeetingRecordResponseValidator(
               .withRemedy("Ask the meeting’s chair or the business unit to confirm it."));
     }
     if (!entry.awaitsConfirmation()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "place",
                   entry.hasEffect()
@@ -89,7 +88,7 @@ record MeetingRecordResponseValidator(
               .withRemedy("Check the case for its current status."));
     } else {
       if (ScrutinyValidator.countUnanswered(known) > 0) {
-        judgement.note(
+        result.note(
             Optional.empty(),
             "A scrutineer’s challenge was still unanswered when this was confirmed.");
       }
@@ -100,7 +99,7 @@ record MeetingRecordResponseValidator(
 
   private Optional<StepStatus> step(KnownEntry entry) {
     return ReviewStepKey.from(entry.what())
-        .flatMap(of -> context.assessment().review(of.review()).flatMap(r -> r.step(of.step())));
+        .flatMap(key -> context.assessment().review(key.review()).flatMap(r -> r.step(key.step())));
   }
 
   /** The step may have been decided differently in the meantime. */
@@ -108,7 +107,7 @@ record MeetingRecordResponseValidator(
     step(entry)
         .filter(step -> step.state() == StepStatus.State.MET)
         .filter(step -> step.place().filter(place -> place > entry.place()).isPresent())
-        .ifPresent(step -> judgement.addViolation(DecisionValidator.alreadyDecided(step)));
+        .ifPresent(step -> result.addViolation(DecisionValidator.alreadyDecided(step)));
   }
 
   /** The attendance may have been corrected since. */
@@ -127,7 +126,7 @@ record MeetingRecordResponseValidator(
                                     step.step(),
                                     body,
                                     step.escalationPosition(),
-                                    judgement)
+                                    result)
                                 .validate(Optional.of(sitting))));
   }
 }

@@ -44,7 +44,7 @@ record MemberConsensusValidator(
     Optional<String> business,
     Set<PersonId> members,
     Rule rule) {
-  void validate(ValidationResult judgement) {
+  void validate(ValidationResult result) {
     Constitution whole = context.framework().bodies().get(body.body());
     if (whole == null) {
       return;
@@ -54,21 +54,21 @@ record MemberConsensusValidator(
     QuorumRules.QuorumResult quorum =
         new QuorumRules(constitution).evaluate(sitting, context.assessment().facts());
     if (quorum.verdict().state() == QuorumVerdict.State.NOT_QUORATE) {
-      judgement.addViolation(
+      result.addViolation(
           of(constitution.quorumRule(), notEnough() + " " + quorum.verdict().says()));
     } else if (quorum.verdict().state() == QuorumVerdict.State.NOT_SET
         && !allFilledSeatsAgreed(sitting)) {
-      judgement.addViolation(
+      result.addViolation(
           of(
               Optional.empty(),
               notEnough()
                   + " The number of members needed is not set in the policy, so all must agree."));
     } else {
-      checkVotes(constitution, sitting, judgement);
+      checkVotes(constitution, sitting, result);
     }
   }
 
-  private void checkVotes(Constitution constitution, Sitting sitting, ValidationResult judgement) {
+  private void checkVotes(Constitution constitution, Sitting sitting, ValidationResult result) {
     VoteVerdict votes =
         constitution
             .voting()
@@ -81,10 +81,10 @@ record MemberConsensusValidator(
                     business,
                     context.assessment().facts()));
     if (votes.state() == VoteVerdict.State.NOT_CARRIED) {
-      judgement.addViolation(of(constitution.votingRule(), notEnough() + " " + votes.says()));
+      result.addViolation(of(constitution.votingRule(), notEnough() + " " + votes.says()));
     } else {
       List<String> seats = sitting.present().stream().map(Attendee::shownAs).distinct().toList();
-      judgement.note(
+      result.note(
           Optional.of(rule), "Agreed individually, without a meeting, by: " + Sentence.and(seats));
     }
   }
@@ -114,9 +114,9 @@ record MemberConsensusValidator(
   /** Builds a notional sitting of the members who agreed, in the seats they hold for this case. */
   private Sitting notionalSitting(Constitution constitution) {
     LocalDate day = context.authority().day();
-    Appointments held = context.authority().held();
+    Appointments appointments = context.authority().appointments();
     SeatResolver seating =
-        new SeatResolver(context.framework().register(), constitution.body(), held);
+        new SeatResolver(context.framework().register(), constitution.body(), appointments);
     List<Attendee> present = new ArrayList<>();
     for (PersonId person : members) {
       seating
@@ -126,7 +126,7 @@ record MemberConsensusValidator(
               offer ->
                   present.add(
                       offer.toAttendee(
-                          held.postsOf(person, day),
+                          appointments.postsOf(person, day),
                           MeetingMode.IN_ROOM,
                           offer.seat().name(),
                           context.framework().register())));
@@ -173,7 +173,7 @@ record MemberConsensusValidator(
         .forEach(
             known -> {
               if (known.what() instanceof Agreed agreed && isAbout(agreed, asked)) {
-                last.put(known.entry().stamp().by().person(), agreed);
+                last.put(known.entry().metadata().by().person(), agreed);
               }
             });
     return last;

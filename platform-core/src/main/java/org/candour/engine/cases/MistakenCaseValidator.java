@@ -35,13 +35,13 @@ final class MistakenCaseValidator {
    * refused because the case is already closed that way.
    */
   static boolean validateIfHandled(
-      JournalEvent event, CaseContext context, ValidationResult judgement) {
+      JournalEvent event, CaseContext context, ValidationResult result) {
     if (context.assessment().mistake().isPresent() && !isStillAllowed(event)) {
-      judgement.addViolation(context.assessment().mistake().get().reason());
+      result.addViolation(context.assessment().mistake().get().reason());
       return true;
     }
     if (event instanceof CaseSetAside caseSetAside) {
-      setAside(caseSetAside, context, judgement);
+      setAside(caseSetAside, context, result);
       return true;
     }
     return false;
@@ -59,23 +59,23 @@ final class MistakenCaseValidator {
   }
 
   private static void setAside(
-      CaseSetAside caseSetAside, CaseContext context, ValidationResult judgement) {
+      CaseSetAside caseSetAside, CaseContext context, ValidationResult result) {
     if (!context.isBusinessUnit()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("Only the business unit can close a case that was opened by mistake.")
               .withRemedy(
                   "Tell the business unit, and give the correct case reference if there is one."));
     }
     if (context.reported()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
               "basis", "Closing a case that was opened by mistake cannot be backdated."));
     }
     if (!hasReason(caseSetAside.answers())) {
-      judgement.addViolation(Reason.input(REASON, "Enter how the case was opened by mistake."));
+      result.addViolation(Reason.input(REASON, "Enter how the case was opened by mistake."));
     }
     if (caseSetAside.instead().equals(context.assessment().reference())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(INSTEAD, "That is the reference of this case.")
               .withRemedy("Enter the reference of the other case, or leave it blank."));
     }
@@ -83,7 +83,7 @@ final class MistakenCaseValidator {
         .flatMap(review -> review.steps().stream())
         .filter(step -> step.step() instanceof Step.Decision)
         .filter(step -> step.state() == StepStatus.State.MET)
-        .forEach(step -> judgement.addViolation(decided(step)));
+        .forEach(step -> result.addViolation(decided(step)));
   }
 
   private static boolean hasReason(Map<String, Value> answers) {

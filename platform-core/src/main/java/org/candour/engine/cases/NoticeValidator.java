@@ -18,19 +18,19 @@ final class NoticeValidator {
   private NoticeValidator() {}
 
   static void validate(
-      NoticeSent noticeSent, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+      NoticeSent noticeSent, CaseContext context, CaseFile caseFile, ValidationResult result) {
     ObligationValidator.validate(
         StepDone.byMail(noticeSent.review(), noticeSent.step(), 0),
         asReport(context),
         caseFile,
-        judgement);
+        result);
     context
         .assessment()
         .review(noticeSent.review())
         .flatMap(review -> review.step(noticeSent.step()))
         .map(StepStatus::step)
         .filter(Step.Obligation.class::isInstance)
-        .ifPresent(step -> requireRecipients(noticeSent, (Step.Obligation) step, judgement));
+        .ifPresent(step -> requireRecipients(noticeSent, (Step.Obligation) step, result));
   }
 
   /** The step will be recorded as a report when the last email has been sent. */
@@ -50,9 +50,9 @@ final class NoticeValidator {
   }
 
   private static void requireRecipients(
-      NoticeSent noticeSent, Step.Obligation step, ValidationResult judgement) {
+      NoticeSent noticeSent, Step.Obligation step, ValidationResult result) {
     if (noticeSent.to().isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("step", "“" + step.name() + "” has no recipients who can be emailed.")
               .withRemedy("Notify them yourself, then record that you have done so."));
     }

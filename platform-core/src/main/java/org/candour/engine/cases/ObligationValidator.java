@@ -22,41 +22,40 @@ final class ObligationValidator {
   private ObligationValidator() {}
 
   static void validate(
-      StepDone stepDone, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+      StepDone stepDone, CaseContext context, CaseFile caseFile, ValidationResult result) {
     context
-        .review(stepDone.review(), judgement)
-        .flatMap(r -> context.step(r, stepDone.step(), Step.Obligation.class, judgement))
-        .ifPresent(standing -> validate(stepDone, standing, context, caseFile, judgement));
+        .review(stepDone.review(), result)
+        .flatMap(r -> context.step(r, stepDone.step(), Step.Obligation.class, result))
+        .ifPresent(status -> validate(stepDone, status, context, caseFile, result));
   }
 
   private static void validate(
       StepDone stepDone,
-      StepStatus standing,
+      StepStatus status,
       CaseContext context,
       CaseFile caseFile,
-      ValidationResult judgement) {
-    Step.Obligation step = (Step.Obligation) standing.step();
-    requireNotYetRecorded(stepDone, standing, caseFile, judgement);
-    context.checkTiming(
-        isPerAgency(step) ? standing.owedBy(stepDone.agency()) : standing, judgement);
-    context.checkNotBlocked(stepDone.review(), standing, stepDone.answer().orElse(""), judgement);
-    validateAnswer(stepDone, step, judgement);
+      ValidationResult result) {
+    Step.Obligation step = (Step.Obligation) status.step();
+    requireNotYetRecorded(stepDone, status, caseFile, result);
+    context.checkTiming(isPerAgency(step) ? status.owedBy(stepDone.agency()) : status, result);
+    context.checkNotBlocked(stepDone.review(), status, stepDone.answer().orElse(""), result);
+    validateAnswer(stepDone, step, result);
     ReferralValidator.AnswerSetValidator.validate(
         step.asks(),
         stepDone.answer().orElse(""),
         stepDone.answers(),
         context.assessment().facts(),
-        judgement);
+        result);
     if (step.owner() instanceof Owner.ByAgency each) {
       validateAgency(
           stepDone,
           step,
           askedAgencies(stepDone.review(), step, each, context, caseFile),
           context,
-          judgement);
+          result);
     } else {
-      stepDone.agency().ifPresent(a -> judgement.addViolation(notByAgency(step)));
-      judgement.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name()));
+      stepDone.agency().ifPresent(a -> result.addViolation(notByAgency(step)));
+      result.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name()));
     }
   }
 
@@ -111,21 +110,21 @@ final class ObligationValidator {
    * separately, with the date on which it was done.
    */
   private static void requireNotYetRecorded(
-      StepDone stepDone, StepStatus standing, CaseFile caseFile, ValidationResult judgement) {
+      StepDone stepDone, StepStatus status, CaseFile caseFile, ValidationResult result) {
     boolean again =
-        (stepDone.agency().isPresent() && isPerAgency(standing.step()))
-            ? standing.byAgency().containsKey(stepDone.agency().get())
-            : standing.state() == StepStatus.State.MET && !isImplied(standing, caseFile);
+        (stepDone.agency().isPresent() && isPerAgency(status.step()))
+            ? status.byAgency().containsKey(stepDone.agency().get())
+            : status.state() == StepStatus.State.MET && !isImplied(status, caseFile);
     if (again) {
-      judgement.addViolation(
-          Reason.integrity("step", "“" + standing.step().name() + "” has already been recorded.")
+      result.addViolation(
+          Reason.integrity("step", "“" + status.step().name() + "” has already been recorded.")
               .withRemedy("If the record is wrong, correct that entry."));
     }
   }
 
-  private static boolean isImplied(StepStatus standing, CaseFile caseFile) {
+  private static boolean isImplied(StepStatus status, CaseFile caseFile) {
     return caseFile.journal().stream()
-        .filter(e -> standing.place().filter(place -> place == e.place()).isPresent())
+        .filter(e -> status.place().filter(place -> place == e.place()).isPresent())
         .anyMatch(
             e ->
                 e.what() instanceof ReviewOpened
@@ -133,7 +132,7 @@ final class ObligationValidator {
   }
 
   private static void validateAnswer(
-      StepDone stepDone, Step.Obligation step, ValidationResult judgement) {
+      StepDone stepDone, Step.Obligation step, ValidationResult result) {
     String options = step.answers().stream().map(Option::label).collect(Collectors.joining(", "));
     boolean known =
         stepDone
@@ -145,7 +144,7 @@ final class ObligationValidator {
           step.answers().isEmpty()
               ? "“" + step.name() + "” has no options to select."
               : "Select one of: " + options + ".";
-      judgement.addViolation(Reason.input("answer", says));
+      result.addViolation(Reason.input("answer", says));
     }
   }
 
@@ -178,22 +177,22 @@ final class ObligationValidator {
       Step.Obligation step,
       Set<String> asked,
       CaseContext context,
-      ValidationResult judgement) {
+      ValidationResult result) {
     Optional<String> agency = stepDone.agency();
     if (agency.isEmpty()) {
-      judgement.addViolation(Reason.input("agency", "Select the agency that this is from."));
+      result.addViolation(Reason.input("agency", "Select the agency that this is from."));
     } else if (!context.framework().agencies().containsKey(agency.get())) {
-      judgement.addViolation(
+      result.addViolation(
           CaseEventValidator.unknown(
               agency.get(), "agency", context.framework().agencies().keySet(), "agency"));
     } else {
       String name = context.framework().register().agencyName(agency.get());
       if (!asked.contains(agency.get())) {
-        judgement.addViolation(notAsked(name, step));
+        result.addViolation(notAsked(name, step));
       }
-      judgement.addViolation(
+      result.addViolation(
           context.checkAuthority(new Owner.OfAgency(agency.get(), name), step.rule(), step.name()));
-      judgement.addViolation(checkApproval(stepDone, step, context));
+      result.addViolation(checkApproval(stepDone, step, context));
     }
   }
 }

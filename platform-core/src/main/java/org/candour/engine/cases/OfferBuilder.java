@@ -39,71 +39,70 @@ record OfferBuilder(
     List<StepStatus> steps,
     Set<Long> needsReconsidering) {
 
-  List<Offer> of(StepStatus standing) {
+  List<Offer> of(StepStatus status) {
     List<Offer> offers = new ArrayList<>();
-    Step step = standing.step();
-    if (standing.state() == State.WITH_LADDER) {
-      settle(standing, (Step.Decision) step, "Settle the disagreement", offers);
-      standing.ladder().flatMap(at -> escalate(step, at)).ifPresent(offers::add);
+    Step step = status.step();
+    if (status.state() == State.WITH_LADDER) {
+      settle(status, (Step.Decision) step, "Settle the disagreement", offers);
+      status.escalation().flatMap(position -> escalate(step, position)).ifPresent(offers::add);
     } else if (step instanceof Step.Decision decision
-        && standing.state() == State.RETURNED
-        && standing.escalationPosition().isPresent()) {
-      settle(standing, decision, label(standing), offers);
-    } else if (standing.state() == State.MET) {
-      if (step instanceof Step.Endorsement endorsement && needsReconsidering(standing)) {
+        && status.state() == State.RETURNED
+        && status.escalationPosition().isPresent()) {
+      settle(status, decision, label(status), offers);
+    } else if (status.state() == State.MET) {
+      if (step instanceof Step.Endorsement endorsement && needsReconsidering(status)) {
         offers.add(
             offer(
                 Act.ENDORSE,
-                standing,
+                status,
                 endorsement.name() + ": respond again",
-                outcomes(endorsement, standing)));
+                outcomes(endorsement, status)));
       }
-      if (step instanceof Step.Decision decision && needsReconsidering(standing)) {
+      if (step instanceof Step.Decision decision && needsReconsidering(status)) {
         String label = decision.name() + ": reconsider";
-        if (standing.escalationPosition().isPresent()) {
-          settle(standing, decision, label, offers);
+        if (status.escalationPosition().isPresent()) {
+          settle(status, decision, label, offers);
         } else {
-          decision(standing, decision, label, offers);
+          decision(status, decision, label, offers);
         }
       }
-    } else if (standing.state() != State.NOT_ASKED) {
-      addNextActions(standing, offers);
+    } else if (status.state() != State.NOT_ASKED) {
+      addNextActions(status, offers);
     }
     return offers;
   }
 
-  private void addNextActions(StepStatus standing, List<Offer> offers) {
-    Step step = standing.step();
-    if (step instanceof Step.Endorsement && standing.state() == State.RETURNED) {
+  private void addNextActions(StepStatus status, List<Offer> offers) {
+    Step step = status.step();
+    if (step instanceof Step.Endorsement && status.state() == State.RETURNED) {
       return;
     }
     if (step instanceof Step.Obligation obligation) {
-      offers.add(offer(Act.DO, standing, obligation.taskName(), plain(obligation)));
+      offers.add(offer(Act.DO, status, obligation.taskName(), plain(obligation)));
     } else if (step instanceof Step.Endorsement endorsement) {
       if (endorsement.owner() instanceof Owner.OfBody) {
-        offers.add(meeting(standing, endorsement.name()));
+        offers.add(meeting(status, endorsement.name()));
       }
-      offers.add(
-          offer(Act.ENDORSE, standing, endorsement.taskName(), outcomes(endorsement, standing)));
+      offers.add(offer(Act.ENDORSE, status, endorsement.taskName(), outcomes(endorsement, status)));
     } else {
-      decision(standing, (Step.Decision) step, label(standing), offers);
+      decision(status, (Step.Decision) step, label(status), offers);
     }
-    addDayPlanning(standing, offers);
-    extensions(standing, offers);
+    addDayPlanning(status, offers);
+    extensions(status, offers);
   }
 
   /**
    * A date can be planned while the step is still waiting for others, since the point is to plan
    * ahead.
    */
-  private void addDayPlanning(StepStatus standing, List<Offer> offers) {
-    if (plansDay(standing.step())) {
-      String begins = standing.planned().isPresent() ? "Change the date: " : "Set a date: ";
+  private void addDayPlanning(StepStatus status, List<Offer> offers) {
+    if (plansDay(status.step())) {
+      String begins = status.planned().isPresent() ? "Change the date: " : "Set a date: ";
       offers.add(
           new Offer(
               Act.PLAN_DAY,
-              standing.step().id(),
-              begins + standing.step().name(),
+              status.step().id(),
+              begins + status.step().name(),
               List.of(),
               List.of(),
               List.of()));
@@ -128,62 +127,62 @@ record OfferBuilder(
         || shape instanceof TimeLimitShape.NotOn;
   }
 
-  private boolean needsReconsidering(StepStatus standing) {
-    return standing.place().map(needsReconsidering::contains).orElse(false);
+  private boolean needsReconsidering(StepStatus status) {
+    return status.place().map(needsReconsidering::contains).orElse(false);
   }
 
   /** The label of a decision that was sent back names the endorsement it must respond to. */
-  private String label(StepStatus standing) {
-    String name = standing.step().taskName();
-    return standing.state() != State.RETURNED
+  private String label(StepStatus status) {
+    String name = status.step().taskName();
+    return status.state() != State.RETURNED
         ? name
         : steps.stream()
             .filter(s -> s.state() == State.RETURNED)
             .filter(
-                s -> s.step() instanceof Step.Endorsement e && e.of().equals(standing.step().id()))
+                s -> s.step() instanceof Step.Endorsement e && e.of().equals(status.step().id()))
             .map(s -> "“" + s.outcomeLabel().orElse("") + "” (" + s.step().name() + ")")
             .collect(Collectors.joining(" and ", name + ": reconsider in response to ", ""));
   }
 
   private void decision(
-      StepStatus standing, Step.Decision decision, String label, List<Offer> offers) {
+      StepStatus status, Step.Decision decision, String label, List<Offer> offers) {
     if (decision.owner() instanceof Owner.OfBody) {
-      offers.add(meeting(standing, decision.name()));
+      offers.add(meeting(status, decision.name()));
     }
-    offers.add(offer(Act.DECIDE, standing, label, new DecisionOptions(facts).of(decision)));
-    if (decision.ladder().isPresent()) {
+    offers.add(offer(Act.DECIDE, status, label, new DecisionOptions(facts).of(decision)));
+    if (decision.escalationPath().isPresent()) {
       offers.add(
           offer(
                   Act.RAISE_DISAGREEMENT,
-                  standing,
+                  status,
                   "Record a disagreement: " + decision.name(),
                   List.of())
               .withoutAsks());
     }
   }
 
-  private Offer meeting(StepStatus standing, String name) {
-    return offer(Act.PLAN_MEETING, standing, "Book a meeting: " + name, List.of()).withoutAsks();
+  private Offer meeting(StepStatus status, String name) {
+    return offer(Act.PLAN_MEETING, status, "Book a meeting: " + name, List.of()).withoutAsks();
   }
 
-  private Offer offer(Act act, StepStatus standing, String label, List<Offer.Choice> options) {
+  private Offer offer(Act act, StepStatus status, String label, List<Offer.Choice> options) {
     return new Offer(
         act,
-        standing.step().id(),
+        status.step().id(),
         label,
-        blockingReasons(act, standing),
+        blockingReasons(act, status),
         options,
-        applicableQuestions(standing.step()));
+        applicableQuestions(status.step()));
   }
 
   /** Only immediate acts can be too early; a plan can be made for a later day. */
-  private List<Reason> blockingReasons(Act act, StepStatus standing) {
-    if (act == Act.PLAN_MEETING && canBookAhead(standing.step())) {
+  private List<Reason> blockingReasons(Act act, StepStatus status) {
+    if (act == Act.PLAN_MEETING && canBookAhead(status.step())) {
       return List.of();
     }
-    List<Reason> reasons = new ArrayList<>(standing.waitsFor());
+    List<Reason> reasons = new ArrayList<>(status.waitsFor());
     if (act == Act.DO || act == Act.DECIDE || act == Act.ENDORSE) {
-      standing.due().stream()
+      status.due().stream()
           .flatMap(
               due ->
                   Stream.concat(
@@ -191,7 +190,7 @@ record OfferBuilder(
                       StepTimingValidator.onBlackoutDay(due, new AtInstant(about)).stream()))
           .distinct()
           .forEach(reasons::add);
-      new RequiredReasons(standing.step(), facts).beforehand().forEach(reasons::add);
+      new RequiredReasons(status.step(), facts).requiredBefore().forEach(reasons::add);
     }
     return reasons;
   }
@@ -223,8 +222,8 @@ record OfferBuilder(
         .toList();
   }
 
-  private static List<Offer.Choice> outcomes(Step.Endorsement endorsement, StepStatus standing) {
-    boolean noMore = endorsement.returnLimitReached(standing.answering().sentBack());
+  private static List<Offer.Choice> outcomes(Step.Endorsement endorsement, StepStatus status) {
+    boolean noMore = endorsement.returnLimitReached(status.history().sentBack());
     return endorsement.outcomes().stream()
         .map(
             o ->
@@ -240,8 +239,8 @@ record OfferBuilder(
 
   /** A body settles at a meeting, which has to be scheduled first. */
   private void settle(
-      StepStatus standing, Step.Decision decision, String begins, List<Offer> offers) {
-    Optional<Owner> who = standing.takenBy(facts);
+      StepStatus status, Step.Decision decision, String begins, List<Offer> offers) {
+    Optional<Owner> who = status.takenBy(facts);
     if (who.orElse(null) instanceof Owner.OfBody body) {
       offers.add(
           new Offer(
@@ -259,18 +258,18 @@ record OfferBuilder(
             begins
                 + who.map(owner -> ": with " + owner.name())
                     .orElse(": decision maker not yet known"),
-            who.isPresent() ? List.of() : List.of(levelOwnerUnknown(standing, decision)),
+            who.isPresent() ? List.of() : List.of(levelOwnerUnknown(status, decision)),
             new DecisionOptions(facts).of(decision),
             applicableQuestions(decision)));
   }
 
-  private Reason levelOwnerUnknown(StepStatus standing, Step.Decision decision) {
-    return standing
+  private Reason levelOwnerUnknown(StepStatus status, Step.Decision decision) {
+    return status
         .escalationPosition()
         .map(
-            at ->
+            position ->
                 DisagreementValidator.levelOwnerUnknown(
-                    at.ladder(), at.from(), facts, "Who settles", decision))
+                    position.path(), position.from(), facts, "Who settles", decision))
         .orElseGet(
             () ->
                 Reason.of(
@@ -283,9 +282,10 @@ record OfferBuilder(
   /**
    * Offers escalation to the next level, if there is one. The only option is that level's number.
    */
-  private Optional<Offer> escalate(Step step, EscalationPosition at) {
-    return at.next(facts)
-        .filter(next -> at.settles(facts).isPresent() && next.owner().isPresent())
+  private Optional<Offer> escalate(Step step, EscalationPosition position) {
+    return position
+        .next(facts)
+        .filter(next -> position.settles(facts).isPresent() && next.owner().isPresent())
         .map(
             next -> {
               String to = "Escalate to " + next.owner().map(Owner::name).orElse("");
@@ -301,8 +301,8 @@ record OfferBuilder(
             });
   }
 
-  private void extensions(StepStatus standing, List<Offer> offers) {
-    for (TimeLimit limit : standing.step().limits()) {
+  private void extensions(StepStatus status, List<Offer> offers) {
+    for (TimeLimit limit : status.step().limits()) {
       limit
           .extension()
           .ifPresent(
@@ -310,8 +310,8 @@ record OfferBuilder(
                   offers.add(
                       new Offer(
                           Act.EXTEND,
-                          standing.step().id(),
-                          "Extend the deadline: " + standing.step().name(),
+                          status.step().id(),
+                          "Extend the deadline: " + status.step().name(),
                           List.of(),
                           List.of(
                               new Offer.Choice(

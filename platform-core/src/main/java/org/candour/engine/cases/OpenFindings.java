@@ -33,17 +33,17 @@ import org.candour.engine.validation.ValidationResult;
  * <p>The decision itself remains in force. The finding is a duty to reconsider it, and clears when
  * it is taken again.
  */
-record OpenFindings(CaseFile caseFile, CaseJournalIndex record, List<ReviewStatus> reviews) {
+record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus> reviews) {
 
   List<Attention> all() {
     List<Attention> found = new ArrayList<>();
-    SupersededEntryCheck since = new SupersededEntryCheck(record.all());
-    for (KnownEntry known : record.all()) {
+    SupersededEntryCheck since = new SupersededEntryCheck(index.all());
+    for (KnownEntry known : index.all()) {
       if (!known.hasEffect() && !known.withdrawn() && !since.isSuperseded(known)) {
         breaches(known).forEach(r -> found.add(new Attention(known.place(), r)));
       }
     }
-    new DisputedMeetingRecords(record.all()).all(since::isSuperseded).forEach(found::add);
+    new DisputedMeetingRecords(index.all()).all(since::isSuperseded).forEach(found::add);
     reviews.forEach(review -> recheckDecisions(review, found));
     return found;
   }
@@ -61,16 +61,16 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex record, List<ReviewStatu
   }
 
   private void recheckDecisions(ReviewStatus review, List<Attention> found) {
-    StepPrerequisites way = new StepPrerequisites(id -> review.step(id).orElseThrow());
+    StepPrerequisites prerequisites = new StepPrerequisites(id -> review.step(id).orElseThrow());
     Optional<Framework> framework = caseFile.frameworks().version(review.version());
-    for (StepStatus standing : review.steps()) {
-      if (standing.step() instanceof Step.Decision step
-          && standing.state() == StepStatus.State.MET
+    for (StepStatus status : review.steps()) {
+      if (status.step() instanceof Step.Decision step
+          && status.state() == StepStatus.State.MET
           && framework.isPresent()) {
-        recheckDecision(framework.get(), step, standing, way, found);
-      } else if (standing.step() instanceof Step.Endorsement endorsement) {
-        new StaleEndorsementCheck(caseFile, record, review)
-            .check(endorsement, standing)
+        recheckDecision(framework.get(), step, status, prerequisites, found);
+      } else if (status.step() instanceof Step.Endorsement endorsement) {
+        new StaleEndorsementCheck(caseFile, index, review)
+            .check(endorsement, status)
             .ifPresent(found::add);
       }
     }
@@ -79,32 +79,33 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex record, List<ReviewStatu
   private void recheckDecision(
       Framework framework,
       Step.Decision step,
-      StepStatus standing,
-      StepPrerequisites way,
+      StepStatus status,
+      StepPrerequisites prerequisites,
       List<Attention> found) {
-    long place = standing.place().orElse(0L);
-    standing
+    long place = status.place().orElse(0L);
+    status
         .outcome()
         .flatMap(step::option)
         .filter(o -> !readsErased(o))
-        .flatMap(o -> new DecisionOptions(record.facts()).unavailableReason(step, o))
+        .flatMap(o -> new DecisionOptions(index.facts()).unavailableReason(step, o))
         .ifPresent(r -> found.add(new Attention(place, notValidNow(r))));
-    way.to(step)
+    prerequisites
+        .to(step)
         .first()
         .forEach(
             first ->
                 found.add(
                     new Attention(
                         place, notValidNow(StepReader.prerequisiteMissing(step, first)))));
-    record.all().stream()
+    index.all().stream()
         .filter(k -> k.place() == place)
         .findFirst()
-        .ifPresent(k -> recheckMeeting(framework, standing, k, found));
+        .ifPresent(k -> recheckMeeting(framework, status, k, found));
   }
 
   /** A validated decision survives a lawful erasure: an erased value never counts against it. */
   private boolean readsErased(DecisionOption option) {
-    return option.onlyWhen().map(c -> c.readsErased(record.facts())).orElse(false);
+    return option.onlyWhen().map(c -> c.readsErased(index.facts())).orElse(false);
   }
 
   /**
@@ -112,30 +113,30 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex record, List<ReviewStatu
    * case, with the votes as cast.
    */
   private void recheckMeeting(
-      Framework framework, StepStatus standing, KnownEntry decision, List<Attention> found) {
+      Framework framework, StepStatus status, KnownEntry decision, List<Attention> found) {
     Optional<Sitting> rests = decision.what().basedOnSitting();
-    Optional<Owner.OfBody> body = body(standing, decision, record.facts());
+    Optional<Owner.OfBody> body = body(status, decision, index.facts());
     if (rests.isPresent() && body.isPresent()) {
-      ValidationResult judgement = new ValidationResult();
+      ValidationResult result = new ValidationResult();
       new BodyDecisionValidator(
               framework,
-              record.facts(),
+              index.facts(),
               decision.happened().day(),
-              standing.step(),
+              status.step(),
               body.get(),
-              standing.escalationPosition(),
-              judgement)
-          .validate(Optional.of(CorrectedSitting.of(decision, rests.get(), record.all())));
-      judgement.refusals(OverrideContext.anonymous(Optional.empty())).stream()
+              status.escalationPosition(),
+              result)
+          .validate(Optional.of(CorrectedSitting.of(decision, rests.get(), index.all())));
+      result.refusals(OverrideContext.anonymous(Optional.empty())).stream()
           .map(OpenFindings::notValidNow)
           .forEach(r -> found.add(new Attention(decision.place(), r)));
     }
   }
 
   /** Returns the body that took the decision at a meeting, if any. */
-  static Optional<Owner.OfBody> body(StepStatus standing, KnownEntry decision, Facts facts) {
+  static Optional<Owner.OfBody> body(StepStatus status, KnownEntry decision, Facts facts) {
     return decision.what().basedOnSitting().isPresent()
-            && standing.takenBy(facts).orElse(null) instanceof Owner.OfBody body
+            && status.takenBy(facts).orElse(null) instanceof Owner.OfBody body
         ? Optional.of(body)
         : Optional.empty();
   }

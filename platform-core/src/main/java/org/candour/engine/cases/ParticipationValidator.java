@@ -16,7 +16,7 @@ import org.candour.engine.validation.ValidationResult;
  * Validates changes to who represents an agency in a case. The business unit sets the agency's
  * contact, who names the others.
  */
-record ParticipationValidator(CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+record ParticipationValidator(CaseContext context, CaseFile caseFile, ValidationResult result) {
 
   void validateJoin(TakesPart takesPart) {
     if (!requireKnownAgency(takesPart.agency())) {
@@ -27,12 +27,12 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
     if (!new CaseParticipants(caseFile, context.assessment())
         .agencies()
         .containsKey(takesPart.agency())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("agency", name(takesPart.agency()) + " is not involved in this case.")
               .withRemedy("Add the agency to the review first."));
     }
     if (!context.authority().represents(takesPart.person(), takesPart.agency())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "person", "That person has no role with " + name(takesPart.agency()) + ".")
               .withRemedy(
@@ -40,7 +40,7 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
                       + " a role."));
     }
     if (record.excluded().containsKey(takesPart.person())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("person", "That person has a conflict of interest in this case.")
               .withRemedy("Select a different person."));
     }
@@ -48,7 +48,7 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
     if (part.people().contains(takesPart.person())
         && (!takesPart.contact()
             || part.contact().filter(takesPart.person()::equals).isPresent())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
               "person",
               "That person already represents " + name(takesPart.agency()) + " in this case."));
@@ -63,14 +63,14 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
     Representatives part =
         AccessRecord.of(caseFile.journal()).representativesOf(takesPartNoLonger.agency());
     if (!part.people().contains(takesPartNoLonger.person())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
               "person",
               "That person is not a representative of " + name(takesPartNoLonger.agency()) + "."));
     } else if (named
         && !context.isBusinessUnit()
         && part.contact().filter(takesPartNoLonger.person()::equals).isPresent()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("Only the business unit can set an agency’s contact.")
               .withRemedy("Ask the business unit to change the contact."));
     }
@@ -79,7 +79,7 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
   private boolean requireKnownAgency(String agency) {
     Set<String> all = context.framework().agencies().keySet();
     if (!all.contains(agency)) {
-      judgement.addViolation(CaseEventValidator.unknown(agency, "agency", all, "agency"));
+      result.addViolation(CaseEventValidator.unknown(agency, "agency", all, "agency"));
     }
     return all.contains(agency);
   }
@@ -98,14 +98,14 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
       return true;
     }
     if (contact) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("Only the business unit can set an agency’s contact.")
               .withRemedy("Ask the business unit to set it."));
       return false;
     }
     boolean names = AccessManagementRights.isContact(by, agency, context.authority(), caseFile);
     if (!names) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority(
                   "Representatives of "
                       + name(agency)

@@ -15,19 +15,19 @@ final class ProgressEventValidator {
   private ProgressEventValidator() {}
 
   static void validate(
-      ProgressEvent event, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+      ProgressEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
     if (event instanceof StepDone stepDone) {
-      ObligationValidator.validate(stepDone, context, caseFile, judgement);
+      ObligationValidator.validate(stepDone, context, caseFile, result);
     } else if (event instanceof NoticeSent noticeSent) {
-      NoticeValidator.validate(noticeSent, context, caseFile, judgement);
+      NoticeValidator.validate(noticeSent, context, caseFile, result);
     } else if (event instanceof SittingPlanned sittingPlanned) {
-      SchedulingValidator.validate(sittingPlanned, context, judgement);
+      SchedulingValidator.validate(sittingPlanned, context, result);
     } else if (event instanceof DayPlanned dayPlanned) {
-      SchedulingValidator.validateDay(dayPlanned, context, judgement);
+      SchedulingValidator.validateDay(dayPlanned, context, result);
     } else if (event instanceof SittingCalledOff sittingCalledOff) {
-      SchedulingValidator.validateCancellation(sittingCalledOff, context, caseFile, judgement);
+      SchedulingValidator.validateCancellation(sittingCalledOff, context, caseFile, result);
     } else if (event instanceof Extended extended) {
-      ExtensionValidator.validate(extended, context, caseFile, judgement);
+      ExtensionValidator.validate(extended, context, caseFile, result);
     } else {
       throw new IllegalArgumentException("No validation for " + event.getClass());
     }

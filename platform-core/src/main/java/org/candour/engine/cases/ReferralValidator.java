@@ -24,53 +24,48 @@ import org.candour.engine.validation.ValidationResult;
 public final class ReferralValidator {
   private ReferralValidator() {}
 
-  static void validate(ReviewOpened reviewOpened, CaseContext context, ValidationResult judgement) {
+  static void validate(ReviewOpened reviewOpened, CaseContext context, ValidationResult result) {
     Map<String, ReviewType> types = context.framework().reviews();
     ReviewType type = types.get(reviewOpened.type());
     if (type == null) {
-      judgement.addViolation(
+      result.addViolation(
           CaseEventValidator.unknown(
               reviewOpened.type(), "type", types.keySet(), "type of review"));
       return;
     }
-    validateAgency(reviewOpened.agency(), context, judgement);
+    validateAgency(reviewOpened.agency(), context, result);
     context
         .assessment()
         .review(reviewOpened.review())
         .ifPresent(
             r ->
-                judgement.addViolation(
+                result.addViolation(
                     Reason.integrity("review", "This case already has that review.")));
-    mayRefer(type, context, judgement);
-    checkTypeApplies(type, context, judgement);
+    mayRefer(type, context, result);
+    checkTypeApplies(type, context, result);
     type.until()
         .filter(last -> context.happened().day().isAfter(last))
-        .ifPresent(last -> judgement.addViolation(ended(type, last)));
-    judgement.addViolation(
+        .ifPresent(last -> result.addViolation(ended(type, last)));
+    result.addViolation(
         new DisagreementBlocks(context.assessment().reviews(), context.assessment().facts())
             .against(type.id(), type.name()));
     AnswerSetValidator.validate(
-        type.referral().asks(),
-        "",
-        reviewOpened.answers(),
-        context.assessment().facts(),
-        judgement);
+        type.referral().asks(), "", reviewOpened.answers(), context.assessment().facts(), result);
     ReviewStatus.tests(type, context.assessment().facts())
-        .forEach(t -> judgement.recordFinding(t.test().rule(), t.finding()));
+        .forEach(t -> result.recordFinding(t.test().rule(), t.finding()));
   }
 
   /**
    * A user refers for an agency they represent; the business unit records referrals received from
    * others.
    */
-  private static void validateAgency(
-      String agency, CaseContext context, ValidationResult judgement) {
+  private static void validateAgency(String agency, CaseContext context, ValidationResult result) {
     if (!context.framework().agencies().containsKey(agency)) {
-      judgement.addViolation(
+      result.addViolation(
           CaseEventValidator.unknown(
               agency, "agency", context.framework().agencies().keySet(), "agency"));
     } else if (!context.isBusinessUnit() && !context.worksFor(agency)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority(
                   "You can only make a referral for your own agency. You have no role with "
                       + context.framework().register().agencyName(agency)
@@ -80,7 +75,7 @@ public final class ReferralValidator {
     }
   }
 
-  private static void mayRefer(ReviewType type, CaseContext context, ValidationResult judgement) {
+  private static void mayRefer(ReviewType type, CaseContext context, ValidationResult result) {
     ReviewType.Referral referral = type.referral();
     boolean may =
         context.isBusinessUnit()
@@ -89,7 +84,7 @@ public final class ReferralValidator {
                 : referral.by().stream().anyMatch(context::holds));
     if (!may) {
       String who = referral.by().stream().map(Owner::name).collect(Collectors.joining(", "));
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority(
                   "A referral for “"
                       + type.name()
@@ -102,11 +97,11 @@ public final class ReferralValidator {
   }
 
   private static void checkTypeApplies(
-      ReviewType type, CaseContext context, ValidationResult judgement) {
+      ReviewType type, CaseContext context, ValidationResult result) {
     type.onlyWhen()
         .map(c -> c.evaluate(context.assessment().facts()))
         .filter(f -> f.answer() != Answer.YES)
-        .ifPresent(f -> judgement.addViolation(notApplicable(type, f)));
+        .ifPresent(f -> result.addViolation(notApplicable(type, f)));
   }
 
   private static Reason ended(ReviewType type, LocalDate last) {
@@ -143,14 +138,14 @@ public final class ReferralValidator {
         String option,
         Map<String, org.candour.domain.criteria.Value> answers,
         org.candour.domain.criteria.Facts facts,
-        ValidationResult judgement) {
+        ValidationResult result) {
       asks.stream()
           .filter(a -> a.applies(option, facts))
-          .forEach(a -> judgement.addViolation(a.validate(answers, facts)));
+          .forEach(a -> result.addViolation(a.validate(answers, facts)));
       Set<String> known = asks.stream().map(a -> a.field().id()).collect(Collectors.toSet());
       answers.keySet().stream()
           .filter(id -> !known.contains(id) && !id.equals(WHY))
-          .forEach(id -> judgement.addViolation(notAsked(id, known)));
+          .forEach(id -> result.addViolation(notAsked(id, known)));
     }
   }
 

@@ -19,7 +19,7 @@ import org.candour.domain.rule.Rule;
 record RequiredReasons(Step step, Facts facts) {
 
   /** Returns the requirements that apply before it is known how the body will meet. */
-  Stream<Reason> beforehand() {
+  Stream<Reason> requiredBefore() {
     return owed(Optional.empty());
   }
 

@@ -17,39 +17,39 @@ import org.candour.engine.validation.ValidationResult;
 final class ReviewEventValidator {
   private ReviewEventValidator() {}
 
-  static void validate(ReviewEvent event, CaseContext context, ValidationResult judgement) {
+  static void validate(ReviewEvent event, CaseContext context, ValidationResult result) {
     if (event instanceof FactsRecorded factsRecorded) {
-      validateFacts(factsRecorded.answers(), context, judgement);
+      validateFacts(factsRecorded.answers(), context, result);
     } else if (event instanceof ReviewOpened reviewOpened) {
-      ReferralValidator.validate(reviewOpened, context, judgement);
+      ReferralValidator.validate(reviewOpened, context, result);
     } else if (event instanceof CaseOpened) {
-      validateOpening(context, judgement);
+      validateOpening(context, result);
     } else {
       throw new IllegalArgumentException("No validation for " + event.getClass());
     }
   }
 
-  private static void validateOpening(CaseContext context, ValidationResult judgement) {
+  private static void validateOpening(CaseContext context, ValidationResult result) {
     if (context.assessment().reference().isPresent()) {
-      judgement.addViolation(Reason.integrity("what", "This case has already been opened."));
+      result.addViolation(Reason.integrity("what", "This case has already been opened."));
     }
-    judgement.addViolation(context.outsiderRefusal());
+    result.addViolation(context.outsiderRefusal());
   }
 
   /** Any user with a role may record facts. Unknown facts are refused by name. */
   private static void validateFacts(
-      Map<String, Value> answers, CaseContext context, ValidationResult judgement) {
-    judgement.addViolation(context.outsiderRefusal());
+      Map<String, Value> answers, CaseContext context, ValidationResult result) {
+    result.addViolation(context.outsiderRefusal());
     Map<String, Field> known = context.framework().facts();
     answers.forEach(
         (id, value) -> {
           Field field = known.get(id);
           if (field == null) {
-            judgement.addViolation(CaseEventValidator.unknown(id, id, known.keySet(), "fact"));
+            result.addViolation(CaseEventValidator.unknown(id, id, known.keySet(), "fact"));
           } else {
-            judgement.addViolation(field.validate(value));
+            result.addViolation(field.validate(value));
           }
         });
-    CaseEventValidator.checkNotInFuture(answers, context, judgement);
+    CaseEventValidator.checkNotInFuture(answers, context, result);
   }
 }

@@ -22,16 +22,16 @@ final class SchedulingValidator {
   private SchedulingValidator() {}
 
   static void validate(
-      SittingPlanned sittingPlanned, CaseContext context, ValidationResult judgement) {
+      SittingPlanned sittingPlanned, CaseContext context, ValidationResult result) {
     context
-        .review(sittingPlanned.review(), judgement)
-        .flatMap(r -> context.step(r, sittingPlanned.step(), Step.class, judgement))
+        .review(sittingPlanned.review(), result)
+        .flatMap(r -> context.step(r, sittingPlanned.step(), Step.class, result))
         .ifPresent(
-            standing -> {
-              if (standing.step() instanceof Step.Decision) {
-                validate(sittingPlanned, standing, context, judgement);
+            status -> {
+              if (status.step() instanceof Step.Decision) {
+                validate(sittingPlanned, status, context, result);
               } else {
-                validateEndorsementItem(sittingPlanned, standing, context, judgement);
+                validateEndorsementItem(sittingPlanned, status, context, result);
               }
             });
   }
@@ -42,21 +42,21 @@ final class SchedulingValidator {
    */
   private static void validateEndorsementItem(
       SittingPlanned sittingPlanned,
-      StepStatus standing,
+      StepStatus status,
       CaseContext context,
-      ValidationResult judgement) {
-    Step step = standing.step();
+      ValidationResult result) {
+    Step step = status.step();
     if (!(step instanceof Step.Endorsement) || !isPlannedBody(step.owner(), sittingPlanned)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "step", "“" + step.name() + "” is not for this meeting to decide or respond to.")
               .withRemedy("Select a different step."));
     }
-    if (standing.state() == State.NOT_ASKED) {
-      judgement.addViolation(context.notRequiredReason(standing));
+    if (status.state() == State.NOT_ASKED) {
+      result.addViolation(context.notRequiredReason(status));
     }
     if (!context.isBusinessUnit() && !context.holds(step.owner())) {
-      judgement.addViolation(notAuthorised());
+      result.addViolation(notAuthorised());
     }
   }
 
@@ -67,28 +67,28 @@ final class SchedulingValidator {
   }
 
   /** Validates a planned date, which the step's owner or the business unit may set. */
-  static void validateDay(DayPlanned dayPlanned, CaseContext context, ValidationResult judgement) {
+  static void validateDay(DayPlanned dayPlanned, CaseContext context, ValidationResult result) {
     context
-        .review(dayPlanned.review(), judgement)
-        .flatMap(r -> context.step(r, dayPlanned.step(), Step.class, judgement))
-        .ifPresent(standing -> validateDay(dayPlanned, standing, context, judgement));
+        .review(dayPlanned.review(), result)
+        .flatMap(r -> context.step(r, dayPlanned.step(), Step.class, result))
+        .ifPresent(status -> validateDay(dayPlanned, status, context, result));
   }
 
   private static void validateDay(
-      DayPlanned dayPlanned, StepStatus standing, CaseContext context, ValidationResult judgement) {
-    Step step = standing.step();
-    if (standing.state() == State.NOT_ASKED) {
-      judgement.addViolation(context.notRequiredReason(standing));
+      DayPlanned dayPlanned, StepStatus status, CaseContext context, ValidationResult result) {
+    Step step = status.step();
+    if (status.state() == State.NOT_ASKED) {
+      result.addViolation(context.notRequiredReason(status));
     }
-    if (standing.state() == State.MET) {
-      judgement.addViolation(
+    if (status.state() == State.MET) {
+      result.addViolation(
           Reason.integrity(
                   "step",
                   "“" + step.name() + "” has already been recorded, so its date cannot be changed.")
               .withRemedy("If the record is wrong, correct that entry."));
     }
     if (!context.isBusinessUnit() && !context.holds(step.owner())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority(
                   "The date of “"
                       + step.name()
@@ -98,48 +98,47 @@ final class SchedulingValidator {
               .withRemedy("Ask the business unit to set it."));
     }
     if (!context.reported()) {
-      new StepTimingValidator(context.framework(), standing, judgement)
+      new StepTimingValidator(context.framework(), status, result)
           .checkPlanned(dayPlanned.on(), "on");
-      noteStepsLeftNoTime(dayPlanned.review(), standing, dayPlanned.on(), context, judgement);
+      noteStepsLeftNoTime(dayPlanned.review(), status, dayPlanned.on(), context, result);
     }
   }
 
   private static void validate(
       SittingPlanned sittingPlanned,
-      StepStatus standing,
+      StepStatus status,
       CaseContext context,
-      ValidationResult judgement) {
-    Step.Decision step = (Step.Decision) standing.step();
-    Optional<EscalationPosition> rung = standing.escalationPosition();
-    Optional<Owner> taker = standing.takenBy(context.assessment().facts());
+      ValidationResult result) {
+    Step.Decision step = (Step.Decision) status.step();
+    Optional<EscalationPosition> rung = status.escalationPosition();
+    Optional<Owner> taker = status.takenBy(context.assessment().facts());
     boolean toSettle =
         rung.isPresent() && taker.filter(owner -> isPlannedBody(owner, sittingPlanned)).isPresent();
     if (!toSettle) {
-      DecisionValidator.requireOpen(step, standing, context, judgement);
-    } else if (standing.state() == State.MET && !context.needsReconsidering(standing)) {
-      judgement.addViolation(DecisionValidator.alreadyDecided(standing));
+      DecisionValidator.requireOpen(step, status, context, result);
+    } else if (status.state() == State.MET && !context.needsReconsidering(status)) {
+      result.addViolation(DecisionValidator.alreadyDecided(status));
     }
-    if (standing.state() == State.NOT_ASKED) {
-      judgement.addViolation(context.notRequiredReason(standing));
+    if (status.state() == State.NOT_ASKED) {
+      result.addViolation(context.notRequiredReason(status));
     }
     Owner decides = toSettle ? taker.get() : step.owner();
     if (!isPlannedBody(decides, sittingPlanned)) {
-      judgement.addViolation(notThisMeeting(step, rung, taker.orElse(decides)));
+      result.addViolation(notThisMeeting(step, rung, taker.orElse(decides)));
     }
     if (!context.isBusinessUnit() && !context.holds(decides)) {
-      judgement.addViolation(notAuthorised());
+      result.addViolation(notAuthorised());
     }
     if (!context.reported()) {
-      new StepTimingValidator(context.framework(), standing, judgement)
+      new StepTimingValidator(context.framework(), status, result)
           .checkPlanned(sittingPlanned.on(), "startsAt");
-      noteStepsLeftNoTime(
-          sittingPlanned.review(), standing, sittingPlanned.on(), context, judgement);
+      noteStepsLeftNoTime(sittingPlanned.review(), status, sittingPlanned.on(), context, result);
     }
   }
 
   private static Reason notThisMeeting(
       Step.Decision step, Optional<EscalationPosition> rung, Owner takes) {
-    return rung.map(at -> DisagreementValidator.notAtMeeting(at.ladder(), step, takes))
+    return rung.map(position -> DisagreementValidator.notAtMeeting(position.path(), step, takes))
         .orElseGet(
             () ->
                 Reason.of(
@@ -161,7 +160,7 @@ final class SchedulingValidator {
       SittingCalledOff sittingCalledOff,
       CaseContext context,
       CaseFile caseFile,
-      ValidationResult judgement) {
+      ValidationResult result) {
     boolean planned =
         caseFile.journal().stream()
             .anyMatch(
@@ -170,10 +169,10 @@ final class SchedulingValidator {
                         && plan.meeting().equals(sittingCalledOff.meeting())
                         && plan.item().equals(sittingCalledOff.item()));
     if (!planned) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("meeting", "This case is not on the agenda of that meeting."));
     }
-    judgement.addViolation(context.outsiderRefusal());
+    result.addViolation(context.outsiderRefusal());
   }
 
   /**
@@ -182,18 +181,18 @@ final class SchedulingValidator {
    */
   private static void noteStepsLeftNoTime(
       String review,
-      StepStatus standing,
+      StepStatus status,
       EventTime on,
       CaseContext context,
-      ValidationResult judgement) {
+      ValidationResult result) {
     context.assessment().review(review).stream()
         .flatMap(
             reviewStatus ->
-                new FollowingSteps(reviewStatus, standing.step().id())
+                new FollowingSteps(reviewStatus, status.step().id())
                     .deadlinesLeftNoTime(on.day()).stream())
         .forEach(
             due ->
-                judgement.note(
+                result.note(
                     Optional.of(due.rule()),
                     "This leaves no time for “" + due.stepName() + "”, which must follow it."));
   }

@@ -25,34 +25,33 @@ public final class ScrutinyValidator {
   private ScrutinyValidator() {}
 
   static void validate(
-      ScrutinyEvent event, CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+      ScrutinyEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
     if (event instanceof ScrutinyNoted scrutinyNoted) {
-      validateNote(scrutinyNoted, context, judgement);
+      validateNote(scrutinyNoted, context, result);
     } else if (event instanceof ChallengeAnswered challengeAnswered) {
-      validateAnswer(challengeAnswered, context, caseFile, judgement);
+      validateAnswer(challengeAnswered, context, caseFile, result);
     } else {
       throw new IllegalArgumentException("No validation for " + event.getClass());
     }
   }
 
   private static void validateNote(
-      ScrutinyNoted scrutinyNoted, CaseContext context, ValidationResult judgement) {
+      ScrutinyNoted scrutinyNoted, CaseContext context, ValidationResult result) {
     if (!context.isScrutineer()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("Only the scrutineer can record observations, challenges and findings.")
               .withRemedy("Add what you know to the case details or to your return."));
     }
-    requireText(
-        scrutinyNoted.answers(), "Enter your observation, challenge or finding.", judgement);
+    requireText(scrutinyNoted.answers(), "Enter your observation, challenge or finding.", result);
   }
 
   private static void validateAnswer(
       ChallengeAnswered challengeAnswered,
       CaseContext context,
       CaseFile caseFile,
-      ValidationResult judgement) {
+      ValidationResult result) {
     if (!context.isBusinessUnit() && !isDecisionMaker(context)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority(
                   "Only the business unit or the decision makers can respond to a"
                       + " scrutineer’s challenge.")
@@ -62,15 +61,15 @@ public final class ScrutinyValidator {
     Optional<KnownEntry> challenge =
         known.stream().filter(k -> k.place() == challengeAnswered.place()).findFirst();
     if (challenge.filter(ScrutinyValidator::isChallenge).isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("place", "That challenge is not part of this case.")
               .withRemedy("Select one of this case’s challenges."));
     } else if (isAnswered(challengeAnswered.place(), known)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("place", "That challenge already has a response.")
               .withRemedy("If the response is wrong, correct that entry."));
     }
-    requireText(challengeAnswered.answers(), "Enter the partnership’s response.", judgement);
+    requireText(challengeAnswered.answers(), "Enter the partnership’s response.", result);
   }
 
   /** Returns whether the caller owns an outstanding decision in the case. */
@@ -83,14 +82,14 @@ public final class ScrutinyValidator {
   }
 
   /** Open challenges must be answered before a decision is taken. */
-  static void beforeDeciding(CaseContext context, CaseFile caseFile, ValidationResult judgement) {
+  static void beforeDeciding(CaseContext context, CaseFile caseFile, ValidationResult result) {
     int open = countUnanswered(KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal()));
     if (open > 0 && context.reported()) {
-      judgement.note(
+      result.note(
           Optional.empty(),
           "A scrutineer’s challenge was still unanswered when this was recorded.");
     } else if (open > 0) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "challenge",
                   open == 1
@@ -102,7 +101,7 @@ public final class ScrutinyValidator {
 
   /** A challenge must be answered before its text is erased. */
   static void validateErasure(
-      ValuesErased valuesErased, CaseFile caseFile, ValidationResult judgement) {
+      ValuesErased valuesErased, CaseFile caseFile, ValidationResult result) {
     List<KnownEntry> known = KnownEntry.upTo(Instant.MAX, caseFile.journal());
     boolean open =
         known.stream()
@@ -112,7 +111,7 @@ public final class ScrutinyValidator {
                         .anyMatch(erasure -> erasure.place() == k.place()))
             .anyMatch(k -> isChallenge(k) && !isAnswered(k.place(), known));
     if (open) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("values", "This challenge from the scrutineer needs a response.")
               .withRemedy("Respond on the case’s Scrutiny page first."));
     }
@@ -146,11 +145,11 @@ public final class ScrutinyValidator {
   }
 
   private static void requireText(
-      Map<String, Value> answers, String asked, ValidationResult judgement) {
+      Map<String, Value> answers, String asked, ValidationResult result) {
     boolean hasText =
         answers.get(ScrutinyNoted.TEXT) instanceof Value.Text text && !text.text().isBlank();
     if (!hasText) {
-      judgement.addViolation(Reason.input(ScrutinyNoted.TEXT, asked));
+      result.addViolation(Reason.input(ScrutinyNoted.TEXT, asked));
     }
   }
 }

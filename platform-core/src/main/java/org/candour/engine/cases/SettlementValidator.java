@@ -22,63 +22,63 @@ import org.candour.engine.validation.ValidationResult;
  * body, the settlement is validated like any other decision of the body.
  */
 record SettlementValidator(
-    DisagreementSettled it, StepStatus standing, CaseContext context, ValidationResult judgement) {
+    DisagreementSettled it, StepStatus status, CaseContext context, ValidationResult result) {
 
   void validate(CaseFile caseFile) {
-    Step.Decision step = (Step.Decision) standing.step();
+    Step.Decision step = (Step.Decision) status.step();
     checkPreconditions(caseFile);
     ladder(step).ifPresent(l -> checkSettler(l, step, caseFile));
-    DecisionValidator.recordTestResults(it.review(), context, judgement);
+    DecisionValidator.recordTestResults(it.review(), context, result);
   }
 
   /** Checks that this settlement is possible now, regardless of who makes it. */
   void checkPreconditions(CaseFile caseFile) {
-    Step.Decision step = (Step.Decision) standing.step();
+    Step.Decision step = (Step.Decision) status.step();
     requireOpen(step);
-    context.checkTiming(standing, judgement);
-    context.checkNotBlocked(it.review(), standing, it.option(), judgement);
-    DecisionValidator.validateOption(it.option(), step, context, judgement);
+    context.checkTiming(status, result);
+    context.checkNotBlocked(it.review(), status, it.option(), result);
+    DecisionValidator.validateOption(it.option(), step, context, result);
     ReferralValidator.AnswerSetValidator.validate(
-        step.asks(), it.option(), it.answers(), context.assessment().facts(), judgement);
+        step.asks(), it.option(), it.answers(), context.assessment().facts(), result);
     it.adopts()
         .ifPresent(
-            place ->
-                DecisionValidator.validateAdoption(place, it, it.option(), caseFile, judgement));
-    ScrutinyValidator.beforeDeciding(context, caseFile, judgement);
+            place -> DecisionValidator.validateAdoption(place, it, it.option(), caseFile, result));
+    ScrutinyValidator.beforeDeciding(context, caseFile, result);
   }
 
   private Optional<EscalationPath> ladder(Step.Decision step) {
-    return step.ladder().map(context.framework().ladders()::get);
+    return step.escalationPath().map(context.framework().escalationPaths()::get);
   }
 
   /** A disagreement is settled once, unless the settlement needs reconsidering. */
   private void requireOpen(Step.Decision step) {
-    if (standing.state() != State.WITH_LADDER && standing.escalationPosition().isPresent()) {
-      if (standing.state() == State.MET && !context.needsReconsidering(standing)) {
-        judgement.addViolation(DecisionValidator.alreadyDecided(standing));
+    if (status.state() != State.WITH_LADDER && status.escalationPosition().isPresent()) {
+      if (status.state() == State.MET && !context.needsReconsidering(status)) {
+        result.addViolation(DecisionValidator.alreadyDecided(status));
       }
-    } else if (standing.state() != State.WITH_LADDER) {
-      judgement.addViolation(DisagreementValidator.notReached(step, ladder(step), "settle"));
+    } else if (status.state() != State.WITH_LADDER) {
+      result.addViolation(DisagreementValidator.notReached(step, ladder(step), "settle"));
     }
-    standing
+    status
         .escalationPosition()
         .ifPresent(
-            at -> DisagreementValidator.checkNotBeforeEscalation(at, step, context, judgement));
+            position ->
+                DisagreementValidator.checkNotBeforeEscalation(position, step, context, result));
   }
 
-  private void checkSettler(EscalationPath ladder, Step.Decision step, CaseFile caseFile) {
+  private void checkSettler(EscalationPath path, Step.Decision step, CaseFile caseFile) {
     Facts facts = context.assessment().facts();
-    int from = standing.escalationPosition().map(EscalationPosition::from).orElse(1);
-    Optional<EscalationPath.ReachedLevel> reached = ladder.from(from, facts);
+    int from = status.escalationPosition().map(EscalationPosition::from).orElse(1);
+    Optional<EscalationPath.ReachedLevel> reached = path.from(from, facts);
     Optional<Owner> settles = reached.flatMap(EscalationPath.ReachedLevel::owner);
     if (settles.isEmpty()) {
-      judgement.addViolation(
-          DisagreementValidator.levelOwnerUnknown(ladder, from, facts, "Who settles", step));
-    } else if (standing.escalationPosition().isPresent()
-        && skipsLevel(ladder, reached.get(), settles.get())) {
-      judgement.addViolation(
+      result.addViolation(
+          DisagreementValidator.levelOwnerUnknown(path, from, facts, "Who settles", step));
+    } else if (status.escalationPosition().isPresent()
+        && skipsLevel(path, reached.get(), settles.get())) {
+      result.addViolation(
           Reason.of(
-                  ladder.rule(),
+                  path.rule(),
                   "step",
                   "“"
                       + step.name()
@@ -87,65 +87,66 @@ record SettlementValidator(
                       + ". You cannot skip a stage of the escalation route.")
               .withRemedy("Ask " + settles.get().name() + " to settle it or escalate it to you."));
     } else if (settles.get() instanceof Owner.OfBody body) {
-      validateBodySettlement(ladder, from, step, body, caseFile);
+      validateBodySettlement(path, from, step, body, caseFile);
     } else if (it.sitting().isPresent()) {
-      judgement.addViolation(DisagreementValidator.notAtMeeting(ladder, step, settles.get()));
+      result.addViolation(DisagreementValidator.notAtMeeting(path, step, settles.get()));
     } else {
-      judgement.addViolation(
+      result.addViolation(
           context.checkAuthority(
-              settles.get(), ladder.rule(), "Settle the disagreement: " + step.name()));
+              settles.get(), path.rule(), "Settle the disagreement: " + step.name()));
     }
   }
 
   /** A body settles at a meeting or by the individual agreement of its members. */
   private void validateBodySettlement(
-      EscalationPath ladder, int from, Step.Decision step, Owner.OfBody body, CaseFile caseFile) {
-    EscalationPosition at =
-        standing
+      EscalationPath path, int from, Step.Decision step, Owner.OfBody body, CaseFile caseFile) {
+    EscalationPosition position =
+        status
             .escalationPosition()
-            .orElseGet(() -> new EscalationPosition(ladder, from, context.happened(), 0L));
+            .orElseGet(() -> new EscalationPosition(path, from, context.happened(), 0L));
     Agreed asked = Agreed.to(it);
     boolean reportedByBusinessUnit = context.isBusinessUnit() && context.reported();
     if (it.sitting().isEmpty()
         && (reportedByBusinessUnit
-            || !MemberConsensusValidator.latestAgreements(asked, at.place(), context, caseFile)
+            || !MemberConsensusValidator.latestAgreements(
+                    asked, position.place(), context, caseFile)
                 .isEmpty())) {
       context.checkJointAct(
           body,
           step,
-          judgement,
+          result,
           () ->
               new MemberConsensusValidator(
                   context,
                   body,
                   step.businessIn(context.assessment().facts()),
-                  MemberConsensusValidator.to(asked, at.place(), context, caseFile),
-                  ladder.rule()));
+                  MemberConsensusValidator.to(asked, position.place(), context, caseFile),
+                  path.rule()));
       return;
     }
-    DecisionValidator.atMeeting(it.sitting(), step, body, Optional.of(at), context, judgement);
+    DecisionValidator.atMeeting(it.sitting(), step, body, Optional.of(position), context, result);
     if (it.sitting().isEmpty()) {
-      checkMayRecord(ladder, step, body);
+      checkMayRecord(path, step, body);
     }
   }
 
   /**
    * Checks that the caller may record the body's settlement at all, before asking for the meeting.
    */
-  private void checkMayRecord(EscalationPath ladder, Step.Decision step, Owner.OfBody body) {
+  private void checkMayRecord(EscalationPath path, Step.Decision step, Owner.OfBody body) {
     if (!context.isBusinessUnit()) {
-      judgement.addViolation(
-          context.checkAuthority(body, ladder.rule(), "Settle the disagreement: " + step.name()));
+      result.addViolation(
+          context.checkAuthority(body, path.rule(), "Settle the disagreement: " + step.name()));
     }
   }
 
   /** Returns whether the settlement comes from a higher level than the disagreement has reached. */
   private boolean skipsLevel(
-      EscalationPath ladder, EscalationPath.ReachedLevel reached, Owner settles) {
+      EscalationPath path, EscalationPath.ReachedLevel reached, Owner settles) {
     Stream<Owner> higher =
-        IntStream.rangeClosed(reached.number() + 1, ladder.rungs().size())
+        IntStream.rangeClosed(reached.number() + 1, path.levels().size())
             .boxed()
-            .flatMap(rung -> ladder.from(rung, context.assessment().facts()).stream())
+            .flatMap(rung -> path.from(rung, context.assessment().facts()).stream())
             .flatMap(rung -> rung.owner().stream());
     return it.sitting()
         .map(Sitting::body)

@@ -24,29 +24,29 @@ import org.candour.engine.validation.KnownEntry;
  * Detects an endorsement whose decision has since changed, because its reasons or a fact it depends
  * on were corrected. The endorser is then asked again.
  */
-record StaleEndorsementCheck(CaseFile caseFile, CaseJournalIndex record, ReviewStatus review) {
-  Optional<Attention> check(Step.Endorsement step, StepStatus standing) {
-    if (standing.state() != StepStatus.State.MET || standing.place().isEmpty()) {
+record StaleEndorsementCheck(CaseFile caseFile, CaseJournalIndex index, ReviewStatus review) {
+  Optional<Attention> check(Step.Endorsement step, StepStatus status) {
+    if (status.state() != StepStatus.State.MET || status.place().isEmpty()) {
       return Optional.empty();
     }
-    long answered = standing.place().get();
+    long answered = status.place().get();
     Optional<StepStatus> decision = review.step(step.of());
     List<KnownEntry> since =
-        record.all().stream().filter(k -> k.isActive() && k.place() > answered).toList();
+        index.all().stream().filter(k -> k.isActive() && k.place() > answered).toList();
     boolean changed =
         !since.isEmpty()
             && (reasonsChanged(since, decision.flatMap(StepStatus::place).orElse(0L))
                 || factsChanged(since, decision, answered));
     return changed
-        ? Optional.of(new Attention(answered, staleReason(standing, decision)))
+        ? Optional.of(new Attention(answered, staleReason(status, decision)))
         : Optional.empty();
   }
 
-  private static Reason staleReason(StepStatus standing, Optional<StepStatus> decision) {
+  private static Reason staleReason(StepStatus status, Optional<StepStatus> decision) {
     return Reason.of(
-            standing.step().rule(),
+            status.step().rule(),
             "“"
-                + standing.step().name()
+                + status.step().name()
                 + "” was recorded before a change to the information behind “"
                 + decision.map(s -> s.step().name()).orElse("the decision")
                 + "”.")
@@ -71,16 +71,16 @@ record StaleEndorsementCheck(CaseFile caseFile, CaseJournalIndex record, ReviewS
     }
     Facts then =
         new CaseJournalIndex(
-                record.all().stream()
+                index.all().stream()
                     .filter(k -> k.place() == answered)
                     .findFirst()
                     .orElseThrow()
                     .entry()
-                    .stamp()
+                    .metadata()
                     .recorded(),
                 caseFile)
             .facts();
-    return read.stream().anyMatch(id -> differ(then.of(id).open(), record.facts().of(id).open()));
+    return read.stream().anyMatch(id -> differ(then.of(id).open(), index.facts().of(id).open()));
   }
 
   private static boolean differ(Value then, Value now) {

@@ -20,13 +20,13 @@ import org.candour.engine.validation.ValidationResult;
  * Checks whether a step is early or late. Too early may be refused. Too late is only flagged,
  * except that a plan, which can still be changed, may need a reason.
  */
-record StepTimingValidator(Framework framework, StepStatus standing, ValidationResult judgement) {
+record StepTimingValidator(Framework framework, StepStatus status, ValidationResult result) {
   private static final String LEFT_OUT =
       " The date is not shown because it is calculated from personal information.";
 
   /** Checks a step completed at this time. */
   void checkCompleted(EventTime when) {
-    for (StepDeadline due : standing.due()) {
+    for (StepDeadline due : status.due()) {
       checkEarly(due, when, "happened");
       if (passed(due, when)) {
         flagLate(due, when);
@@ -40,7 +40,7 @@ record StepTimingValidator(Framework framework, StepStatus standing, ValidationR
    * @param input the field that holds the time, for error messages
    */
   void checkPlanned(EventTime when, String input) {
-    for (StepDeadline due : standing.due()) {
+    for (StepDeadline due : status.due()) {
       checkEarly(due, when, input);
       if (passed(due, when)) {
         tooLate(due, when, input);
@@ -54,11 +54,11 @@ record StepTimingValidator(Framework framework, StepStatus standing, ValidationR
    * Lateness is evident from the date itself.
    */
   void checkCorrected(EventTime when) {
-    for (StepDeadline due : standing.due()) {
+    for (StepDeadline due : status.due()) {
       Stream.concat(tooEarly(due, when).stream(), onBlackoutDay(due, when).stream())
           .forEach(
               reason ->
-                  judgement.note(
+                  result.note(
                       Optional.of(due.rule()),
                       "Corrected to a date that the procedure does not allow."
                           + (usesPersonalFact(due) ? LEFT_OUT : " " + reason.says())));
@@ -66,21 +66,21 @@ record StepTimingValidator(Framework framework, StepStatus standing, ValidationR
   }
 
   private boolean passed(StepDeadline due, EventTime when) {
-    return (standing.overtaken() || due.state() != StepDeadline.State.MISSED)
+    return (status.overtaken() || due.state() != StepDeadline.State.MISSED)
         && due.dueBefore().map(before -> !when.start().isBefore(before)).orElse(false);
   }
 
   private void flagLate(StepDeadline due, EventTime when) {
     String how = usesPersonalFact(due) ? LEFT_OUT : " How this date is worked out: " + due.says();
     if (due.target()) {
-      judgement.note(Optional.of(due.rule()), "Completed after its target date." + how);
+      result.note(Optional.of(due.rule()), "Completed after its target date." + how);
     } else {
       // The amount of lateness would reveal the omitted date.
       String by =
           usesPersonalFact(due)
               ? ""
               : due.lateAt(when).map(": "::concat).map(l -> l + " late").orElse("");
-      judgement.flagLate(due.rule(), "Completed after the due date" + by + "." + how);
+      result.flagLate(due.rule(), "Completed after the due date" + by + "." + how);
     }
   }
 
@@ -133,7 +133,7 @@ record StepTimingValidator(Framework framework, StepStatus standing, ValidationR
     String says =
         when.words() + " is after the due date for “" + due.stepName() + "”. " + due.says();
     if (due.target()) {
-      judgement.note(
+      result.note(
           Optional.of(due.rule()), usesPersonalFact(due) ? "Planned after its target date." : says);
       return;
     }
@@ -144,7 +144,7 @@ record StepTimingValidator(Framework framework, StepStatus standing, ValidationR
   }
 
   private void against(StepDeadline due, Reason reason, String prefix) {
-    judgement.addViolation(
+    result.addViolation(
         reason, usesPersonalFact(due) ? prefix + due.stepName() + "”." + LEFT_OUT : reason.says());
   }
 
@@ -154,7 +154,7 @@ record StepTimingValidator(Framework framework, StepStatus standing, ValidationR
   }
 
   private boolean usesPersonalFact(StepDeadline due) {
-    Step step = standing.step();
+    Step step = status.step();
     return step.limits().stream()
         .filter(l -> l.rule().equals(due.rule()))
         .map(TimeLimit::shape)

@@ -36,11 +36,11 @@ public record BodyDecisionValidator(
     Step step,
     Owner.OfBody body,
     Optional<EscalationPosition> at,
-    ValidationResult judgement) {
+    ValidationResult result) {
 
   public void validate(Optional<Sitting> sitting) {
     if (sitting.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.of(
                   strictRule(),
                   "meeting",
@@ -72,12 +72,12 @@ public record BodyDecisionValidator(
    */
   private void validateSitting(Sitting sitting, boolean mustCarry) {
     if (!sitting.body().equals(body.body())) {
-      judgement.addViolation(otherMeeting());
+      result.addViolation(otherMeeting());
     }
     Constitution constitution = framework.bodies().get(body.body());
     if (constitution != null) {
       chair(constitution, sitting);
-      judgement.addViolation(kindNotKnown());
+      result.addViolation(kindNotKnown());
       quorum(constitution.on(business()), sitting);
       agreement(constitution.on(business()), sitting, mustCarry);
     }
@@ -126,23 +126,23 @@ public record BodyDecisionValidator(
 
   /** A body acts only at its meetings, whatever the enforcement level of the step's rule. */
   private Rule strictRule() {
-    return at.map(escalationPosition -> escalationPosition.ladder().rule())
+    return at.map(escalationPosition -> escalationPosition.path().rule())
         .orElse(step.rule())
         .at(Enforcement.REFUSE);
   }
 
   private void chair(Constitution constitution, Sitting sitting) {
     ChairRules chair = ChairRules.of(constitution, sitting, facts, day, framework.register());
-    judgement.addViolation(chair.against(sitting));
-    chair.chosen(sitting).ifPresent(says -> judgement.note(constitution.chairRule(), says));
+    result.addViolation(chair.against(sitting));
+    chair.chosen(sitting).ifPresent(says -> result.note(constitution.chairRule(), says));
   }
 
   private void quorum(Constitution constitution, Sitting sitting) {
     QuorumRules.QuorumResult judged = new QuorumRules(constitution).evaluate(sitting, facts);
     if (judged.verdict().state() == QuorumVerdict.State.NOT_QUORATE) {
-      judgement.addViolation(judged.reason());
+      result.addViolation(judged.reason());
     } else {
-      judgement.note(constitution.quorumRule(), judged.verdict().says());
+      result.note(constitution.quorumRule(), judged.verdict().says());
     }
   }
 
@@ -160,22 +160,22 @@ public record BodyDecisionValidator(
                     facts));
     verdict
         .refused()
-        .forEach(r -> judgement.addViolation(constitution.votingRule().map(r::withRule).orElse(r)));
+        .forEach(r -> result.addViolation(constitution.votingRule().map(r::withRule).orElse(r)));
     if (!mustCarry) {
       return;
     }
     if (verdict.state() == VoteVerdict.State.DISAGREEMENT) {
-      judgement.addViolation(noAgreement(constitution, verdict));
+      result.addViolation(noAgreement(constitution, verdict));
     } else if (verdict.state() == VoteVerdict.State.NOT_CARRIED) {
-      judgement.addViolation(unsettled(constitution.votingRule(), verdict.says(), remedy(verdict)));
+      result.addViolation(unsettled(constitution.votingRule(), verdict.says(), remedy(verdict)));
     } else {
-      judgement.note(constitution.votingRule(), verdict.says());
+      result.note(constitution.votingRule(), verdict.says());
     }
   }
 
   private Reason noAgreement(Constitution constitution, VoteVerdict verdict) {
     Optional<EscalationPath> ladder =
-        decision().flatMap(Step.Decision::ladder).map(framework.ladders()::get);
+        decision().flatMap(Step.Decision::escalationPath).map(framework.escalationPaths()::get);
     return unsettled(
         ladder.map(EscalationPath::rule).or(constitution::votingRule),
         verdict.says(),

@@ -20,8 +20,9 @@ public record QuorumRules(Constitution constitution) {
 
   /** Evaluates the quorum. Which seats apply depends on the case's facts. */
   public QuorumResult evaluate(Sitting sitting, Facts facts) {
-    SeatOccupancy filled = SeatOccupancy.of(constitution.body().seatsFor(facts), sitting.filled());
-    QuorumVerdict quorum = constitution.quorum().evaluate(sitting.present(), filled);
+    SeatOccupancy occupancy =
+        SeatOccupancy.of(constitution.body().seatsFor(facts), sitting.filled());
+    QuorumVerdict quorum = constitution.quorum().evaluate(sitting.present(), occupancy);
     boolean nobody = noMemberPresent(sitting);
     QuorumVerdict verdict = nobody ? quorum.withNoMembersPresent() : quorum;
     Reason reason =

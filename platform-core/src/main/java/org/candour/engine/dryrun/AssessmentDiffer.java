@@ -35,7 +35,7 @@ public record AssessmentDiffer(Assessment before, Assessment after) {
     return Stream.concat(
             after.stream().flatMap(r -> r.steps().stream()),
             before.stream().flatMap(r -> r.steps().stream()))
-        .map(standing -> standing.step().id())
+        .map(status -> status.step().id())
         .distinct()
         .flatMap(
             id ->
@@ -64,15 +64,12 @@ public record AssessmentDiffer(Assessment before, Assessment after) {
     return dates(review, open(was.get()), open(is.get()));
   }
 
-  private static boolean isRequired(StepStatus standing) {
-    return standing.state() != State.NOT_ASKED;
+  private static boolean isRequired(StepStatus status) {
+    return status.state() != State.NOT_ASKED;
   }
 
-  private static List<StepDeadline> open(StepStatus standing) {
-    return standing.due().stream()
-        .filter(StepDeadline::isOpen)
-        .sorted(StepDeadline.SOONEST)
-        .toList();
+  private static List<StepDeadline> open(StepStatus status) {
+    return status.due().stream().filter(StepDeadline::isOpen).sorted(StepDeadline.SOONEST).toList();
   }
 
   /** Builds the difference for a whole step, using its earliest due date. */
@@ -102,7 +99,7 @@ public record AssessmentDiffer(Assessment before, Assessment after) {
     List<StepDeadline> was = new ArrayList<>(before);
     List<StepDeadline> is = new ArrayList<>(after);
     List<CaseDifference> all = new ArrayList<>();
-    pair(was, is, (a, b) -> sameRule(a, b) && a.owes().equals(b.owes()))
+    pair(was, is, (a, b) -> sameRule(a, b) && a.responsibleParty().equals(b.responsibleParty()))
         .forEach(both -> moved(review, both).ifPresent(all::add));
     pair(was, is, AssessmentDiffer::sameRule)
         .forEach(both -> all.add(date(Kind.OWED_BY_OTHERS, review, both)));

@@ -44,7 +44,7 @@ public record VersionTrial(FrameworkHistory frameworks, Framework to) {
         draft.as(next, LocalDate.MAX).withOrganisations(frameworks.organisations());
     List<Framework> all = new ArrayList<>(frameworks.versions());
     all.add(numbered);
-    return new VersionTrial(new FrameworkHistory(all, frameworks.everybodyUntil()), numbered);
+    return new VersionTrial(new FrameworkHistory(all, frameworks.agencyWideUntil()), numbered);
   }
 
   /** Returns what the version would change for this case now. */
@@ -76,7 +76,7 @@ public record VersionTrial(FrameworkHistory frameworks, Framework to) {
 
   private JournalEntry entry(CaseMigration migration, Instant now) {
     CaseFile caseFile = migration.caseFile();
-    EntryMetadata stamp =
+    EntryMetadata metadata =
         new EntryMetadata(
             new AtInstant(now),
             now,
@@ -87,7 +87,7 @@ public record VersionTrial(FrameworkHistory frameworks, Framework to) {
     return new JournalEntry(
         caseFile.subject(),
         caseFile.journal().size() + 1L,
-        stamp,
+        metadata,
         migration.entry(),
         Verdict.plain());
   }

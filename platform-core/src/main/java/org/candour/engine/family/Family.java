@@ -63,7 +63,7 @@ public record Family(FamilyMember subject, List<FamilyMember> relatives) {
     for (JournalEntry entry : journal) {
       if (entry.what() instanceof FamilyEvent event
           && entry.effective()
-          && !entry.stamp().recorded().isAfter(knownAt)
+          && !entry.metadata().recorded().isAfter(knownAt)
           && !(keepRemoved && event instanceof FamilyEvent.RelativeRemoved)) {
         family = family.after(event);
       }

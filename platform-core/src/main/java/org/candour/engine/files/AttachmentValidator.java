@@ -26,8 +26,7 @@ import org.candour.engine.validation.ValidationResult;
  * owner can attach to the step. The business unit can attach anywhere, because it receives files
  * sent by other routes.
  */
-public record AttachmentValidator(
-    Authority authority, PersonId person, ValidationResult judgement) {
+public record AttachmentValidator(Authority authority, PersonId person, ValidationResult result) {
 
   /**
    * Validates an attachment in a case's journal.
@@ -36,15 +35,15 @@ public record AttachmentValidator(
    */
   public void validate(
       FileAttached fileAttached,
-      Assessment now,
+      Assessment assessment,
       Framework framework,
       List<JournalEntry> journal,
       Supplier<Optional<Reason>> outsiderRefusal) {
     if (fileAttached.review().isPresent() || fileAttached.step().isPresent()) {
-      onStep(fileAttached, now, framework, outsiderRefusal);
+      onStep(fileAttached, assessment, framework, outsiderRefusal);
     } else {
-      judgement.addViolation(outsiderRefusal.get());
-      fileAttached.agency().ifPresent(agency -> judgement.addViolation(notByAgency()));
+      result.addViolation(outsiderRefusal.get());
+      fileAttached.agency().ifPresent(agency -> result.addViolation(notByAgency()));
     }
     validateReplacement(fileAttached, fileAttached.file(), journal);
   }
@@ -59,36 +58,36 @@ public record AttachmentValidator(
 
   private void onStep(
       FileAttached fileAttached,
-      Assessment now,
+      Assessment assessment,
       Framework framework,
       Supplier<Optional<Reason>> outsiderRefusal) {
-    Optional<ReviewStatus> review = fileAttached.review().flatMap(now::review);
+    Optional<ReviewStatus> review = fileAttached.review().flatMap(assessment::review);
     String id = fileAttached.step().orElse("");
     if (review.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("review", "That review is not part of this case.")
               .withRemedy("Select one of this case’s reviews."));
     } else if (id.equals(Paper.REFERRAL)) {
-      judgement.addViolation(outsiderRefusal.get());
-    } else if (now.plan().action(id, review.get().review()).isPresent()) {
-      onAction(fileAttached, now.plan().action(id, review.get().review()).get(), framework);
+      result.addViolation(outsiderRefusal.get());
+    } else if (assessment.plan().action(id, review.get().review()).isPresent()) {
+      onAction(fileAttached, assessment.plan().action(id, review.get().review()).get(), framework);
     } else {
       Optional<Step> step = review.get().type().step(id);
       if (step.isEmpty()) {
-        judgement.addViolation(
+        result.addViolation(
             Reason.integrity("step", "That step is not part of this review.")
                 .withRemedy("Select a step from “" + review.get().type().name() + "”."));
       } else {
-        mayAttach(fileAttached, step.get(), now, framework);
+        mayAttach(fileAttached, step.get(), assessment, framework);
       }
     }
   }
 
   /** Evidence for an action comes from the agency that owns it. */
   private void onAction(FileAttached fileAttached, ActionStatus action, Framework framework) {
-    fileAttached.agency().ifPresent(agency -> judgement.addViolation(notByAgency()));
+    fileAttached.agency().ifPresent(agency -> result.addViolation(notByAgency()));
     if (!authority.isBusinessUnit(person) && !authority.represents(person, action.agency())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority(
                   "Files can only be attached to this action by "
                       + framework.register().agencyName(action.agency())
@@ -98,23 +97,24 @@ public record AttachmentValidator(
   }
 
   private void mayAttach(
-      FileAttached fileAttached, Step step, Assessment now, Framework framework) {
+      FileAttached fileAttached, Step step, Assessment assessment, Framework framework) {
     Owner owner = step.owner();
     if (owner instanceof Owner.ByAgency) {
       String agency = fileAttached.agency().orElse("");
       if (!framework.agencies().containsKey(agency)) {
-        judgement.addViolation(Reason.input("agency", "Select the agency that the file is from."));
+        result.addViolation(Reason.input("agency", "Select the agency that the file is from."));
         return;
       }
       owner = new Owner.OfAgency(agency, framework.register().agencyName(agency));
     } else if (fileAttached.agency().isPresent()) {
-      judgement.addViolation(notByAgency());
+      result.addViolation(notByAgency());
     }
     boolean may =
         authority.isBusinessUnit(person)
-            || owner.isHeldBy(person, authority.day(), authority.seats(framework, now.facts()));
+            || owner.isHeldBy(
+                person, authority.day(), authority.seats(framework, assessment.facts()));
     if (!may) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority(
                   "Files for “"
                       + step.name()
@@ -142,7 +142,7 @@ public record AttachmentValidator(
             .filter(known -> known.isActive() && targetOf(known.what()).equals(targetOf(event)))
             .findFirst();
     if (before.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("replaces", "The file to be replaced could not be found.")
               .withRemedy("Select one of the attached files, or attach this as a new file."));
     }

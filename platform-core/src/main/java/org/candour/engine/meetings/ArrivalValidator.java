@@ -26,11 +26,11 @@ record ArrivalValidator(
     Framework framework,
     Arrived arrived,
     MeetingStatus meeting,
-    ValidationResult judgement) {
+    ValidationResult result) {
 
   void validate() {
     if (meeting.present().stream().anyMatch(a -> a.person().equals(arrived.person()))) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("person", "That person is already recorded as present.")
               .withRemedy("If they have rejoined, first record when they left."));
     }
@@ -39,9 +39,7 @@ record ArrivalValidator(
         .agency()
         .filter(a -> !agencies.contains(a))
         .ifPresent(
-            a ->
-                judgement.addViolation(
-                    CaseEventValidator.unknown(a, "agency", agencies, "agency")));
+            a -> result.addViolation(CaseEventValidator.unknown(a, "agency", agencies, "agency")));
     if (arrived.as().seated()) {
       validateSeat();
     }
@@ -52,7 +50,7 @@ record ArrivalValidator(
     Set<String> seats = body.seats().stream().map(Seat::id).collect(Collectors.toSet());
     Optional<String> unknown = arrived.seat().filter(s -> !seats.contains(s));
     if (unknown.isPresent()) {
-      judgement.addViolation(CaseEventValidator.unknown(unknown.get(), "seat", seats, "seat"));
+      result.addViolation(CaseEventValidator.unknown(unknown.get(), "seat", seats, "seat"));
       return;
     }
     LocalDate day = meeting.startsAt().day();
@@ -60,7 +58,7 @@ record ArrivalValidator(
     List<SeatingResult> answers =
         cases().stream().map(f -> seating.of(arrived.person(), "This person", day, f)).toList();
     if (answers.stream().noneMatch(this::fits)) {
-      judgement.addViolation(noSeatReason(answers));
+      result.addViolation(noSeatReason(answers));
     }
   }
 

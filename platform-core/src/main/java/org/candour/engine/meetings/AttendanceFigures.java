@@ -53,7 +53,7 @@ public record AttendanceFigures(BodyFile bodyFile, Instant now) {
     Map<PersonId, Member> members = new LinkedHashMap<>();
     meetings()
         .flatMap(meeting -> new MeetingReader(bodyFile, now).read(meeting).stream())
-        .filter(meeting -> !meeting.calledOff() && meeting.attended())
+        .filter(meeting -> !meeting.cancelled() && meeting.attended())
         .filter(meeting -> !meeting.startsAt().day().isBefore(first))
         .forEach(meeting -> count(meeting, members));
     return List.copyOf(members.values());

@@ -46,22 +46,22 @@ record BodyEventValidator(
     Framework framework,
     Authority authority,
     Proposal proposal,
-    ValidationResult judgement) {
+    ValidationResult result) {
 
   void validate(JournalEvent event) {
-    DutyValidator duties = new DutyValidator(bodyFile, framework, authority, proposal, judgement);
+    DutyValidator duties = new DutyValidator(bodyFile, framework, authority, proposal, result);
     if (event instanceof DutyDone done) {
       duties.validateDone(done);
     } else if (event instanceof Corrected corrected && duties.targetsDuty(corrected)) {
       duties.validateCorrection(corrected);
     } else if (event instanceof ValuesErased valuesErased) {
       ErasureValidator.validate(
-          valuesErased, isBusinessUnit(), proposal.basis(), bodyFile.journal(), judgement);
+          valuesErased, isBusinessUnit(), proposal.basis(), bodyFile.journal(), result);
       if (isBusinessUnit()) {
-        judgement.addViolation(RetentionValidator.heldInBody(valuesErased, bodyFile.journal()));
+        result.addViolation(RetentionValidator.heldInBody(valuesErased, bodyFile.journal()));
       }
     } else if (event instanceof RetentionEvent retentionEvent) {
-      new RetentionValidator(authority, proposal, judgement)
+      new RetentionValidator(authority, proposal, result)
           .validate(retentionEvent, bodyFile.journal());
     } else if (event instanceof MeetingAnswered meetingAnswered) {
       meeting(meetingAnswered.meeting(), proposal.now())
@@ -98,7 +98,7 @@ record BodyEventValidator(
           .ifPresent(
               m -> {
                 times().requireMeetingDayReached(m);
-                new ArrivalValidator(bodyFileAtEventTime(), framework, arrived, m, judgement)
+                new ArrivalValidator(bodyFileAtEventTime(), framework, arrived, m, result)
                     .validate();
               });
     } else if (event instanceof Departed departed) {
@@ -121,31 +121,31 @@ record BodyEventValidator(
     } else if (event instanceof Corrected corrected) {
       validateCorrection(corrected);
     } else {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("what", "This must be recorded against a case, not a group."));
     }
   }
 
   private void validateAttachment(MeetingFileAttached meetingFileAttached) {
-    new AttachmentValidator(authority, proposal.by().person(), judgement)
+    new AttachmentValidator(authority, proposal.by().person(), result)
         .validate(meetingFileAttached, bodyFile.journal());
   }
 
   private MeetingInvitationValidator invitation(MeetingStatus meeting) {
-    return new MeetingInvitationValidator(bodyFile, meeting, authority, proposal, judgement);
+    return new MeetingInvitationValidator(bodyFile, meeting, authority, proposal, result);
   }
 
   private MinutesValidator minutes(MeetingStatus meeting) {
-    return new MinutesValidator(bodyFile, meeting, authority, proposal, judgement);
+    return new MinutesValidator(bodyFile, meeting, authority, proposal, result);
   }
 
   private MeetingTimeValidator times() {
-    return new MeetingTimeValidator(bodyFile, proposal, judgement);
+    return new MeetingTimeValidator(bodyFile, proposal, result);
   }
 
   private void requireUnusedId(MeetingCalled called) {
     if (new MeetingReader(bodyFile, proposal.now()).read(called.meeting()).isPresent()) {
-      judgement.addViolation(Reason.integrity("meeting", "That meeting has already been booked."));
+      result.addViolation(Reason.integrity("meeting", "That meeting has already been booked."));
     }
   }
 
@@ -165,20 +165,20 @@ record BodyEventValidator(
   private Optional<MeetingStatus> meeting(String meeting, Instant at) {
     Optional<MeetingStatus> standing = new MeetingReader(bodyFile, at).read(meeting);
     if (standing.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("meeting", "That meeting could not be found.")
               .withRemedy("Book the meeting first."));
-    } else if (standing.get().calledOff()) {
-      judgement.addViolation(
+    } else if (standing.get().cancelled()) {
+      result.addViolation(
           Reason.integrity("meeting", "This meeting was cancelled.")
               .withRemedy("Book another meeting and record it there."));
     }
-    return standing.filter(m -> !m.calledOff());
+    return standing.filter(m -> !m.cancelled());
   }
 
   private void requireItem(String item, MeetingStatus meeting) {
     if (meeting.item(item).isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("item", "That item is not on this meeting’s agenda.")
               .withRemedy("Put it on the agenda first."));
     }
@@ -191,7 +191,7 @@ record BodyEventValidator(
         .filter(item -> item.invited().contains(invited.person()))
         .ifPresent(
             item ->
-                judgement.addViolation(
+                result.addViolation(
                     Reason.integrity(
                         "person", "That person has already been invited to this item.")));
     meeting
@@ -199,7 +199,7 @@ record BodyEventValidator(
         .filter(item -> item.concluded().isPresent())
         .ifPresent(
             item ->
-                judgement.addViolation(
+                result.addViolation(
                     Reason.integrity("item", "This item has already been concluded.")));
   }
 
@@ -207,8 +207,7 @@ record BodyEventValidator(
     boolean invited =
         meeting.item(ended.item()).map(i -> i.invited().contains(ended.person())).orElse(false);
     if (!invited) {
-      judgement.addViolation(
-          Reason.integrity("person", "That person is not invited to this item."));
+      result.addViolation(Reason.integrity("person", "That person is not invited to this item."));
     }
   }
 
@@ -223,13 +222,13 @@ record BodyEventValidator(
                             && i.step().equals(listed.step())
                             && i.concluded().isEmpty());
     if (twice) {
-      judgement.addViolation(Reason.integrity("item", "This is already on the meeting’s agenda."));
+      result.addViolation(Reason.integrity("item", "This is already on the meeting’s agenda."));
     }
   }
 
   private void requirePresent(PersonId person, MeetingStatus meeting) {
     if (meeting.present().stream().noneMatch(a -> a.person().equals(person))) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("person", "That person is not recorded as present at that time.")
               .withRemedy("Record when they arrived, or check the time."));
     }
@@ -243,11 +242,11 @@ record BodyEventValidator(
     boolean may =
         known.map(k -> k.what() instanceof Arrived || k.what() instanceof ChairTaken).orElse(false);
     if (!may || !corrected.field().equals(Corrected.WITHDRAWN)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("place", "You can only withdraw a record of who arrived or who chaired.")
               .withRemedy("Select the entry that is wrong."));
     } else if (known.map(KnownEntry::withdrawn).orElse(false)) {
-      judgement.addViolation(Reason.integrity("place", "That entry has already been withdrawn."));
+      result.addViolation(Reason.integrity("place", "That entry has already been withdrawn."));
     }
   }
 
@@ -258,7 +257,7 @@ record BodyEventValidator(
   private void mayRecord(JournalEvent event) {
     boolean self = event instanceof InterestDeclared i && i.person().equals(proposal.by().person());
     if (!self && !MeetingRecorders.includes(proposal.by().person(), bodyFile.body(), authority)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority(
                   "Meetings of the "
                       + framework.body(bodyFile.body()).orElseThrow().name()

@@ -32,15 +32,14 @@ public record BodyProposalValidator(BodyFile bodyFile, Proposal proposal) {
     BodyFile current = bodyFile;
     Authority authority =
         Authority.at(proposal.now(), bodyFile.frameworks(), bodyFile.appointments());
-    OverrideContext asking = OverrideContext.of(proposal, authority);
+    OverrideContext override = OverrideContext.of(proposal, authority);
     for (JournalEvent event : proposal.what()) {
-      ValidationResult judgement = new ValidationResult();
-      new BodyEventValidator(current, framework.get(), authority, proposal, judgement)
-          .validate(event);
-      refused.addAll(judgement.refusals(asking));
+      ValidationResult result = new ValidationResult();
+      new BodyEventValidator(current, framework.get(), authority, proposal, result).validate(event);
+      refused.addAll(result.refusals(override));
       JournalEntry entry =
-          new EntryFactory(proposal, asking, framework.get(), bodyFile.calendar())
-              .entry(JournalSubject.ofBody(bodyFile.body()), current.journal(), event, judgement);
+          new EntryFactory(proposal, override, framework.get(), bodyFile.calendar())
+              .entry(JournalSubject.ofBody(bodyFile.body()), current.journal(), event, result);
       entries.add(entry);
       current = current.plus(entry);
     }

@@ -78,7 +78,7 @@ public record DutyHistory(
   public static DutyHistory in(String body, List<JournalEntry> journal, LocalDate today) {
     List<KnownEntry> all = KnownEntry.upTo(Instant.MAX, journal);
     Set<String> attended = attended(all);
-    Set<String> calledOff = MeetingReader.calledOff(all);
+    Set<String> calledOff = MeetingReader.cancelled(all);
     List<Held> held = new ArrayList<>();
     Map<String, List<Occurrences.Time>> done = new HashMap<>();
     for (KnownEntry known : all) {

@@ -35,7 +35,7 @@ record DutyValidator(
     Framework framework,
     Authority authority,
     Proposal proposal,
-    ValidationResult judgement) {
+    ValidationResult result) {
 
   private static final Field NOTE =
       new Field(DutyDone.NOTE, "Outcome", Optional.empty(), FieldKind.NARRATIVE, List.of(), true);
@@ -50,14 +50,14 @@ record DutyValidator(
         Optional.ofNullable(framework.duties().get(dutyDone.duty()))
             .filter(d -> d.body().orElse(BodyFile.NO_BODY).equals(bodyFile.body()));
     if (duty.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           CaseEventValidator.unknown(dutyDone.duty(), "duty", framework.duties().keySet(), "duty"));
       return;
     }
     mayDo(duty.get());
     Optional.ofNullable(dutyDone.answers().get(DutyDone.NOTE))
         .flatMap(NOTE::validate)
-        .ifPresent(judgement::addViolation);
+        .ifPresent(result::addViolation);
     rejectDuplicate(dutyDone, duty.get());
     flagIfLate(dutyDone, duty.get());
   }
@@ -79,7 +79,7 @@ record DutyValidator(
     Owner owner = duty.owner();
     boolean reports = proposal.basis() == EntryBasis.REPORT || owner instanceof Owner.Outside;
     if (!holds(owner) && !(isBusinessUnit() && reports)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority(
                   "“"
                       + duty.name()
@@ -104,7 +104,7 @@ record DutyValidator(
             .anyMatch(
                 known -> known.what() instanceof DutyDone d && d.duty().equals(dutyDone.duty()));
     if (alreadyRecorded) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "duty",
                   "“"
@@ -133,7 +133,7 @@ record DutyValidator(
         .filter(recurring -> recurring.id().equals(dutyDone.duty()))
         .map(RecurringObligation::expected)
         .filter(expected -> expected.state() == ExpectedOccurrence.State.OVERDUE)
-        .forEach(expected -> judgement.flagLate(duty.rule(), expected.says()));
+        .forEach(expected -> result.flagLate(duty.rule(), expected.says()));
   }
 
   /** Returns whether the correction targets a duty entry, or could only be meant for one. */
@@ -151,13 +151,13 @@ record DutyValidator(
   void validateCorrection(Corrected corrected) {
     Optional<KnownEntry> known = known(corrected);
     if (known.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("place", "That entry could not be found.")
               .withRemedy("Select an entry from the history."));
       return;
     }
     if (!(known.get().what() instanceof DutyDone)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("place", "That entry is not a completed recurring task.")
               .withRemedy("Select a completed task. An erasure cannot be withdrawn."));
       return;
@@ -167,17 +167,17 @@ record DutyValidator(
 
   private void validateCorrection(Corrected corrected, KnownEntry known) {
     if (!corrected.field().equals(Corrected.WITHDRAWN)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("field", "You cannot correct part of a completed recurring task.")
               .withRemedy("Withdraw the entry and record it again."));
     }
     if (known.withdrawn()) {
-      judgement.addViolation(Reason.integrity("place", "That entry has already been withdrawn."));
+      result.addViolation(Reason.integrity("place", "That entry has already been withdrawn."));
     }
-    boolean own = known.entry().stamp().by().person().equals(person());
-    boolean belongs = !authority.held().heldBy(person(), authority.day()).isEmpty();
+    boolean own = known.entry().metadata().by().person().equals(person());
+    boolean belongs = !authority.appointments().heldBy(person(), authority.day()).isEmpty();
     if (!isBusinessUnit() && !(own && belongs)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority(
                   "Only the person who recorded this entry, or the business unit, can"
                       + " withdraw it.")

@@ -140,7 +140,7 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
         body,
         new Appointments(
             bodyFile.appointments().all().stream()
-                .filter(held -> condition.test(held.holding()))
+                .filter(appointment -> condition.test(appointment.holding()))
                 .toList()));
   }
 

@@ -17,13 +17,13 @@ record MeetingInvitationValidator(
     MeetingStatus meeting,
     Authority authority,
     Proposal proposal,
-    ValidationResult judgement) {
+    ValidationResult result) {
 
   void validateLink(MeetingLinked meetingLinked) {
     Value link = meetingLinked.answers().getOrDefault(MeetingLinked.LINK, new Value.Nil());
     boolean none = link instanceof Value.NotKnown;
     if (!none && !(link instanceof Value.Text text && JoiningLink.isValid(text.text()))) {
-      judgement.addViolation(Reason.input(MeetingLinked.LINK, JoiningLink.ASKS));
+      result.addViolation(Reason.input(MeetingLinked.LINK, JoiningLink.ASKS));
     }
   }
 
@@ -34,30 +34,30 @@ record MeetingInvitationValidator(
   void validateReply(MeetingAnswered meetingAnswered) {
     boolean unit = authority.isBusinessUnit(proposal.by().person());
     if (!unit && !meetingAnswered.person().equals(proposal.by().person())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("You cannot reply to an invitation for another person.")
               .withRemedy("Ask them or the business unit to record their reply."));
     }
     if (!unit && !proposal.now().isBefore(LondonTime.endOf(meeting.startsAt().day()))) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("comes", "This meeting has already taken place.")
               .withRemedy("Ask the business unit to record any apologies sent beforehand."));
     }
     Optional<Invitee> invitee = new Invitees(bodyFile, meeting).of(meetingAnswered.person());
     if (invitee.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("person", "That person is not invited to this meeting.")
               .withRemedy("Select a person who is invited."));
     }
     if (meetingAnswered.comes() && meetingAnswered.deputy().isPresent()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("deputy", "You can only name a deputy when sending apologies."));
     } else if (invitee.isPresent()
         && meetingAnswered
             .deputy()
             .filter(who -> !invitee.get().deputies().contains(who))
             .isPresent()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("deputy", "That person is not a deputy for this member.")
               .withRemedy(
                   "Select one of the member’s deputies. The business unit can add a deputy"

@@ -65,7 +65,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   }
 
   /** Returns the ids of cancelled meetings. */
-  static Set<String> calledOff(List<KnownEntry> known) {
+  static Set<String> cancelled(List<KnownEntry> known) {
     return known.stream()
         .filter(KnownEntry::isActive)
         .map(KnownEntry::what)
@@ -93,7 +93,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
         called.meeting(),
         called.startsAt(),
         called.mode(),
-        calledOff(known).contains(called.meeting()),
+        cancelled(known).contains(called.meeting()),
         presence.present().stream().map(a -> seats.forMeeting(a, cases)).toList(),
         presence.departed().stream().map(a -> seats.forMeeting(a, cases)).toList(),
         presence.chair(),

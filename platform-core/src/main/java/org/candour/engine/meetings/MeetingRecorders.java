@@ -23,7 +23,7 @@ public final class MeetingRecorders {
     List<Seat> seats =
         authority.framework().flatMap(f -> f.body(body)).map(Body::seats).orElse(List.of());
     return authority.isBusinessUnit(person)
-        || authority.held().heldBy(person, authority.day()).stream()
+        || authority.appointments().heldBy(person, authority.day()).stream()
             .map(Appointment::holding)
             .anyMatch(holding -> seats.stream().anyMatch(seat -> isOf(body, seat, holding)));
   }

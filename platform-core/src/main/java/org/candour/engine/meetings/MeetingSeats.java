@@ -53,8 +53,9 @@ record MeetingSeats(Register register, Body body, Appointments appointments, Loc
         : seated;
   }
 
-  private static Attendee guest(Arrived arrived, AttendanceClass as, String shownAs) {
-    return Attendee.guest(arrived.person(), arrived.agency(), as, arrived.mode(), shownAs);
+  private static Attendee guest(Arrived arrived, AttendanceClass attendanceClass, String shownAs) {
+    return Attendee.guest(
+        arrived.person(), arrived.agency(), attendanceClass, arrived.mode(), shownAs);
   }
 
   private String shownAs(Arrived arrived, Set<String> posts) {

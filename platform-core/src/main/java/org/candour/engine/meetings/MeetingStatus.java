@@ -15,7 +15,7 @@ import org.candour.domain.time.EventTime;
  * The status of a body's meeting: who is present, and whether each item is quorate.
  *
  * @param startsAt the latest scheduled start
- * @param calledOff whether it is cancelled
+ * @param cancelled whether it is cancelled
  * @param chair the person who last took the chair, if they are present
  */
 public record MeetingStatus(
@@ -24,7 +24,7 @@ public record MeetingStatus(
     String meeting,
     EventTime startsAt,
     MeetingMode mode,
-    boolean calledOff,
+    boolean cancelled,
     List<Attendee> present,
     List<Attendee> left,
     Optional<PersonId> chair,
@@ -46,7 +46,7 @@ public record MeetingStatus(
         meeting,
         startsAt,
         mode,
-        calledOff,
+        cancelled,
         present,
         left,
         chair,
@@ -61,7 +61,7 @@ public record MeetingStatus(
         meeting,
         startsAt,
         mode,
-        calledOff,
+        cancelled,
         present,
         left,
         chair,

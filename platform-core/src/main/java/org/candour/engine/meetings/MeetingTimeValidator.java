@@ -19,7 +19,7 @@ import org.candour.engine.validation.ValidationResult;
  * Validates the timing of a meeting: scheduling, moving and cancelling it, and when it can conclude
  * items.
  */
-record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResult judgement) {
+record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResult result) {
   private static final Field REASON =
       new Field(
           "reason",
@@ -33,7 +33,7 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
   void requireFrameworkInForce(EventTime startsAt) {
     LocalDate day = startsAt.day();
     if (bodyFile.frameworks().on(day).flatMap(f -> f.body(bodyFile.body())).isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "startsAt",
                   "On "
@@ -52,7 +52,7 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
   /** Refuses an arrival before the day of the meeting. */
   void requireMeetingDayReached(MeetingStatus meeting) {
     if (proposal.happened().day().isBefore(meeting.startsAt().day())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "happened",
                   "This meeting is on "
@@ -72,7 +72,7 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
     LocalDate day = proposal.happened().day();
     LocalDate set = meeting.startsAt().day();
     if (eventTime().isBefore(meeting.startsAt().start())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "happened",
                   "This meeting is booked for "
@@ -82,7 +82,7 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
                   "Record it once the meeting has started. If it started earlier, change"
                       + " the start time first."));
     } else if (day.isAfter(set.plusDays(1))) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "happened",
                   "This meeting was on "
@@ -99,14 +99,14 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
   void validateMove(MeetingMoved meetingMoved, MeetingStatus meeting) {
     requireFrameworkInForce(meetingMoved.startsAt());
     if (meetingMoved.startsAt().equals(meeting.startsAt())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("startsAt", "The meeting is already booked for that time.")
               .withRemedy("Enter a different date or time."));
     }
     requireNotYetHeld(meeting, "moved");
     boolean otherDay = !meetingMoved.startsAt().day().equals(meeting.startsAt().day());
     if (otherDay && meeting.attended() && !begun(meeting)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "startsAt", "You cannot change the date because attendance has been recorded.")
               .withRemedy("If attendance was recorded by mistake, withdraw it first."));
@@ -116,10 +116,9 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
   void validateCancellation(MeetingCalledOff meetingCalledOff, MeetingStatus meeting) {
     Value reason = meetingCalledOff.answers().get(REASON.id());
     if (!(reason instanceof Value.Text text) || text.text().isBlank()) {
-      judgement.addViolation(
-          Reason.input(REASON.id(), "Enter a reason for cancelling the meeting."));
+      result.addViolation(Reason.input(REASON.id(), "Enter a reason for cancelling the meeting."));
     } else {
-      REASON.validate(text).ifPresent(judgement::addViolation);
+      REASON.validate(text).ifPresent(result::addViolation);
     }
     requireNotYetHeld(meeting, "cancelled");
   }
@@ -127,13 +126,13 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
   /** A meeting that has taken place cannot be moved or cancelled. */
   private void requireNotYetHeld(MeetingStatus meeting, String what) {
     if (meeting.items().stream().anyMatch(item -> item.concluded().isPresent())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "meeting",
                   "A decision was recorded at this meeting, so it cannot be " + what + ".")
               .withRemedy("Book another meeting for any outstanding items."));
     } else if (meeting.attended() && begun(meeting)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "meeting",
                   "This meeting has started and attendance has been recorded, so it cannot be "

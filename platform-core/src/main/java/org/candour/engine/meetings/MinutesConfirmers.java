@@ -32,11 +32,11 @@ public record MinutesConfirmers(BodyFile bodyFile, MeetingStatus meeting) {
    * all the minutes, and is returned only if every other member has one too.
    */
   public List<PersonId> at(Instant moment) {
-    Appointments held = bodyFile.appointments().at(moment);
+    Appointments appointments = bodyFile.appointments().at(moment);
     List<PersonId> chair =
         chaired().stream()
             .reduce((earlier, later) -> later)
-            .filter(person -> hasRole(held, person, moment))
+            .filter(person -> hasRole(appointments, person, moment))
             .stream()
             .toList();
     List<PersonId> members =
@@ -44,7 +44,7 @@ public record MinutesConfirmers(BodyFile bodyFile, MeetingStatus meeting) {
             .filter(attendee -> attendee.as().seated())
             .map(Attendee::person)
             .distinct()
-            .filter(person -> hasRole(held, person, moment))
+            .filter(person -> hasRole(appointments, person, moment))
             .toList();
     return Stream.of(withoutConflict(chair), withoutConflict(members), chair)
         .filter(people -> !people.isEmpty())
@@ -66,7 +66,7 @@ public record MinutesConfirmers(BodyFile bodyFile, MeetingStatus meeting) {
         .toList();
   }
 
-  private static boolean hasRole(Appointments held, PersonId person, Instant moment) {
-    return !held.heldBy(person, LondonTime.dayOf(moment)).isEmpty();
+  private static boolean hasRole(Appointments appointments, PersonId person, Instant moment) {
+    return !appointments.heldBy(person, LondonTime.dayOf(moment)).isEmpty();
   }
 }

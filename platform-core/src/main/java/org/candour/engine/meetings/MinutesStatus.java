@@ -61,8 +61,8 @@ public record MinutesStatus(List<Submission> sent) {
         sent.add(
             new Submission(
                 entry.place(),
-                entry.stamp().recorded(),
-                entry.stamp().by().person(),
+                entry.metadata().recorded(),
+                entry.metadata().by().person(),
                 minutesSent.chair(),
                 minutesSent.answers(),
                 Optional.empty()));
@@ -95,7 +95,7 @@ public record MinutesStatus(List<Submission> sent) {
         Optional.of(
             new ChairResponse(
                 minutesAnswered.confirmed(),
-                entry.stamp().recorded(),
+                entry.metadata().recorded(),
                 minutesAnswered.hash(),
                 reason)));
   }

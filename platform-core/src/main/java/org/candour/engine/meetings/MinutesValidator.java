@@ -20,22 +20,22 @@ record MinutesValidator(
     MeetingStatus meeting,
     Authority authority,
     Proposal proposal,
-    ValidationResult judgement) {
+    ValidationResult result) {
 
   void validateSent(MinutesSent minutesSent) {
     if (!authority.isBusinessUnit(proposal.by().person())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("Only the business unit can write and send minutes.")
               .withRemedy("Tell the business unit what needs to be added."));
     }
     if (!meeting.attended()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("meeting", "No attendance has been recorded for this meeting.")
               .withRemedy("Record attendance first."));
     } else if (!new MinutesConfirmers(bodyFile, meeting)
         .at(proposal.now())
         .contains(minutesSent.chair())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("chair", "That person cannot confirm the minutes of this meeting.")
               .withRemedy("Send them to the person who chaired it."));
     }
@@ -45,7 +45,7 @@ record MinutesValidator(
             (part, text) ->
                 narrative(part, "Text of the minutes")
                     .validate(text)
-                    .ifPresent(judgement::addViolation));
+                    .ifPresent(result::addViolation));
   }
 
   void validateResponse(MinutesAnswered minutesAnswered) {
@@ -53,14 +53,14 @@ record MinutesValidator(
     Optional<Submission> waiting =
         MinutesStatus.in(meeting.meeting(), bodyFile.journal()).waiting();
     if (waiting.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("place", "This meeting has no minutes awaiting confirmation."));
     } else if (!waiting.get().chair().equals(by)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("You cannot confirm these minutes.")
               .withRemedy("They were sent to the person who chaired the meeting."));
     } else if (waiting.get().place() != minutesAnswered.place()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("place", "These minutes have been updated since you opened them.")
               .withRemedy("Read the latest version before you respond."));
     }
@@ -68,12 +68,12 @@ record MinutesValidator(
         minutesAnswered.answers().getOrDefault(MinutesAnswered.REASON, new Value.NotKnown());
     if (!minutesAnswered.confirmed()
         && !(reason instanceof Value.Text text && !text.text().isBlank())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.input(MinutesAnswered.REASON, "Enter what needs to change in the minutes."));
     } else {
       narrative(MinutesAnswered.REASON, "Changes needed")
           .validate(reason)
-          .ifPresent(judgement::addViolation);
+          .ifPresent(result::addViolation);
     }
   }
 

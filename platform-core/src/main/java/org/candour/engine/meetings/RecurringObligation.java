@@ -7,8 +7,13 @@ import org.candour.domain.rule.Rule;
  * A recurring meeting or duty outside any review, with its status on a day.
  *
  * @param id the id of the body that has to meet, or of the duty
- * @param owes the code of the responsible party
+ * @param responsibleParty the code of the responsible party
  * @param owesName that party's display name
  */
 public record RecurringObligation(
-    String id, String name, Rule rule, String owes, String owesName, ExpectedOccurrence expected) {}
+    String id,
+    String name,
+    Rule rule,
+    String responsibleParty,
+    String owesName,
+    ExpectedOccurrence expected) {}

@@ -15,7 +15,7 @@ import org.candour.domain.time.WorkingCalendar;
 
 /** Calculates the status of recurring meetings and duties on a day. */
 public record RecurringObligationCalculator(
-    Framework framework, DutyHistory practice, LocalDate day, WorkingCalendar calendar) {
+    Framework framework, DutyHistory history, LocalDate day, WorkingCalendar calendar) {
   public List<RecurringObligation> meetings(String body) {
     return Optional.ofNullable(framework.bodies().get(body)).stream()
         .flatMap(
@@ -38,7 +38,7 @@ public record RecurringObligationCalculator(
     boolean passed =
         state == ExpectedOccurrence.State.MISSED || state == ExpectedOccurrence.State.UNUSUAL;
     return !passed
-        || practice.begins().map(first -> !recurring.expected().by().isBefore(first)).orElse(true);
+        || history.begins().map(first -> !recurring.expected().by().isBefore(first)).orElse(true);
   }
 
   /**
@@ -50,15 +50,15 @@ public record RecurringObligationCalculator(
     boolean rolling =
         frequency instanceof FixedInterval fixedInterval
             && fixedInterval.recurrence().fromTheLast();
-    return rolling ? practice.begins().filter(inForce::isBefore).orElse(inForce) : inForce;
+    return rolling ? history.begins().filter(inForce::isBefore).orElse(inForce) : inForce;
   }
 
   private Occurrences occurrences(RecurringDuty duty, Frequency frequency) {
     return new Occurrences(
         duty.since().orElse(defaultStart(frequency)),
-        practice.done().getOrDefault(duty.id(), List.of()),
-        practice.occasions(),
-        practice.live(),
+        history.done().getOrDefault(duty.id(), List.of()),
+        history.occasions(),
+        history.live(),
         Occurrences.Labels.DUTY);
   }
 
@@ -79,14 +79,14 @@ public record RecurringObligationCalculator(
 
   private List<RecurringObligation> of(Constitution constitution, MeetingProgramme programme) {
     String body = constitution.body().id();
-    List<MeetingProgramme.Held> meetings = practice.meetings().getOrDefault(body, List.of());
+    List<MeetingProgramme.Held> meetings = history.meetings().getOrDefault(body, List.of());
     return programme
         .on(
             day,
             defaultStart(programme.frequency()),
             meetings,
-            practice.occasions(),
-            practice.live(),
+            history.occasions(),
+            history.live(),
             calendar)
         .stream()
         .map(

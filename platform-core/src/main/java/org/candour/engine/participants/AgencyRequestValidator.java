@@ -26,12 +26,12 @@ public record AgencyRequestValidator(
     Framework framework,
     Facts facts,
     Proposal proposal,
-    ValidationResult judgement) {
+    ValidationResult result) {
 
   /** Validates the request against the step's current status. */
-  public void validate(AgenciesAsked agenciesAsked, StepStatus standing) {
+  public void validate(AgenciesAsked agenciesAsked, StepStatus status) {
     if (!authority.isBusinessUnit(proposal.by().person())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("Only the business unit can request returns from agencies.")
               .withRemedy("Ask the business unit to do it."));
     }
@@ -40,23 +40,23 @@ public record AgencyRequestValidator(
         .filter(agency -> !framework.agencies().containsKey(agency))
         .forEach(
             agency ->
-                judgement.addViolation(
+                result.addViolation(
                     Reason.input("agencies", "The policy has no agency called “" + agency + "”.")));
     left.retainAll(framework.agencies().keySet());
-    standing.due().stream()
+    status.due().stream()
         .filter(StepDeadline::isOpen)
-        .forEach(due -> left.remove(due.owes().replaceFirst("^agency:", "")));
+        .forEach(due -> left.remove(due.responsibleParty().replaceFirst("^agency:", "")));
     if (agenciesAsked.agencies().isEmpty()) {
-      judgement.addViolation(Reason.input("agencies", "Select at least one agency."));
+      result.addViolation(Reason.input("agencies", "Select at least one agency."));
     } else if (!left.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "agencies",
-                  names(left) + " has no outstanding return for “" + standing.step().name() + "”.")
+                  names(left) + " has no outstanding return for “" + status.step().name() + "”.")
               .withRemedy("Select agencies whose returns are outstanding."));
     }
     if (agenciesAsked.by().isPresent()) {
-      validateDeadline(agenciesAsked, standing);
+      validateDeadline(agenciesAsked, status);
     }
   }
 
@@ -69,32 +69,33 @@ public record AgencyRequestValidator(
   /**
    * An individual deadline later than the policy's is treated like any other breach of that rule.
    */
-  private void validateDeadline(AgenciesAsked agenciesAsked, StepStatus standing) {
-    boolean policySetsDate = standing.due().stream().anyMatch(due -> due.reckoning().isPresent());
+  private void validateDeadline(AgenciesAsked agenciesAsked, StepStatus status) {
+    boolean policySetsDate = status.due().stream().anyMatch(due -> due.calculation().isPresent());
     if (policySetsDate && proposal.why().isEmpty()) {
-      judgement.addViolation(
-          Reason.input("why", "Enter why this agency needs a different deadline."));
+      result.addViolation(Reason.input("why", "Enter why this agency needs a different deadline."));
     }
     if (agenciesAsked.by().get().isBefore(proposal.happened().day())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "until", LondonTime.format(agenciesAsked.by().get()) + " is in the past.")
               .withRemedy("Enter today’s date or a later one."));
     }
-    for (StepDeadline due : standing.due()) {
+    for (StepDeadline due : status.due()) {
       boolean later =
-          due.reckoning().filter(r -> agenciesAsked.by().get().isAfter(r.day())).isPresent();
+          due.calculation().filter(r -> agenciesAsked.by().get().isAfter(r.day())).isPresent();
       if (due.target()
           || !later
-          || !agenciesAsked.agencies().contains(due.owes().replaceFirst("^agency:", ""))) {
+          || !agenciesAsked
+              .agencies()
+              .contains(due.responsibleParty().replaceFirst("^agency:", ""))) {
         continue;
       }
-      List<Owner> others = extensionGrantors(standing, due);
+      List<Owner> others = extensionGrantors(status, due);
       if (!others.isEmpty() && others.stream().noneMatch(this::holds)) {
-        judgement.addViolation(
+        result.addViolation(
             Reason.authority(
                     "The deadline for “"
-                        + standing.step().name()
+                        + status.step().name()
                         + "” can only be extended by "
                         + others.stream().map(Owner::said).collect(Collectors.joining(" or "))
                         + ".")
@@ -102,13 +103,13 @@ public record AgencyRequestValidator(
                 .withRemedy(
                     "Ask them to extend it, or enter a date within the policy’s deadline."));
       }
-      judgement.addViolation(
+      result.addViolation(
           Reason.of(
               due.rule(),
               "until",
               LondonTime.format(agenciesAsked.by().get())
                   + " is after the policy’s deadline of "
-                  + LondonTime.format(due.reckoning().get().day())
+                  + LondonTime.format(due.calculation().get().day())
                   + "."));
     }
   }
@@ -119,8 +120,8 @@ public record AgencyRequestValidator(
   }
 
   /** Returns who may grant an extension under the policy; empty if the policy does not say. */
-  private static List<Owner> extensionGrantors(StepStatus standing, StepDeadline due) {
-    return standing.step().limits().stream()
+  private static List<Owner> extensionGrantors(StepStatus status, StepDeadline due) {
+    return status.step().limits().stream()
         .filter(limit -> limit.rule().id().equals(due.rule().id()))
         .flatMap(limit -> limit.extension().stream())
         .flatMap(TimeLimit.Extension::chain)

@@ -23,8 +23,9 @@ public record AgencyStandIns(Authority authority) {
     return authority.framework().stream()
         .flatMap(framework -> framework.posts().values().stream())
         .filter(Post::inEvery)
-        .flatMap(post -> authority.held().to(new HoldsPost(post.id()), authority.day()).stream())
-        .filter(held -> held.agency().equals(agency))
+        .flatMap(
+            post -> authority.appointments().to(new HoldsPost(post.id()), authority.day()).stream())
+        .filter(appointment -> appointment.agency().equals(agency))
         .map(Appointment::person)
         .collect(Collectors.toUnmodifiableSet());
   }
@@ -34,12 +35,12 @@ public record AgencyStandIns(Authority authority) {
    * represent no agency.
    */
   public boolean hasMembersOn(String agency, Body body, Register register) {
-    SeatResolver seating = new SeatResolver(register, body, authority.held());
+    SeatResolver seating = new SeatResolver(register, body, authority.appointments());
     return body.seats().stream()
         .flatMap(seat -> seating.holders(seat, authority.day()))
         .anyMatch(
-            held ->
-                held.agency().equals(agency)
-                    && authority.partnershipWidePost(held.person()).isEmpty());
+            appointment ->
+                appointment.agency().equals(agency)
+                    && authority.partnershipWidePost(appointment.person()).isEmpty());
   }
 }

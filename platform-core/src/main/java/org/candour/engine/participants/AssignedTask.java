@@ -17,8 +17,8 @@ import org.candour.engine.validation.Authority;
 /** An action in a case that a person may take, through a role they hold or as the business unit. */
 public record AssignedTask(String review, String step, Offer.Act act) {
   /** Returns every action available in a case. */
-  public static Set<AssignedTask> all(Assessment now) {
-    return now.all().stream()
+  public static Set<AssignedTask> all(Assessment assessment) {
+    return assessment.all().stream()
         .flatMap(review -> review.offers().stream().map(offer -> of(review, offer)))
         .collect(Collectors.toUnmodifiableSet());
   }
@@ -28,15 +28,17 @@ public record AssignedTask(String review, String step, Offer.Act act) {
   }
 
   /** Returns the available actions that this person may take. */
-  public static Set<AssignedTask> of(PersonId person, CaseFile caseFile, Assessment now) {
-    Authority authority = Authority.at(now.about(), caseFile.frameworks(), caseFile.appointments());
+  public static Set<AssignedTask> of(PersonId person, CaseFile caseFile, Assessment assessment) {
+    Authority authority =
+        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
     return authority.isBusinessUnit(person)
-        ? all(now)
-        : now.all().stream()
+        ? all(assessment)
+        : assessment.all().stream()
             .flatMap(
                 review ->
                     review.offers().stream()
-                        .filter(offer -> may(person, review, offer, authority, caseFile, now))
+                        .filter(
+                            offer -> may(person, review, offer, authority, caseFile, assessment))
                         .map(offer -> of(review, offer)))
             .collect(Collectors.toUnmodifiableSet());
   }
@@ -47,29 +49,30 @@ public record AssignedTask(String review, String step, Offer.Act act) {
       Offer offer,
       Authority authority,
       CaseFile caseFile,
-      Assessment now) {
+      Assessment assessment) {
     return caseFile
         .frameworks()
         .version(review.version())
-        .map(version -> authority.seats(version, now.facts()))
+        .map(version -> authority.seats(version, assessment.facts()))
         .flatMap(
             seats ->
                 review
                     .step(offer.step())
                     .map(
                         step ->
-                            permittedOwners(step, offer.act(), now)
+                            permittedOwners(step, offer.act(), assessment)
                                 .anyMatch(
                                     owner ->
                                         owner instanceof Owner.ByAgency
-                                            ? owes(step, person, authority)
+                                            ? responsibleParty(step, person, authority)
                                             : owner.isHeldBy(person, authority.day(), seats))))
         .orElse(false);
   }
 
   /** Returns who may take the action, apart from the business unit. */
-  private static Stream<Owner> permittedOwners(StepStatus step, Offer.Act act, Assessment now) {
-    Stream<Owner> taker = step.takenBy(now.facts()).stream();
+  private static Stream<Owner> permittedOwners(
+      StepStatus step, Offer.Act act, Assessment assessment) {
+    Stream<Owner> taker = step.takenBy(assessment.facts()).stream();
     return switch (act) {
       case DO, ENDORSE, PLAN_DAY, RAISE_DISAGREEMENT -> Stream.of(step.step().owner());
       case DECIDE, SETTLE_DISAGREEMENT, PLAN_MEETING -> taker;
@@ -83,11 +86,12 @@ public record AssignedTask(String review, String step, Offer.Act act) {
   }
 
   /** Returns whether one of the person's agencies has yet to answer. */
-  private static boolean owes(StepStatus step, PersonId person, Authority authority) {
-    Set<String> agencies = authority.held().agenciesOf(person, authority.day());
+  private static boolean responsibleParty(StepStatus step, PersonId person, Authority authority) {
+    Set<String> agencies = authority.appointments().agenciesOf(person, authority.day());
     return !authority.isScrutineer(person)
         && step.due().stream()
             .filter(StepDeadline::isOpen)
-            .anyMatch(due -> agencies.contains(due.owes().replaceFirst("^agency:", "")));
+            .anyMatch(
+                due -> agencies.contains(due.responsibleParty().replaceFirst("^agency:", "")));
   }
 }

@@ -154,7 +154,7 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
             .collect(Collectors.toSet());
     return review.steps().stream()
         .filter(s -> isActive(s) || taken.contains(s.step().id()))
-        .flatMap(standing -> owners(standing, review, framework));
+        .flatMap(status -> owners(status, review, framework));
   }
 
   /** Whether a step has begun, or already has a deadline. */
@@ -178,19 +178,18 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
     return due.isOpen() && due.dueBefore().isPresent();
   }
 
-  private Stream<Involvement> owners(
-      StepStatus standing, ReviewStatus review, Framework framework) {
-    Step step = standing.step();
+  private Stream<Involvement> owners(StepStatus status, ReviewStatus review, Framework framework) {
+    Step step = status.step();
     String why = "“" + step.name() + "”";
     List<Involvement> all = new ArrayList<>();
     InvolvementKind role =
-        step.needsWholeReview() && hasReachedOwner(standing, review)
+        step.needsWholeReview() && hasReachedOwner(status, review)
             ? InvolvementKind.REVIEWING
             : InvolvementKind.STEP;
-    owes(standing, review, framework)
+    responsibleParty(status, review, framework)
         .flatMap(by -> expandTags(by, framework))
         .forEach(by -> all.add(new Involvement(by, why, role, review, framework)));
-    if (!standing.isDone()) {
+    if (!status.isDone()) {
       step.limits().stream()
           .flatMap(limit -> limit.extension().stream())
           .flatMap(TimeLimit.Extension::chain)
@@ -207,7 +206,7 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
                           framework)));
     }
     String disagreement = "a disagreement on " + why;
-    standing.ladder().stream()
+    status.escalation().stream()
         .flatMap(this::escalationOwners)
         .flatMap(by -> expandTags(by, framework))
         .forEach(
@@ -222,13 +221,14 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
    * If every agency is asked, each participates until it has answered. Those found to be involved
    * are then named as such.
    */
-  private static Stream<Owner> owes(StepStatus standing, ReviewStatus review, Framework framework) {
-    return standing.step().owner() instanceof Owner.EveryAgency every
+  private static Stream<Owner> responsibleParty(
+      StepStatus status, ReviewStatus review, Framework framework) {
+    return status.step().owner() instanceof Owner.EveryAgency every
         ? every.asked(Set.of(), framework.register()).stream()
-            .filter(agency -> !standing.isDone() && !standing.byAgency().containsKey(agency))
-            .filter(agency -> mayBeAsked(agency, standing.step(), review))
+            .filter(agency -> !status.isDone() && !status.byAgency().containsKey(agency))
+            .filter(agency -> mayBeAsked(agency, status.step(), review))
             .map(agency -> new Owner.OfAgency(agency, every.name()))
-        : Stream.of(standing.step().owner());
+        : Stream.of(status.step().owner());
   }
 
   /** If a step is put only to agencies that answered an earlier step, it involves no others. */
@@ -248,14 +248,18 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
   }
 
   /** Returns the owners of the current escalation level and of the levels already passed. */
-  private Stream<Owner> escalationOwners(EscalationPosition at) {
-    int reached = at.with(whole.facts()).map(EscalationPath.ReachedLevel::number).orElse(at.from());
+  private Stream<Owner> escalationOwners(EscalationPosition position) {
+    int reached =
+        position
+            .with(whole.facts())
+            .map(EscalationPath.ReachedLevel::number)
+            .orElse(position.from());
     return Stream.iterate(
-            at.ladder().from(1, whole.facts()),
+            position.path().from(1, whole.facts()),
             Optional::isPresent,
             now ->
                 now.flatMap(
-                    reachedLevel -> at.ladder().from(reachedLevel.number() + 1, whole.facts())))
+                    reachedLevel -> position.path().from(reachedLevel.number() + 1, whole.facts())))
         .flatMap(Optional::stream)
         .filter(reachedLevel -> reachedLevel.number() <= reached)
         .flatMap(reachedLevel -> reachedLevel.owner().stream());

@@ -35,9 +35,10 @@ public record PendingTask(
   }
 
   /** Returns whether a body decides it, and so at a meeting. */
-  public boolean atMeeting(Assessment now) {
+  public boolean atMeeting(Assessment assessment) {
     return owner instanceof Owner.OfBody
-        && now.review(review)
+        && assessment
+            .review(review)
             .flatMap(review -> review.step(step))
             .map(step -> step.state() == State.WITH_LADDER || step.step() instanceof Step.Decision)
             .orElse(false);
@@ -49,13 +50,14 @@ public record PendingTask(
   }
 
   /** Returns all outstanding tasks of a case. */
-  public static List<PendingTask> in(Assessment now) {
-    return now.all().stream()
-        .flatMap(review -> review.steps().stream().flatMap(step -> of(review, step, now)))
+  public static List<PendingTask> in(Assessment assessment) {
+    return assessment.all().stream()
+        .flatMap(review -> review.steps().stream().flatMap(step -> of(review, step, assessment)))
         .toList();
   }
 
-  private static Stream<PendingTask> of(ReviewStatus review, StepStatus step, Assessment now) {
+  private static Stream<PendingTask> of(
+      ReviewStatus review, StepStatus step, Assessment assessment) {
     if (step.state() != State.OPEN
         && step.state() != State.RETURNED
         && step.state() != State.WITH_LADDER) {
@@ -64,16 +66,17 @@ public record PendingTask(
     if (step.step().owner() instanceof Owner.ByAgency) {
       return step.due().stream()
           .filter(StepDeadline::isOpen)
-          .filter(due -> due.owes().startsWith(AGENCY))
+          .filter(due -> due.responsibleParty().startsWith(AGENCY))
           .map(
               due ->
                   of(
                       review,
                       step,
-                      new Owner.OfAgency(due.owes().substring(AGENCY.length()), due.owesName()),
+                      new Owner.OfAgency(
+                          due.responsibleParty().substring(AGENCY.length()), due.owesName()),
                       due.dueBefore()));
     }
-    return step.takenBy(now.facts()).stream()
+    return step.takenBy(assessment.facts()).stream()
         .map(
             owner ->
                 of(
@@ -93,11 +96,12 @@ public record PendingTask(
   }
 
   /** Returns whether this person holds the task's owning role today. */
-  public boolean isFor(PersonId person, CaseFile caseFile, Authority authority, Assessment now) {
+  public boolean isFor(
+      PersonId person, CaseFile caseFile, Authority authority, Assessment assessment) {
     return caseFile
         .frameworks()
         .version(version)
-        .map(framework -> authority.seats(framework, now.facts()))
+        .map(framework -> authority.seats(framework, assessment.facts()))
         .map(seats -> owner.isHeldBy(person, authority.day(), seats))
         .orElse(false);
   }

@@ -31,7 +31,7 @@ public record UnconfirmedAttendance(PersonId person, long place, Instant at, boo
             k ->
                 responseKeys.add(
                     new ResponseKey(
-                        k.entry().stamp().by().person(), ((RecordAnswered) k.what()).place())));
+                        k.entry().metadata().by().person(), ((RecordAnswered) k.what()).place())));
     SupersededEntryCheck since = new SupersededEntryCheck(known);
     return known.stream()
         .filter(k -> k.isActive() || (k.awaitsConfirmation() && !since.isSuperseded(k)))
@@ -46,7 +46,7 @@ public record UnconfirmedAttendance(PersonId person, long place, Instant at, boo
   private record ResponseKey(PersonId person, long place) {}
 
   private static Stream<UnconfirmedAttendance> of(KnownEntry known) {
-    PersonId recorded = known.entry().stamp().by().person();
+    PersonId recorded = known.entry().metadata().by().person();
     return known.what().basedOnSitting().stream()
         .flatMap(sitting -> sitting.present().stream())
         .map(Attendee::person)
@@ -57,7 +57,7 @@ public record UnconfirmedAttendance(PersonId person, long place, Instant at, boo
                 new UnconfirmedAttendance(
                     person,
                     known.place(),
-                    known.entry().stamp().recorded(),
+                    known.entry().metadata().recorded(),
                     known.awaitsConfirmation()));
   }
 }

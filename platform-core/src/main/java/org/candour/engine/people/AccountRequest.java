@@ -41,7 +41,7 @@ public record AccountRequest(
         continue;
       }
       if (known.what() instanceof AccountConfirmationRequested entry) {
-        Instant recorded = known.entry().stamp().recorded();
+        Instant recorded = known.entry().metadata().recorded();
         requests.put(
             known.place(), new AccountRequest(known.place(), entry, recorded, Status.PENDING));
       } else if (known.what() instanceof AccountConfirmed confirmed) {

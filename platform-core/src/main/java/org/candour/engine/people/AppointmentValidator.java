@@ -18,12 +18,12 @@ import org.candour.domain.rule.Sentence;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates an appointment to a post, to a seat or as a seat's deputy. */
-public record AppointmentValidator(Nomination it, ValidationResult judgement) {
+public record AppointmentValidator(Nomination nomination, ValidationResult result) {
   public void validate() {
     validateDates();
     validateAgency();
     rejectDuplicate();
-    new EligibilityValidator(it, judgement).validateDeclarations();
+    new EligibilityValidator(nomination, result).validateDeclarations();
     if (proposed().holding() instanceof HoldsPost holds) {
       post(holds.post());
     } else if (proposed().holding() instanceof HoldsSeat holds) {
@@ -34,16 +34,16 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
   }
 
   private Appointment proposed() {
-    return it.proposed();
+    return nomination.proposed();
   }
 
   private Framework framework() {
-    return it.framework();
+    return nomination.framework();
   }
 
   private void validateDates() {
     if (proposed().until().map(last -> last.isBefore(proposed().from())).orElse(false)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.input("until", "The end date must be the same as or after the start date.")
               .withRemedy("Enter a later end date, or leave it blank."));
     }
@@ -51,7 +51,7 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
 
   private void validateAgency() {
     if (!framework().agencies().containsKey(proposed().agency())) {
-      judgement.addViolation(unknown("agency"));
+      result.addViolation(unknown("agency"));
     }
   }
 
@@ -68,7 +68,7 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
                     a.person().equals(proposed().person())
                         && a.holding().equals(proposed().holding()));
     if (held) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("person", "This person already has this role for those dates.")
               .withRemedy("Check the dates, or end the other appointment first."));
     }
@@ -76,7 +76,7 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
 
   private Stream<Appointment> overlapping() {
     LocalDate last = proposed().until().orElse(LocalDate.MAX);
-    return it.appointments().all().stream()
+    return nomination.appointments().all().stream()
         .filter(
             a ->
                 !a.from().isAfter(last)
@@ -86,7 +86,7 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
   private void post(String id) {
     Optional<Post> post = Optional.ofNullable(framework().posts().get(id));
     if (post.isEmpty()) {
-      judgement.addViolation(unknown("post"));
+      result.addViolation(unknown("post"));
       return;
     }
     Post otherPost = post.get();
@@ -119,7 +119,7 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
     Optional<Body> body = framework().body(bodyId);
     Optional<Seat> seat = body.flatMap(b -> b.seat(seatId));
     if (seat.isEmpty()) {
-      judgement.addViolation(unknown(body.isEmpty() ? "body" : "seat"));
+      result.addViolation(unknown(body.isEmpty() ? "body" : "seat"));
       return;
     }
     Body otherBody = body.orElseThrow();
@@ -137,7 +137,7 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
   }
 
   private void of(String agency, String what, Optional<Rule> rule) {
-    judgement.addViolation(
+    result.addViolation(
         refusal(
             rule,
             "agency",
@@ -149,7 +149,7 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
     if (!seat.posts().isEmpty()) {
       requireLinkedPost(body, seat);
     } else if (full(body, seat)) {
-      judgement.addViolation(
+      result.addViolation(
           refusal(
               body.ruleOf(seat),
               "seat",
@@ -167,9 +167,11 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
   private void requireLinkedPost(Body body, Seat seat) {
     boolean holds =
         seat.posts().stream()
-            .anyMatch(it.appointments().postsOf(proposed().person(), proposed().from())::contains);
+            .anyMatch(
+                nomination.appointments().postsOf(proposed().person(), proposed().from())
+                    ::contains);
     if (!holds) {
-      judgement.addViolation(
+      result.addViolation(
           refusal(
               body.ruleOf(seat),
               "seat",
@@ -203,7 +205,7 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
 
   private void deputy(Body body, Seat seat) {
     if (!seat.deputyAllowed()) {
-      judgement.addViolation(
+      result.addViolation(
           refusal(
               body.ruleOf(seat),
               "seat",
@@ -219,7 +221,7 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
                         || (a.holding() instanceof HoldsPost post
                             && seat.posts().contains(post.post())));
     if (member) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("person", "A member cannot be their own deputy.")
               .withRemedy("Select a different person."));
     }
@@ -231,7 +233,7 @@ public record AppointmentValidator(Nomination it, ValidationResult judgement) {
   }
 
   private EligibilityValidator eligible() {
-    return new EligibilityValidator(it, judgement);
+    return new EligibilityValidator(nomination, result);
   }
 
   private static String named(Body body, Seat seat) {

@@ -16,15 +16,16 @@ import org.candour.domain.rule.Sentence;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates a person's eligibility for an appointment, from their declarations and other roles. */
-record EligibilityValidator(Nomination it, ValidationResult judgement) {
+record EligibilityValidator(Nomination nomination, ValidationResult result) {
   /** Checks that each declaration is a valid answer to a question that the framework asks. */
   void validateDeclarations() {
-    it.declared()
+    nomination
+        .declared()
         .values()
         .forEach(
             (id, value) -> {
-              Field field = it.framework().appointmentAsks().get(id);
-              judgement.addViolation(
+              Field field = nomination.framework().appointmentAsks().get(id);
+              result.addViolation(
                   field == null
                       ? Optional.of(Reason.input(id, "The policy does not include that question."))
                       : field.validate(value));
@@ -44,12 +45,12 @@ record EligibilityValidator(Nomination it, ValidationResult judgement) {
   }
 
   private boolean asDeputy() {
-    return it.proposed().holding() instanceof Deputises;
+    return nomination.proposed().holding() instanceof Deputises;
   }
 
   private void requireAnswer(String id, Optional<Rule> rule) {
-    if (it.declared().of(id) instanceof Value.NotKnown) {
-      judgement.addViolation(unanswered(id, rule));
+    if (nomination.declared().of(id) instanceof Value.NotKnown) {
+      result.addViolation(unanswered(id, rule));
     }
   }
 
@@ -63,9 +64,9 @@ record EligibilityValidator(Nomination it, ValidationResult judgement) {
 
   private void validateDeclarations(
       Exclusion.Declared exclusion, Optional<Rule> rule, String what) {
-    Finding finding = exclusion.when().evaluate(it.declared());
+    Finding finding = exclusion.when().evaluate(nomination.declared());
     if (finding.answer() == Answer.YES) {
-      judgement.addViolation(
+      result.addViolation(
           AppointmentValidator.refusal(
               rule,
               "person",
@@ -80,13 +81,13 @@ record EligibilityValidator(Nomination it, ValidationResult judgement) {
           .when()
           .factIds()
           .distinct()
-          .filter(id -> it.declared().of(id) instanceof Value.NotKnown)
-          .forEach(id -> judgement.addViolation(unanswered(id, rule)));
+          .filter(id -> nomination.declared().of(id) instanceof Value.NotKnown)
+          .forEach(id -> result.addViolation(unanswered(id, rule)));
     }
   }
 
   private Reason unanswered(String id, Optional<Rule> rule) {
-    Field field = it.framework().appointmentAsks().get(id);
+    Field field = nomination.framework().appointmentAsks().get(id);
     Reason reason =
         Reason.input(id, "“" + (field == null ? id : field.label()) + "” must be answered first.")
             .withRemedy("Answer it before you make the appointment.");
@@ -97,9 +98,10 @@ record EligibilityValidator(Nomination it, ValidationResult judgement) {
     boolean works =
         agencies()
             .anyMatch(
-                agency -> it.framework().register().tagsOf(agency).contains(worksForOne.tag()));
+                agency ->
+                    nomination.framework().register().tagsOf(agency).contains(worksForOne.tag()));
     if (works) {
-      judgement.addViolation(
+      result.addViolation(
           AppointmentValidator.refusal(
               rule,
               "person",
@@ -114,9 +116,9 @@ record EligibilityValidator(Nomination it, ValidationResult judgement) {
 
   /** Returns the agencies that the person acts for on the first day, plus the proposed one. */
   private Stream<String> agencies() {
-    Appointment proposed = it.proposed();
+    Appointment proposed = nomination.proposed();
     return Stream.concat(
-        it.appointments().agenciesOf(proposed.person(), proposed.from()).stream(),
+        nomination.appointments().agenciesOf(proposed.person(), proposed.from()).stream(),
         Stream.of(proposed.agency()));
   }
 }

@@ -20,7 +20,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates invitations, their acceptance and contact details. */
-record InvitedPersonValidator(PeopleContext context, ValidationResult judgement) {
+record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
   private static final String PERSON = "person";
   private static final String ADDRESS = "address";
   private static final String REQUEST = "request";
@@ -28,11 +28,11 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
   /** Validates the event if it is one of these, and returns whether it was. */
   boolean validateIfHandled(JournalEvent event) {
     if (event instanceof PersonInvited personInvited) {
-      judgement.addViolation(context.checkMayManagePeople());
+      result.addViolation(context.checkMayManagePeople());
       requirePendingInvitation(personInvited.person());
       validateAddress(personInvited.person());
     } else if (event instanceof InvitationWithdrawn invitationWithdrawn) {
-      judgement.addViolation(context.checkMayManagePeople());
+      result.addViolation(context.checkMayManagePeople());
       requirePendingInvitation(invitationWithdrawn.person());
     } else if (event instanceof InvitationAccepted invitationAccepted) {
       validateAcceptance(invitationAccepted);
@@ -76,7 +76,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
 
   private void requirePendingInvitation(PersonId person) {
     if (!isInvited(person)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   PERSON, "This person has no open invitation. They may have accepted it already.")
               .withRemedy("Check the People page."));
@@ -87,7 +87,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
   private void validateAddress(PersonId person) {
     Optional<String> address = roster().address(person);
     if (address.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.input(ADDRESS, "Enter their work email address.")
               .withRemedy("The invitation will be sent to this address."));
       return;
@@ -103,7 +103,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
         .findFirst()
         .ifPresent(
             other ->
-                judgement.addViolation(
+                result.addViolation(
                     addressTaken(other), "Another person already uses this email address."));
   }
 
@@ -155,27 +155,26 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
    * invitation that they made.
    */
   private void linkUsed(PersonId invitee, PersonId account) {
-    judgement.addViolation(checkAccountId(account));
+    result.addViolation(checkAccountId(account));
     if (!context.isCaller(account)) {
-      judgement.addViolation(
-          Reason.authority("You cannot accept an invitation for another person."));
+      result.addViolation(Reason.authority("You cannot accept an invitation for another person."));
     }
     Optional<InvitedPerson> invited = roster().invitation(invitee);
     if (invited.filter(InvitedPerson::isPending).isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("invited", "This invitation has been used or withdrawn."));
     } else if (!context.now().isBefore(invited.get().until())) {
-      judgement.addViolation(Reason.integrity("invited", "This invitation has expired."));
+      result.addViolation(Reason.integrity("invited", "This invitation has expired."));
     }
     if (hasRole(account)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(PERSON, "You already have a role in this partnership.")
               .withRemedy(
                   "If the link is for another person, forward it to them: it still works."
                       + " If it is for you, ask the business unit to add the role to your"
                       + " account."));
     } else if (madeInvitation(account, invitee)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("You cannot accept an invitation that you sent.")
               .withRemedy("Send the link to the person you invited. It still works."));
     }
@@ -184,7 +183,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
   /** The request, if it is pending and the caller may decide it. */
   private Optional<AccountRequest> decidable(long place) {
     if (!context.isBusinessUnit()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("Only the business unit can confirm or decline an account.")
               .withRemedy("Ask the business unit to decide."));
       return Optional.empty();
@@ -192,7 +191,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
     Optional<AccountRequest> request =
         roster().accountRequest(place).filter(AccountRequest::isPending);
     if (request.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(REQUEST, "This account is not waiting for confirmation.")
               .withRemedy(
                   "A colleague may have decided, or the invitation may have been accepted or"
@@ -204,16 +203,16 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
   /** The account may have been given a role while it waited, so the checks on it are repeated. */
   private void confirmable(AccountRequest request) {
     if (isCallersOwn(request)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("You cannot confirm your own account, or one with your email address.")
               .withRemedy("Ask a colleague in the business unit to decide."));
     } else if (hasRole(request.account())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(REQUEST, "This account already has a role in the partnership.")
               .withRemedy(
                   "Decline it. If that person needs another role, appoint them on their page."));
     } else if (madeInvitation(request.account(), request.invited())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("This account made the invitation, so it cannot accept it.")
               .withRemedy("Decline it."));
     }
@@ -229,20 +228,20 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
   }
 
   private boolean madeInvitation(PersonId account, PersonId invitee) {
-    return context.soFar().journal().stream()
-        .filter(entry -> entry.stamp().by().person().equals(account))
+    return context.people().journal().stream()
+        .filter(entry -> entry.metadata().by().person().equals(account))
         .anyMatch(entry -> issuedByAcceptor(entry, invitee));
   }
 
   /** Returns whether the person has a role today or later. */
   private boolean hasRole(PersonId person) {
     return roster().appointments().at(context.now()).all().stream()
-        .filter(held -> held.person().equals(person))
+        .filter(appointment -> appointment.person().equals(person))
         .anyMatch(this::hasNotEnded);
   }
 
-  private boolean hasNotEnded(Appointment held) {
-    return held.until().map(last -> !last.isBefore(context.today())).orElse(true);
+  private boolean hasNotEnded(Appointment appointment) {
+    return appointment.until().map(last -> !last.isBefore(context.today())).orElse(true);
   }
 
   private static boolean issuedByAcceptor(JournalEntry entry, PersonId invitee) {
@@ -252,41 +251,40 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult judgement)
 
   private void validateContactDetails(HowToReach howToReach) {
     if (!context.isCaller(howToReach.person())) {
-      judgement.addViolation(context.checkMayManagePeople());
+      result.addViolation(context.checkMayManagePeople());
     }
     if (!roster().people().contains(howToReach.person())) {
-      judgement.addViolation(
-          Reason.integrity(PERSON, "No person in this partnership has that ID."));
+      result.addViolation(Reason.integrity(PERSON, "No person in this partnership has that ID."));
     }
-    ContactDetails reach = ContactDetails.of(howToReach.answers());
-    reach
+    ContactDetails details = ContactDetails.of(howToReach.answers());
+    details
         .telephone()
         .filter(number -> !ContactDetails.isTelephoneNumber(number))
         .ifPresent(
             wrong ->
-                judgement.addViolation(
+                result.addViolation(
                     Reason.input(
                         HowToReach.TELEPHONE,
                         "Enter a telephone number, like 01632 960 001 or 07700 900 982.")));
-    reach.cover().ifPresent(cover -> validateCover(howToReach.person(), cover));
+    details.cover().ifPresent(cover -> validateCover(howToReach.person(), cover));
   }
 
   private void validateCover(PersonId person, CoverPeriod cover) {
     if (cover.by().equals(person)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.input(HowToReach.COVERED_BY, "Select a different person to provide cover."));
     } else if (!hasRole(cover.by())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.input(
               HowToReach.COVERED_BY, "Select a person who has a role in this partnership."));
     }
     if (cover.until().isBefore(cover.from())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.input(
               HowToReach.COVERED_UNTIL,
               "The end date must be the same as or after the start date."));
     } else if (cover.until().isBefore(context.today())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.input(HowToReach.COVERED_UNTIL, "The end date must be today or in the future."));
     }
   }

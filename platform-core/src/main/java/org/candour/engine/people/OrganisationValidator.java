@@ -9,29 +9,29 @@ import org.candour.domain.rule.Reason;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates changes to the directory of named organisations. */
-record OrganisationValidator(PeopleContext context, ValidationResult judgement) {
+record OrganisationValidator(PeopleContext context, ValidationResult result) {
   private static final int MAX_NAME_LENGTH = 120;
   private static final int MAX_LOCATION_LENGTH = 60;
 
   void validate(OrganisationEvent.OrganisationRecorded event) {
     if (!context.isBusinessUnit()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("Only the business unit can change the directory of organisations.")
               .withRemedy("Ask the business unit to make the change."));
       return;
     }
     Organisation proposed = Directory.toOrganisation(event);
-    Directory directory = Directory.in(context.soFar().journal());
+    Directory directory = Directory.in(context.people().journal());
     validateAgency(proposed, directory);
     validateName(proposed, directory);
     if (proposed.mailbox().filter(address -> !WorkEmailAddress.isValid(address)).isPresent()) {
-      judgement.addViolation(Reason.input("mailbox", WorkEmailAddress.WRONG));
+      result.addViolation(Reason.input("mailbox", WorkEmailAddress.WRONG));
     }
     if (proposed
         .telephone()
         .filter(number -> !ContactDetails.isTelephoneNumber(number))
         .isPresent()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.input("telephone", "Enter a telephone number, like 01632 960 001."));
     }
   }
@@ -46,18 +46,18 @@ record OrganisationValidator(PeopleContext context, ValidationResult judgement) 
     if (!unchanged
         && context.framework().policyAgencies().stream()
             .noneMatch(agency -> agency.id().equals(proposed.agency()))) {
-      judgement.addViolation(Reason.input("agency", "Select the agency that it comes under."));
+      result.addViolation(Reason.input("agency", "Select the agency that it comes under."));
     }
   }
 
   private void validateName(Organisation proposed, Directory directory) {
     if (proposed.name().isBlank()) {
-      judgement.addViolation(Reason.input("name", "Enter the name of the organisation."));
+      result.addViolation(Reason.input("name", "Enter the name of the organisation."));
     } else if (proposed.name().length() > MAX_NAME_LENGTH) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.input("name", "The name must be " + MAX_NAME_LENGTH + " characters or fewer."));
     } else if (proposed.location().length() > MAX_LOCATION_LENGTH) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.input(
               "location",
               "The town or postcode must be " + MAX_LOCATION_LENGTH + " characters or fewer."));
@@ -66,7 +66,7 @@ record OrganisationValidator(PeopleContext context, ValidationResult judgement) 
           .filter(other -> !other.id().equals(proposed.id()))
           .filter(other -> normalise(other.name()).equals(normalise(proposed.displayName())))
           .findFirst()
-          .ifPresent(other -> judgement.addViolation(duplicate(other, directory)));
+          .ifPresent(other -> result.addViolation(duplicate(other, directory)));
     }
   }
 

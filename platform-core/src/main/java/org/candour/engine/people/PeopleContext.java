@@ -21,13 +21,13 @@ import org.candour.engine.validation.Proposal;
  * framework and the caller.
  *
  * @param before the journal before the whole proposal
- * @param soFar the journal including the proposal's earlier entries
+ * @param people the journal including the proposal's earlier entries
  * @param framework the version that the entry uses
  * @param current the version in force today, which determines the caller's permissions
  */
 record PeopleContext(
     PeopleFile before,
-    PeopleFile soFar,
+    PeopleFile people,
     Framework framework,
     Framework current,
     Proposal proposal) {
@@ -41,13 +41,13 @@ record PeopleContext(
   }
 
   Roster roster() {
-    return Roster.of(soFar.journal(), Instant.MAX);
+    return Roster.of(people.journal(), Instant.MAX);
   }
 
   /** Returns the roster as it would be without one entry. */
   Roster without(long place) {
     return Roster.of(
-        soFar.journal().stream().filter(e -> e.place() != place).toList(), Instant.MAX);
+        people.journal().stream().filter(e -> e.place() != place).toList(), Instant.MAX);
   }
 
   boolean isCaller(PersonId person) {
@@ -60,7 +60,7 @@ record PeopleContext(
   }
 
   private Authority authority(Roster roster) {
-    return Authority.at(now(), soFar.frameworks(), roster.appointments());
+    return Authority.at(now(), people.frameworks(), roster.appointments());
   }
 
   private Set<String> posts() {
@@ -120,8 +120,8 @@ record PeopleContext(
         isBusinessUnit(),
         proposal.basis() == EntryBasis.REPORT,
         today(),
-        Closures.in(soFar.journal()),
-        soFar.calendar());
+        Closures.in(people.journal()),
+        people.calendar());
   }
 
   /** Returns the refusal if the caller may not add or edit people. */

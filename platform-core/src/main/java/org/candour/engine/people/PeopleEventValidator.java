@@ -37,7 +37,7 @@ import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates the events of a partnership's own journal. */
-record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
+record PeopleEventValidator(PeopleContext context, ValidationResult result) {
   private static final Field NAME =
       new Field(PersonNamed.NAME, "Name", Optional.empty(), FieldKind.TEXT, List.of(), true);
 
@@ -49,32 +49,32 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
     } else if (event instanceof AppointmentEnded appointmentEnded) {
       validateEnd(appointmentEnded);
     } else if (event instanceof OrganisationEvent.OrganisationRecorded organisation) {
-      new OrganisationValidator(context, judgement).validate(organisation);
+      new OrganisationValidator(context, result).validate(organisation);
     } else if (event instanceof ProgramTold) {
       if (!context.isBusinessUnit()) {
-        judgement.addViolation(
+        result.addViolation(
             Reason.authority("Only the business unit can manage integrations.")
                 .withRemedy("Ask the business unit to do it."));
       }
     } else if (event instanceof SampleDrawn sampleDrawn) {
-      SampleValidator.validate(sampleDrawn, context, judgement);
+      SampleValidator.validate(sampleDrawn, context, result);
     } else if (event instanceof DaysClosed
         || event instanceof DaysOpened
         || event instanceof DaysAnswered) {
-      context.closureValidator().validate(event, judgement);
+      context.closureValidator().validate(event, result);
     } else if (event instanceof ValuesErased valuesErased) {
       ErasureValidator.validate(
           valuesErased,
           context.isBusinessUnit(),
           context.proposal().basis(),
-          context.soFar().journal(),
-          judgement);
+          context.people().journal(),
+          result);
       if (context.isBusinessUnit()) {
         RetentionValidator.heldAmong(valuesErased, people().entries().values())
-            .forEach(judgement::addViolation);
+            .forEach(result::addViolation);
       }
     } else if (event instanceof RetentionEvent retentionEvent) {
-      new RetentionValidator(context.authority(), context.proposal(), judgement)
+      new RetentionValidator(context.authority(), context.proposal(), result)
           .validate(
               retentionEvent,
               policy ->
@@ -83,51 +83,51 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
                       .flatMap(person -> people().retentionStatus(person, policy)));
     } else if (event instanceof Corrected corrected) {
       validateWithdrawal(corrected);
-    } else if (!new InvitedPersonValidator(context, judgement).validateIfHandled(event)
-        && !new PolicyChangeValidator(context, judgement).validateIfHandled(event)) {
-      judgement.addViolation(
+    } else if (!new InvitedPersonValidator(context, result).validateIfHandled(event)
+        && !new PolicyChangeValidator(context, result).validateIfHandled(event)) {
+      result.addViolation(
           Reason.integrity("what", "This must be recorded against a case or a group."));
     }
   }
 
   private PersonRecords people() {
-    return PersonRecords.in(context.soFar().journal());
+    return PersonRecords.in(context.people().journal());
   }
 
   private void validatePerson(PersonNamed personNamed) {
-    judgement.addViolation(context.checkMayManagePeople());
+    result.addViolation(context.checkMayManagePeople());
     Value name = personNamed.answers().getOrDefault(PersonNamed.NAME, new Value.NotKnown()).open();
     if (!(name instanceof Value.Text text) || text.text().isBlank()) {
-      judgement.addViolation(Reason.input(PersonNamed.NAME, "Enter the person’s name."));
+      result.addViolation(Reason.input(PersonNamed.NAME, "Enter the person’s name."));
     } else {
-      judgement.addViolation(NAME.validate(name));
+      result.addViolation(NAME.validate(name));
     }
     Value address =
         personNamed.answers().getOrDefault(PersonNamed.ADDRESS, new Value.NotKnown()).open();
     if (address instanceof Value.Text text && !WorkEmailAddress.isValid(text.text())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.input(PersonNamed.ADDRESS, WorkEmailAddress.WRONG)
               .withRemedy("Enter only the address, without their name."));
     }
-    if (!new InvitedPersonValidator(context, judgement).isInvited(personNamed.person())) {
-      judgement.addViolation(InvitedPersonValidator.checkAccountId(personNamed.person()));
+    if (!new InvitedPersonValidator(context, result).isInvited(personNamed.person())) {
+      result.addViolation(InvitedPersonValidator.checkAccountId(personNamed.person()));
     }
   }
 
   private void validateAppointment(Appointed appointed) {
-    judgement.addViolation(context.checkMayAppoint(appointed.holding()));
-    judgement.addViolation(checkNotSelf(appointed.person()));
+    result.addViolation(context.checkMayAppoint(appointed.holding()));
+    result.addViolation(checkNotSelf(appointed.person()));
     Roster roster = context.roster();
     if (!roster.knows(appointed.person())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("person", "No person in this partnership has that ID.")
               .withRemedy("Check the ID, or add the person first."));
     }
     if (roster.appointment(appointed.appointment()).isPresent()) {
-      judgement.addViolation(Reason.integrity("appointment", "This appointment already exists."));
+      result.addViolation(Reason.integrity("appointment", "This appointment already exists."));
     }
     if (context.before().founding() && !context.authority().isBusinessUnit(appointed.holding())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("The first people in a partnership must have a business unit role.")
               .withRemedy("They can then add other people."));
     }
@@ -151,7 +151,7 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
     Nomination nomination =
         new Nomination(
             context.framework(), others, proposed, new Facts(answers), context.proposal().why());
-    new AppointmentValidator(nomination, judgement).validate();
+    new AppointmentValidator(nomination, result).validate();
   }
 
   private Optional<Reason> checkNotSelf(PersonId person) {
@@ -165,7 +165,7 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
   /** Late recording is flagged, never refused. It gives no authority for earlier acts. */
   private void flagIfLate(LocalDate day, String began) {
     if (day.isBefore(context.today())) {
-      judgement.flagLate(
+      result.flagLate(
           began
               + LondonTime.format(day)
               + " and was recorded on "
@@ -177,7 +177,7 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
   private Optional<AppointmentStatus> requireAppointment(String id) {
     Optional<AppointmentStatus> held = context.roster().appointment(id).filter(h -> !h.withdrawn());
     if (held.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("appointment", "That appointment could not be found.")
               .withRemedy("Select one of this partnership’s appointments."));
     }
@@ -187,12 +187,12 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
   private void validateEnd(AppointmentEnded appointmentEnded) {
     requireAppointment(appointmentEnded.appointment())
         .ifPresent(
-            held -> {
-              judgement.addViolation(mayEnd(held.appointment().holding()));
-              validateEndDate(appointmentEnded, held.appointment());
+            status -> {
+              result.addViolation(mayEnd(status.appointment().holding()));
+              validateEndDate(appointmentEnded, status.appointment());
               flagIfLate(appointmentEnded.until(), "It ended on ");
               requireBusinessUnitRemains(
-                  held,
+                  status,
                   appointmentEnded.atOnce() || appointmentEnded.until().isBefore(context.today())
                       ? context.today()
                       : appointmentEnded.until().plusDays(1));
@@ -204,52 +204,58 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
     return context.isBusinessUnit() ? Optional.empty() : context.checkMayAppoint(holding);
   }
 
-  private void validateEndDate(AppointmentEnded appointmentEnded, Appointment held) {
-    if (appointmentEnded.until().isBefore(held.from())) {
-      judgement.addViolation(
+  private void validateEndDate(AppointmentEnded appointmentEnded, Appointment appointment) {
+    if (appointmentEnded.until().isBefore(appointment.from())) {
+      result.addViolation(
           Reason.integrity(
                   "until",
                   "It starts on "
-                      + LondonTime.format(held.from())
+                      + LondonTime.format(appointment.from())
                       + ", so it cannot end on "
                       + LondonTime.format(appointmentEnded.until())
                       + ".")
               .withRemedy("If the appointment was made by mistake, withdraw it."));
     } else if (appointmentEnded.atOnce()
-        ? over(held)
-        : held.until().filter(u -> !appointmentEnded.until().isBefore(u)).isPresent()) {
-      judgement.addViolation(
+        ? over(appointment)
+        : appointment.until().filter(u -> !appointmentEnded.until().isBefore(u)).isPresent()) {
+      result.addViolation(
           Reason.integrity(
                   "until",
                   "It already ends on "
-                      + held.until().map(LondonTime::format).orElse("that date")
+                      + appointment.until().map(LondonTime::format).orElse("that date")
                       + ".")
               .withRemedy(
                   "Enter an earlier date. To extend it, add a new appointment starting the"
                       + " next day."));
     }
     if (appointmentEnded.atOnce() && !appointmentEnded.until().equals(context.today())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("until", "An appointment that ends immediately must end today.")
               .withRemedy("Leave the date blank, or end the appointment on a set date instead."));
     }
   }
 
-  private boolean over(Appointment held) {
-    return !held.isActiveAt(context.now()) && held.from().compareTo(context.today()) <= 0;
+  private boolean over(Appointment appointment) {
+    return !appointment.isActiveAt(context.now())
+        && appointment.from().compareTo(context.today()) <= 0;
   }
 
   /** The business unit must never be left empty, or no one could appoint a successor. */
-  private void requireBusinessUnitRemains(AppointmentStatus held, LocalDate day) {
+  private void requireBusinessUnitRemains(AppointmentStatus status, LocalDate day) {
     Authority authority = context.authority();
-    if (!authority.isBusinessUnit(held.appointment().holding())) {
+    if (!authority.isBusinessUnit(status.appointment().holding())) {
       return;
     }
     boolean others =
-        context.roster().appointmentsExcept(Optional.of(held.id())).at(context.now()).all().stream()
+        context
+            .roster()
+            .appointmentsExcept(Optional.of(status.id()))
+            .at(context.now())
+            .all()
+            .stream()
             .anyMatch(a -> authority.isBusinessUnit(a.holding()) && a.isActiveOn(day));
     if (!others) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "appointment",
                   "This would leave no one in the business unit on "
@@ -261,7 +267,7 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
 
   private void validateWithdrawal(Corrected corrected) {
     Optional<KnownEntry> known =
-        KnownEntry.upTo(Instant.MAX, context.soFar().journal()).stream()
+        KnownEntry.upTo(Instant.MAX, context.people().journal()).stream()
             .filter(k -> k.place() == corrected.place())
             .findFirst();
     boolean may =
@@ -269,12 +275,12 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
             .map(k -> k.what() instanceof Appointed || k.what() instanceof AppointmentEnded)
             .orElse(false);
     if (!may || !corrected.field().equals(Corrected.WITHDRAWN)) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "place", "You can only withdraw an entry that starts or ends an appointment.")
               .withRemedy("Withdraw the entry that is wrong, then record the correct details."));
     } else if (known.get().withdrawn()) {
-      judgement.addViolation(Reason.integrity("place", "That entry has already been withdrawn."));
+      result.addViolation(Reason.integrity("place", "That entry has already been withdrawn."));
     } else if (known.get().what() instanceof Appointed made) {
       validateAppointmentWithdrawal(made);
     } else {
@@ -283,24 +289,24 @@ record PeopleEventValidator(PeopleContext context, ValidationResult judgement) {
   }
 
   private void validateAppointmentWithdrawal(Appointed made) {
-    judgement.addViolation(mayEnd(made.holding()));
+    result.addViolation(mayEnd(made.holding()));
     requireAppointment(made.appointment())
-        .ifPresent(held -> requireBusinessUnitRemains(held, context.today()));
+        .ifPresent(status -> requireBusinessUnitRemains(status, context.today()));
   }
 
   /** Withdrawing its end restores an appointment, which is validated as if it were new. */
   private void validateRestoration(long place, AppointmentEnded end) {
     requireAppointment(end.appointment())
         .ifPresent(
-            held -> {
-              judgement.addViolation(context.checkMayAppoint(held.appointment().holding()));
-              judgement.addViolation(checkNotSelf(held.appointment().person()));
+            status -> {
+              result.addViolation(context.checkMayAppoint(status.appointment().holding()));
+              result.addViolation(checkNotSelf(status.appointment().person()));
               Appointment then =
-                  context.without(place).appointment(held.id()).orElseThrow().appointment();
+                  context.without(place).appointment(status.id()).orElseThrow().appointment();
               checkAgainstFramework(
-                  context.roster().includingReservedExcept(Optional.of(held.id())),
+                  context.roster().includingReservedExcept(Optional.of(status.id())),
                   then,
-                  held.declared());
+                  status.declared());
             });
   }
 }

@@ -36,15 +36,15 @@ public record PeopleProposalValidator(PeopleFile peopleFile, Proposal proposal) 
         refused.add(noFramework(event));
         break;
       }
-      ValidationResult judgement = new ValidationResult();
+      ValidationResult result = new ValidationResult();
       PeopleContext context =
           new PeopleContext(peopleFile, current, framework.get(), today.get(), proposal);
-      new PeopleEventValidator(context, judgement).validate(event);
-      OverrideContext asking = OverrideContext.of(proposal, context.authority());
-      refused.addAll(judgement.refusals(asking.asAct()));
+      new PeopleEventValidator(context, result).validate(event);
+      OverrideContext override = OverrideContext.of(proposal, context.authority());
+      refused.addAll(result.refusals(override.asAct()));
       JournalEntry entry =
-          new EntryFactory(proposal, asking, framework.get(), peopleFile.calendar())
-              .entry(peopleFile.subject(), current.journal(), event, judgement);
+          new EntryFactory(proposal, override, framework.get(), peopleFile.calendar())
+              .entry(peopleFile.subject(), current.journal(), event, result);
       entries.add(entry);
       current = current.plus(entry);
     }

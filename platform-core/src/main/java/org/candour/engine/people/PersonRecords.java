@@ -99,8 +99,8 @@ public record PersonRecords(Roster roster, Map<PersonId, List<JournalEntry>> ent
   private Optional<LocalDate> lastDay(PersonId person, List<JournalEntry> journalEntries) {
     List<Optional<LocalDate>> ends =
         roster.held().stream()
-            .filter(held -> !held.withdrawn() && held.appointment().person().equals(person))
-            .map(held -> held.appointment().until())
+            .filter(status -> !status.withdrawn() && status.appointment().person().equals(person))
+            .map(status -> status.appointment().until())
             .toList();
     if (ends.contains(Optional.<LocalDate>empty())) {
       return Optional.empty();
@@ -112,7 +112,7 @@ public record PersonRecords(Roster roster, Map<PersonId, List<JournalEntry>> ent
             () ->
                 journalEntries.stream()
                     .filter(entry -> entry.what() instanceof PersonNamed)
-                    .map(entry -> entry.stamp().happened().day())
+                    .map(entry -> entry.metadata().happened().day())
                     .max(Comparator.naturalOrder()));
   }
 }

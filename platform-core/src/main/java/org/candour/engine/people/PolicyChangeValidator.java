@@ -25,7 +25,7 @@ import org.candour.engine.validation.ValidationResult;
  * the draft, and withdrawal before the effective date. Two people are always required; the version
  * in force may say who approves.
  */
-record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) {
+record PolicyChangeValidator(PeopleContext context, ValidationResult result) {
 
   /** Validates the event if it is about the policy, and returns whether it was. */
   boolean validateIfHandled(JournalEvent event) {
@@ -51,7 +51,7 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
   }
 
   private void against(Reason reason) {
-    judgement.addViolation(reason);
+    result.addViolation(reason);
   }
 
   private void validateSubmission(PolicySent policySent) {
@@ -70,8 +70,8 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
 
   /** Version numbers must increase, and no two versions may start on the same day. */
   private void checkNumberAndDateFree(PolicySent policySent) {
-    EffectiveDateCheck.of(context.soFar().frameworks(), policySent.from()).forEach(this::against);
-    if (context.soFar().frameworks().newest() >= policySent.version()) {
+    EffectiveDateCheck.of(context.people().frameworks(), policySent.from()).forEach(this::against);
+    if (context.people().frameworks().newest() >= policySent.version()) {
       against(
           Reason.integrity("version", "Version " + policySent.version() + " already exists.")
               .withRemedy("Send the draft again to give it the next version number."));
@@ -119,7 +119,7 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
   private void requireSecondPerson(ProposedVersion proposedVersion) {
     PersonId person = context.proposal().by().person();
     if (proposedVersion.sent().writers().contains(person)
-        || proposedVersion.entry().stamp().by().person().equals(person)) {
+        || proposedVersion.entry().metadata().by().person().equals(person)) {
       against(
           Reason.authority("You cannot approve a version that you helped to write.")
               .withRemedy(
@@ -128,7 +128,7 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
     } else {
       proposedVersion
           .sharedIdentityWarning(person, context.roster())
-          .ifPresent(says -> judgement.note(Optional.empty(), says));
+          .ifPresent(says -> result.note(Optional.empty(), says));
     }
   }
 
@@ -166,7 +166,7 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
     requireBusinessUnit("Only the business unit can withdraw a version.");
     requireReason(policyWithdrawn, "Enter a reason for withdrawing it.");
     Optional<Framework> version =
-        context.soFar().frameworks().versions().stream()
+        context.people().frameworks().versions().stream()
             .filter(framework -> framework.version() == policyWithdrawn.version())
             .findFirst();
     if (version.isEmpty()) {
@@ -218,7 +218,7 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult judgement) 
   }
 
   private Optional<ProposedVersion> waiting() {
-    return ProposedVersion.in(context.soFar().journal()).stream()
+    return ProposedVersion.in(context.people().journal()).stream()
         .filter(ProposedVersion::isPending)
         .findFirst();
   }

@@ -145,7 +145,7 @@ public record Roster(
       PersonId person,
       Optional<PersonId> account,
       Map<PersonId, InvitedPerson> invited) {
-    Instant at = known.entry().stamp().recorded();
+    Instant at = known.entry().metadata().recorded();
     InvitedPerson first =
         new InvitedPerson(person, known.place(), at, Optional.empty(), Optional.empty());
     invited.merge(
@@ -165,10 +165,10 @@ public record Roster(
   }
 
   private static Optional<AppointmentStatus> resolveInvitation(
-      AppointmentStatus held, Map<PersonId, InvitedPerson> invited) {
-    return Optional.ofNullable(invited.get(held.appointment().person()))
-        .map(invitedPerson -> invitedPerson.resolve(held))
-        .orElse(Optional.of(held));
+      AppointmentStatus status, Map<PersonId, InvitedPerson> invited) {
+    return Optional.ofNullable(invited.get(status.appointment().person()))
+        .map(invitedPerson -> invitedPerson.resolve(status))
+        .orElse(Optional.of(status));
   }
 
   private static AppointmentStatus made(KnownEntry known, Appointed appointed) {
@@ -192,7 +192,7 @@ public record Roster(
       AppointmentStatus before, KnownEntry known, AppointmentEnded appointmentEnded) {
     Optional<Instant> left =
         appointmentEnded.atOnce()
-            ? Optional.of(known.entry().stamp().recorded())
+            ? Optional.of(known.entry().metadata().recorded())
             : Optional.empty();
     return new AppointmentStatus(
         before.id(),

@@ -18,21 +18,21 @@ import org.candour.engine.validation.ValidationResult;
 final class SampleValidator {
   private SampleValidator() {}
 
-  static void validate(SampleDrawn sampleDrawn, PeopleContext context, ValidationResult judgement) {
+  static void validate(SampleDrawn sampleDrawn, PeopleContext context, ValidationResult result) {
     if (!context.isScrutineer()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("Only the scrutineer can choose an audit sample.")
               .withRemedy("Ask the scrutineer to choose it."));
     }
     if (context.proposal().basis() == EntryBasis.REPORT) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("basis", "A sample cannot be recorded as a past event.")
               .withRemedy("Choose the sample now."));
     }
     List<Reason> wrong = checkParameters(sampleDrawn);
-    judgement.addViolation(wrong);
+    result.addViolation(wrong);
     if (wrong.isEmpty()) {
-      judgement.addViolation(checkDraw(sampleDrawn));
+      result.addViolation(checkDraw(sampleDrawn));
     }
   }
 

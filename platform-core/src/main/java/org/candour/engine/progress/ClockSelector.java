@@ -105,7 +105,7 @@ record ClockSelector(ReviewStatus review, Instant now) {
         ? Optional.empty()
         : statuses.stream()
             .flatMap(status -> status.due().stream())
-            .filter(due -> due.reckoning().isPresent() && due.dueBefore().isPresent())
+            .filter(due -> due.calculation().isPresent() && due.dueBefore().isPresent())
             .filter(due -> span(due) >= 0)
             .max(
                 Comparator.comparing((StepDeadline due) -> !due.target())
@@ -114,7 +114,7 @@ record ClockSelector(ReviewStatus review, Instant now) {
 
   private static long span(StepDeadline due) {
     return ChronoUnit.DAYS.between(
-        due.reckoning().orElseThrow().anchor().day(), due.day().orElseThrow());
+        due.calculation().orElseThrow().anchor().day(), due.day().orElseThrow());
   }
 
   private Stream<StepStatus> statuses(List<Step> steps) {
@@ -123,7 +123,7 @@ record ClockSelector(ReviewStatus review, Instant now) {
 
   private StatutoryClock clock(String caption, StepDeadline deadline, List<Step> covered) {
     ClockScale scale =
-        ClockScale.of(deadline.reckoning().orElseThrow(), deadline.day().orElseThrow());
+        ClockScale.of(deadline.calculation().orElseThrow(), deadline.day().orElseThrow());
     LocalDate today = LondonTime.dayOf(now);
     return new StatutoryClock(
         caption,

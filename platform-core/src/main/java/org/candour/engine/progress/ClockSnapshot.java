@@ -25,7 +25,7 @@ public record ClockSnapshot(
 
   /** Takes the snapshot of a running clock. */
   public static ClockSnapshot of(StatutoryClock clock) {
-    DeadlineCalculation calculation = clock.deadline().reckoning().orElseThrow();
+    DeadlineCalculation calculation = clock.deadline().calculation().orElseThrow();
     return new ClockSnapshot(
         clock.caption(),
         clock.start(),

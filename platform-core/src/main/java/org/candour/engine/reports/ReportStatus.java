@@ -56,7 +56,7 @@ public record ReportStatus(
         response = response.filter(ReportStatus::requestsChanges);
       } else if (event instanceof ReportEvent.ReportSubmitted submitted) {
         submission = Optional.of(entry);
-        PersonId author = entry.stamp().by().person();
+        PersonId author = entry.metadata().by().person();
         if (submittedBy.isEmpty() || !submitted.chair().equals(author)) {
           submittedBy = Optional.of(author);
         }

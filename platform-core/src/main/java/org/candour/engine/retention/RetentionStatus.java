@@ -57,15 +57,15 @@ public record RetentionStatus(
 
   /** Returns the status of a case. */
   public static RetentionStatus of(
-      List<JournalEntry> journal, Assessment now, RetentionRules retention) {
+      List<JournalEntry> journal, Assessment assessment, RetentionRules retention) {
     List<String> types =
-        now.mistake().isPresent()
+        assessment.mistake().isPresent()
             ? List.of()
-            : now.reviews().stream().map(review -> review.type().id()).toList();
+            : assessment.reviews().stream().map(review -> review.type().id()).toList();
     return of(
         Optional.empty(),
         Optional.empty(),
-        end(journal, now),
+        end(journal, assessment),
         retention.ofCase(types),
         journal,
         value -> true);
@@ -117,7 +117,7 @@ public record RetentionStatus(
       List<Erasure> erasures = personal(entry).stream().filter(belongsToRecord).toList();
       personal.addAll(erasures);
       if (entry.what() instanceof RetentionEnded) {
-        erased = Optional.of(LondonTime.dayOf(entry.stamp().recorded()));
+        erased = Optional.of(LondonTime.dayOf(entry.metadata().recorded()));
       } else if (!erasures.isEmpty() && !(entry.what() instanceof ValuesErased)) {
         erased = Optional.empty();
       }
@@ -161,19 +161,19 @@ public record RetentionStatus(
   }
 
   /** A case ends with the last of its steps and actions. */
-  private static Optional<LocalDate> end(List<JournalEntry> journal, Assessment now) {
-    if (now.mistake().isPresent()) {
-      return now.mistake().map(openedByMistake -> openedByMistake.when().day());
+  private static Optional<LocalDate> end(List<JournalEntry> journal, Assessment assessment) {
+    if (assessment.mistake().isPresent()) {
+      return assessment.mistake().map(openedByMistake -> openedByMistake.when().day());
     }
-    List<ActionStatus> actions = now.plan().actions();
-    if (!now.concluded()
+    List<ActionStatus> actions = assessment.plan().actions();
+    if (!assessment.concluded()
         || actions.stream().anyMatch(action -> action.state().isOpen() || action.state().waits())) {
       return Optional.empty();
     }
     return Stream.of(
-            journal.stream().limit(1).map(entry -> entry.stamp().happened()),
-            now.reviews().stream().map(ReviewStatus::opened),
-            now.all().stream()
+            journal.stream().limit(1).map(entry -> entry.metadata().happened()),
+            assessment.reviews().stream().map(ReviewStatus::opened),
+            assessment.all().stream()
                 .flatMap(review -> review.steps().stream())
                 .flatMap(s -> s.met().stream()),
             actions.stream()

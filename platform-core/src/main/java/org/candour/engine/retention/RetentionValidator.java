@@ -31,8 +31,7 @@ import org.candour.engine.validation.ValidationResult;
 /**
  * Validates holds, and the erasure of an expired record. Both are reserved for the business unit.
  */
-public record RetentionValidator(
-    Authority authority, Proposal proposal, ValidationResult judgement) {
+public record RetentionValidator(Authority authority, Proposal proposal, ValidationResult result) {
 
   /**
    * Returns the refusal for acting in a case that has been erased at the end of its retention
@@ -49,7 +48,7 @@ public record RetentionValidator(
 
   /** Builds that refusal from the erasure entry. */
   public static Reason erased(JournalEntry ended) {
-    String day = LondonTime.format(ended.stamp().happened().day());
+    String day = LondonTime.format(ended.metadata().happened().day());
     return Reason.integrity(
             "what",
             "This case reached the end of its retention period and was erased on " + day + ".")
@@ -57,33 +56,33 @@ public record RetentionValidator(
   }
 
   /** Validates the event for a case. */
-  public void validate(RetentionEvent what, List<JournalEntry> journal, Assessment now) {
+  public void validate(RetentionEvent event, List<JournalEntry> journal, Assessment assessment) {
     if (mayAct()) {
-      validate(what, RetentionStatus.of(journal, now, retention()));
+      validate(event, RetentionStatus.of(journal, assessment, retention()));
     }
   }
 
   /** Validates the event for a meeting in a body's journal. */
-  public void validate(RetentionEvent what, List<JournalEntry> journal) {
-    String meeting = what.meeting().orElse("");
+  public void validate(RetentionEvent event, List<JournalEntry> journal) {
+    String meeting = event.meeting().orElse("");
     List<JournalEntry> entries = MeetingRecords.in(journal).get(meeting);
     if (entries == null) {
-      judgement.addViolation(Reason.integrity("meeting", "That meeting could not be found."));
+      result.addViolation(Reason.integrity("meeting", "That meeting could not be found."));
     } else if (mayAct()) {
-      validate(what, RetentionStatus.of(meeting, entries, retention()));
+      validate(event, RetentionStatus.of(meeting, entries, retention()));
     }
   }
 
   /** Validates the event for a person in a partnership's journal. */
   public void validate(
-      RetentionEvent what, Function<RetentionRules, Optional<RetentionStatus>> ofPerson) {
+      RetentionEvent event, Function<RetentionRules, Optional<RetentionStatus>> ofPerson) {
     if (mayAct()) {
       ofPerson
           .apply(retention())
           .ifPresentOrElse(
-              standing -> validate(what, standing),
+              status -> validate(event, status),
               () ->
-                  judgement.addViolation(
+                  result.addViolation(
                       Reason.integrity("person", "No person in this partnership has that ID.")));
     }
   }
@@ -95,40 +94,38 @@ public record RetentionValidator(
   private boolean mayAct() {
     boolean runs = authority.isBusinessUnit(proposal.by().person());
     if (!runs) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("Only the business unit can place legal holds and erase records.")
               .withRemedy("Ask the business unit."));
     } else if (proposal.basis() == EntryBasis.REPORT) {
-      judgement.addViolation(Reason.integrity("basis", "This cannot be recorded as a past event."));
+      result.addViolation(Reason.integrity("basis", "This cannot be recorded as a past event."));
     }
     return runs;
   }
 
-  private void validate(RetentionEvent what, RetentionStatus standing) {
-    if (what instanceof HoldPlaced holdPlaced) {
+  private void validate(RetentionEvent event, RetentionStatus status) {
+    if (event instanceof HoldPlaced holdPlaced) {
       requireReason(holdPlaced, "Enter a reason for the legal hold.");
-      judgement.addViolation(
-          standing
-              .hold()
-              .map(journalEntry -> refusal("This record is already under a legal hold.")));
-    } else if (what instanceof HoldLifted holdLifted) {
+      result.addViolation(
+          status.hold().map(journalEntry -> refusal("This record is already under a legal hold.")));
+    } else if (event instanceof HoldLifted holdLifted) {
       requireReason(holdLifted, "Enter a reason for lifting the legal hold.");
-      if (standing.hold().isEmpty()) {
-        judgement.addViolation(refusal("This record is not under a legal hold."));
+      if (status.hold().isEmpty()) {
+        result.addViolation(refusal("This record is not under a legal hold."));
       }
     } else {
-      judgement.addViolation(standing.hold().map(RetentionValidator::onHoldReason));
-      judgement.addViolation(standing.tooEarly(authority.day()));
-      standing
+      result.addViolation(status.hold().map(RetentionValidator::onHoldReason));
+      result.addViolation(status.tooEarly(authority.day()));
+      status
           .until()
           .ifPresent(
               day ->
-                  judgement.note(
-                      standing.keptFor().map(RetentionRules.RetentionPeriod::rule),
+                  result.note(
+                      status.keptFor().map(RetentionRules.RetentionPeriod::rule),
                       "It was kept until "
                           + LondonTime.format(day)
                           + ": "
-                          + standing.explanation()
+                          + status.explanation()
                           + "."));
     }
   }
@@ -136,7 +133,7 @@ public record RetentionValidator(
   private void requireReason(JournalEvent event, String asked) {
     if (!(event.answers().get(RetentionEvent.REASON) instanceof Value.Text why)
         || why.text().isBlank()) {
-      judgement.addViolation(Reason.input(RetentionEvent.REASON, asked));
+      result.addViolation(Reason.input(RetentionEvent.REASON, asked));
     }
   }
 
@@ -173,7 +170,7 @@ public record RetentionValidator(
     return refusal(
             what
                 + " has been under a legal hold since "
-                + LondonTime.format(hold.stamp().happened().day())
+                + LondonTime.format(hold.metadata().happened().day())
                 + ", so it cannot be erased.")
         .withRemedy("If the legal hold is no longer needed, lift it first.");
   }

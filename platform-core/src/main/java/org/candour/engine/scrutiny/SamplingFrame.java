@@ -43,7 +43,7 @@ public record SamplingFrame(LocalDate from, LocalDate to, Optional<String> conce
   }
 
   private static List<JournalEntry> upTo(List<JournalEntry> journal, Instant known) {
-    return journal.stream().filter(e -> !e.stamp().recorded().isAfter(known)).toList();
+    return journal.stream().filter(e -> !e.metadata().recorded().isAfter(known)).toList();
   }
 
   /** Returns a phrase to follow a number: "cases referred from ... to ...". */

@@ -42,10 +42,10 @@ public record CaseEntryFormatter(
 
   /** Describes an entry in full. */
   public FormattedEntry of(JournalEntry entry) {
-    EntryMetadata stamp = entry.stamp();
+    EntryMetadata metadata = entry.metadata();
     EntryText text = text(entry);
-    String capacity = stamp.by().capacity();
-    String name = people.apply(stamp.by().person());
+    String capacity = metadata.by().capacity();
+    String name = people.apply(metadata.by().person());
     return new FormattedEntry(
         entry,
         text.title(),
@@ -68,7 +68,7 @@ public record CaseEntryFormatter(
   }
 
   private Optional<Framework> frameworkOf(JournalEntry entry) {
-    return frameworks.version(entry.stamp().framework());
+    return frameworks.version(entry.metadata().framework());
   }
 
   /** Returns an entry's title. */

@@ -53,7 +53,7 @@ public record CorrectedEntry(JournalEntry entry, List<JournalEntry> history) {
         .filter(v -> v != null && v.moment().isPresent())
         .map(v -> v.moment().orElseThrow())
         .reduce((first, second) -> second)
-        .orElse(entry.stamp().happened());
+        .orElse(entry.metadata().happened());
   }
 
   /** Describes each correction. */

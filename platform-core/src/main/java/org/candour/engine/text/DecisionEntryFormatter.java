@@ -109,9 +109,9 @@ record DecisionEntryFormatter(CaseNames names) {
     return names
         .findStep(disagreementEscalated.review(), disagreementEscalated.step())
         .filter(Step.Decision.class::isInstance)
-        .flatMap(s -> ((Step.Decision) s).ladder())
-        .map(names.framework().ladders()::get)
-        .flatMap(ladder -> ladder.from(disagreementEscalated.rung(), names.assessment().facts()))
+        .flatMap(s -> ((Step.Decision) s).escalationPath())
+        .map(names.framework().escalationPaths()::get)
+        .flatMap(path -> path.from(disagreementEscalated.rung(), names.assessment().facts()))
         .flatMap(rung -> rung.owner())
         .map(who -> "Escalated to " + who.name() + ".");
   }

@@ -16,7 +16,7 @@ record FileEntryFormatter(CaseNames names) {
 
   private EntryText attached(FileAttached fileAttached) {
     String where =
-        fileAttached.of().map(of -> ": " + targetName(of)).orElse("")
+        fileAttached.of().map(key -> ": " + targetName(key)).orElse("")
             + fileAttached
                 .agency()
                 .map(a -> ", " + FrameworkNames.agency(names.framework(), a))
@@ -32,10 +32,12 @@ record FileEntryFormatter(CaseNames names) {
             .toArray(String[]::new));
   }
 
-  private String targetName(ReviewStepKey of) {
-    if (names.assessment().plan().action(of.step(), of.review()).isPresent()) {
-      return "action " + ActionEntryFormatter.number(of.step());
+  private String targetName(ReviewStepKey key) {
+    if (names.assessment().plan().action(key.step(), key.review()).isPresent()) {
+      return "action " + ActionEntryFormatter.number(key.step());
     }
-    return of.step().equals(Paper.REFERRAL) ? "the referral" : names.step(of.review(), of.step());
+    return key.step().equals(Paper.REFERRAL)
+        ? "the referral"
+        : names.step(key.review(), key.step());
   }
 }

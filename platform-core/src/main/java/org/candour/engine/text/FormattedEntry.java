@@ -44,7 +44,7 @@ public record FormattedEntry(
   }
 
   private EntryMetadata stamp() {
-    return entry.stamp();
+    return entry.metadata();
   }
 
   /** Returns the label of a kind of flag. */

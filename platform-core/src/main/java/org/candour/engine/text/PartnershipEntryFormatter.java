@@ -86,8 +86,8 @@ public record PartnershipEntryFormatter(
 
   /** Describes an entry in full. */
   public FormattedEntry of(JournalEntry entry) {
-    String name = names.get(entry.stamp().by().person().value());
-    String capacity = entry.stamp().by().capacity();
+    String name = names.get(entry.metadata().by().person().value());
+    String capacity = entry.metadata().by().capacity();
     return new FormattedEntry(
         entry,
         title(entry),

@@ -29,9 +29,9 @@ import org.candour.domain.time.LondonTime;
  * version and appointments in force at that instant, not on an event's date or a review's version.
  *
  * @param framework the version in force; without one there is no business unit or scrutineer
- * @param held the appointments at that instant
+ * @param appointments the appointments at that instant
  */
-public record Authority(Optional<Framework> framework, Appointments held, LocalDate day) {
+public record Authority(Optional<Framework> framework, Appointments appointments, LocalDate day) {
 
   /** Selects the version and appointments in force at an instant. */
   public static Authority at(
@@ -64,13 +64,13 @@ public record Authority(Optional<Framework> framework, Appointments held, LocalD
   /** Returns whether an entry's author was in the business unit when they recorded it. */
   public static boolean recordedByBusinessUnit(
       JournalEntry entry, FrameworkHistory frameworks, Appointments appointments) {
-    return at(entry.stamp().recorded(), frameworks, appointments)
-        .isBusinessUnit(entry.stamp().by().person());
+    return at(entry.metadata().recorded(), frameworks, appointments)
+        .isBusinessUnit(entry.metadata().by().person());
   }
 
   /** Returns whether the person represents this agency. A scrutineer represents none. */
   public boolean represents(PersonId person, String agency) {
-    return !isScrutineer(person) && held.agenciesOf(person, day).contains(agency);
+    return !isScrutineer(person) && appointments.agenciesOf(person, day).contains(agency);
   }
 
   /** Returns whether the person is a scrutineer. */
@@ -81,7 +81,7 @@ public record Authority(Optional<Framework> framework, Appointments held, LocalD
   /** Returns everyone in the business unit. */
   public Set<PersonId> businessUnitMembers() {
     return businessUnitPosts().stream()
-        .flatMap(post -> held.holdersOf(post, day).stream())
+        .flatMap(post -> appointments.holdersOf(post, day).stream())
         .collect(Collectors.toUnmodifiableSet());
   }
 
@@ -109,15 +109,15 @@ public record Authority(Optional<Framework> framework, Appointments held, LocalD
    * posts, but today's scrutineer posts.
    */
   public Owner.ResolutionContext seats(Framework version, Facts facts) {
-    return version.seats(held, facts).scrutinisedBy(scrutineerPosts());
+    return version.seats(appointments, facts).scrutinisedBy(scrutineerPosts());
   }
 
   public Set<String> postsOf(PersonId person) {
-    return held.postsOf(person, day);
+    return appointments.postsOf(person, day);
   }
 
   private Set<String> businessUnitPosts() {
-    return posts(Framework::running);
+    return posts(Framework::businessUnitPosts);
   }
 
   private Set<String> scrutineerPosts() {

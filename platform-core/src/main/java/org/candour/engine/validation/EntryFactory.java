@@ -13,15 +13,15 @@ import org.candour.domain.time.WorkingCalendar;
  * calendar versions used.
  */
 public record EntryFactory(
-    Proposal proposal, OverrideContext asking, Framework framework, WorkingCalendar calendar) {
+    Proposal proposal, OverrideContext override, Framework framework, WorkingCalendar calendar) {
 
   /** Builds the next entry of a journal. */
   public JournalEntry entry(
       JournalSubject subject,
       List<JournalEntry> journal,
       JournalEvent event,
-      ValidationResult judgement) {
-    EntryMetadata stamp =
+      ValidationResult result) {
+    EntryMetadata metadata =
         new EntryMetadata(
             proposal.happened(),
             proposal.now(),
@@ -29,6 +29,7 @@ public record EntryFactory(
             proposal.basis(),
             framework.version(),
             calendar.version());
-    return new JournalEntry(subject, journal.size() + 1L, stamp, event, judgement.verdict(asking));
+    return new JournalEntry(
+        subject, journal.size() + 1L, metadata, event, result.verdict(override));
   }
 }

@@ -32,9 +32,9 @@ public final class ErasureValidator {
       boolean isBusinessUnit,
       EntryBasis basis,
       List<JournalEntry> journal,
-      ValidationResult judgement) {
+      ValidationResult result) {
     if (!isBusinessUnit) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.authority("Only the business unit can erase personal information.")
               .withRemedy("Ask the business unit to erase it, and tell them why."));
       // Stop here, so that further errors do not reveal the journal's content to an unauthorised
@@ -42,42 +42,42 @@ public final class ErasureValidator {
       return;
     }
     if (basis == EntryBasis.REPORT) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity("basis", "An erasure cannot be recorded as a past event."));
     }
     if (!(valuesErased.answers().get(REASON) instanceof Value.Text why) || why.text().isBlank()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.input(REASON, "Enter the reason for the erasure and who requested it."));
     }
     if (valuesErased.erased().isEmpty()
         && !valuesErased.answers().containsKey(ValuesErased.DRAFTS)) {
-      judgement.addViolation(Reason.input("values", "Select at least one answer to erase."));
+      result.addViolation(Reason.input("values", "Select at least one answer to erase."));
     }
     Set<Erasure> seen = new HashSet<>();
     for (Erasure erasure : valuesErased.erased()) {
       if (!seen.add(erasure)) {
-        judgement.addViolation(Reason.input("values", "Select each answer only once."));
+        result.addViolation(Reason.input("values", "Select each answer only once."));
       }
-      validateValue(erasure, journal, judgement);
+      validateValue(erasure, journal, result);
     }
   }
 
   private static void validateValue(
-      Erasure erasure, List<JournalEntry> journal, ValidationResult judgement) {
+      Erasure erasure, List<JournalEntry> journal, ValidationResult result) {
     Optional<Value> stored =
         journal.stream()
             .filter(e -> e.place() == erasure.place())
             .findFirst()
             .flatMap(e -> Optional.ofNullable(e.what().answers().get(erasure.field())));
     if (stored.isEmpty()) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "values",
                   "Entry " + erasure.place() + " has no answer called “" + erasure.field() + "”.")
               .withRemedy("Select one of the answers in the entry."));
     } else if (!(stored.get() instanceof Value.Personal personal)
         || !personal.id().equals(erasure.value())) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
                   "values",
                   "“"
@@ -87,7 +87,7 @@ public final class ErasureValidator {
                       + " is not personal information, so it cannot be erased.")
               .withRemedy("If it is wrong, correct or withdraw it."));
     } else if (personal.content() instanceof Value.Erased) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.integrity(
               "values",
               "“"

@@ -29,11 +29,11 @@ public record KnownEntry(
     List<KnownEntry> known = new ArrayList<>();
     Map<Long, Integer> at = new HashMap<>();
     for (JournalEntry entry : journal) {
-      if (entry.stamp().recorded().isAfter(knownAt)) {
+      if (entry.metadata().recorded().isAfter(knownAt)) {
         break;
       }
       at.put(entry.place(), known.size());
-      known.add(new KnownEntry(entry, entry.what(), entry.stamp().happened(), false, false));
+      known.add(new KnownEntry(entry, entry.what(), entry.metadata().happened(), false, false));
       if (entry.what() instanceof Corrected correction && entry.effective()) {
         Integer index = at.get(correction.place());
         if (index != null) {

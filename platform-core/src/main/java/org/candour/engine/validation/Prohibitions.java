@@ -65,7 +65,7 @@ public record Prohibitions(ReviewType type, Facts facts) {
     return type.prohibits().stream()
         .filter(
             prohibition ->
-                prohibition.moves().stream().anyMatch(move -> move.is(step.id(), outcome)));
+                prohibition.moves().stream().anyMatch(matcher -> matcher.is(step.id(), outcome)));
   }
 
   private Answer answer(Prohibition prohibition) {

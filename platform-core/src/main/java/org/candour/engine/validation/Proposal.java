@@ -34,10 +34,10 @@ public record Proposal(
    * go backwards within a chain. An event time of "now" moves with it.
    */
   public Proposal notBefore(List<JournalEntry> journal) {
-    if (journal.isEmpty() || !journal.get(journal.size() - 1).stamp().recorded().isAfter(now)) {
+    if (journal.isEmpty() || !journal.get(journal.size() - 1).metadata().recorded().isAfter(now)) {
       return this;
     }
-    Instant recorded = journal.get(journal.size() - 1).stamp().recorded();
+    Instant recorded = journal.get(journal.size() - 1).metadata().recorded();
     EventTime then = happened.equals(new AtInstant(now)) ? new AtInstant(recorded) : happened;
     return new Proposal(what, then, recorded, by, basis, why);
   }

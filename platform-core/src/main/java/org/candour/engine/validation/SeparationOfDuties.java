@@ -29,10 +29,11 @@ public record SeparationOfDuties(Step step, Authority authority, Proposal propos
       StepGuard.Separation apart,
       JournalEntry earlier,
       String earlierActor,
-      ValidationResult judgement) {
+      ValidationResult result) {
     if (reported(proposal.basis(), proposal.by().person())
-        || (!apart.agency() && reported(earlier.stamp().basis(), earlier.stamp().by().person()))) {
-      judgement.note(
+        || (!apart.agency()
+            && reported(earlier.metadata().basis(), earlier.metadata().by().person()))) {
+      result.note(
           Optional.of(step.rule()),
           "Reported by the business unit, so it could not be checked that this was done"
               + " independently of "
@@ -43,9 +44,9 @@ public record SeparationOfDuties(Step step, Authority authority, Proposal propos
     boolean same =
         apart.agency()
             ? agencies(earlier).stream().anyMatch(agency -> authority.represents(person(), agency))
-            : earlier.stamp().by().person().equals(person());
+            : earlier.metadata().by().person().equals(person());
     if (same) {
-      judgement.addViolation(
+      result.addViolation(
           Reason.of(
                   step.rule(),
                   "step",
@@ -81,7 +82,7 @@ public record SeparationOfDuties(Step step, Authority authority, Proposal propos
     }
     return earlier.what() instanceof StepDone stepDone && stepDone.agency().isPresent()
         ? Set.of(stepDone.agency().get())
-        : authority.held().agenciesOf(earlier.stamp().by().person(), authority.day());
+        : authority.appointments().agenciesOf(earlier.metadata().by().person(), authority.day());
   }
 
   /** Finds the entry with a sequence number. */

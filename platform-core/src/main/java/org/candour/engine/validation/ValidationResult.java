@@ -77,20 +77,21 @@ public final class ValidationResult {
    * Returns the violations that refuse the event. A report is refused only on grounds of integrity,
    * input or authority; a reported breach of a rule is recorded and flagged.
    */
-  public List<Reason> refusals(OverrideContext asking) {
+  public List<Reason> refusals(OverrideContext override) {
     return against.stream()
         .map(Violation::reason)
-        .filter(r -> dispositionOf(r, asking) == Disposition.REFUSED)
-        .map(r -> level(r) == Enforcement.REFUSE_UNLESS_REASON ? withOverrideAdvice(r, asking) : r)
+        .filter(r -> dispositionOf(r, override) == Disposition.REFUSED)
+        .map(
+            r -> level(r) == Enforcement.REFUSE_UNLESS_REASON ? withOverrideAdvice(r, override) : r)
         .toList();
   }
 
   /**
    * Adds how to override the rule, or makes the refusal final if the caller may not override it.
    */
-  private static Reason withOverrideAdvice(Reason reason, OverrideContext asking) {
+  private static Reason withOverrideAdvice(Reason reason, OverrideContext override) {
     Optional<OverrideAuthority> others =
-        reason.rule().filter(rule -> !asking.mayOverride(rule)).flatMap(Rule::setAside);
+        reason.rule().filter(rule -> !override.mayOverride(rule)).flatMap(Rule::setAside);
     return others.isEmpty()
         ? requestingReason(reason)
         : reason
@@ -110,27 +111,27 @@ public final class ValidationResult {
   }
 
   /** Returns the verdict to store, assuming that nothing refuses the event. */
-  public Verdict verdict(OverrideContext asking) {
+  public Verdict verdict(OverrideContext override) {
     List<EntryFlag> all = new ArrayList<>(marks);
     boolean effective = true;
     for (Violation violation : against) {
       Reason reason = violation.reason();
-      Disposition fate = dispositionOf(reason, asking);
+      Disposition fate = dispositionOf(reason, override);
       effective &= fate != Disposition.BREACH;
       String says =
           violation.asMark()
-              + (fate == Disposition.OVERRIDDEN ? reportedOverrideNote(reason, asking) : "");
+              + (fate == Disposition.OVERRIDDEN ? reportedOverrideNote(reason, override) : "");
       all.add(new EntryFlag(fate.mark, reason.rule().map(r -> r.id().value()), says));
     }
     return new Verdict(effective && !waits, all, criteria);
   }
 
   /** Notes that an override by another person rests on the business unit's report. */
-  private static String reportedOverrideNote(Reason reason, OverrideContext asking) {
+  private static String reportedOverrideNote(Reason reason, OverrideContext override) {
     return reason
         .rule()
         .flatMap(Rule::setAside)
-        .filter(who -> !who.by(asking.posts()))
+        .filter(who -> !who.by(override.posts()))
         .map(
             who ->
                 " The business unit reports that the "
@@ -152,7 +153,7 @@ public final class ValidationResult {
     }
   }
 
-  private static Disposition dispositionOf(Reason reason, OverrideContext asking) {
+  private static Disposition dispositionOf(Reason reason, OverrideContext override) {
     if (reason.kind() != Reason.Kind.RULE) {
       return Disposition.REFUSED;
     }
@@ -161,11 +162,11 @@ public final class ValidationResult {
       return Disposition.MARKED;
     }
     if (level == Enforcement.REFUSE_UNLESS_REASON
-        && asking.hasReason()
-        && asking.mayOverride(reason.rule().orElseThrow())) {
+        && override.hasReason()
+        && override.mayOverride(reason.rule().orElseThrow())) {
       return Disposition.OVERRIDDEN;
     }
-    return asking.basis() == EntryBasis.REPORT ? Disposition.BREACH : Disposition.REFUSED;
+    return override.basis() == EntryBasis.REPORT ? Disposition.BREACH : Disposition.REFUSED;
   }
 
   private static Enforcement level(Reason reason) {

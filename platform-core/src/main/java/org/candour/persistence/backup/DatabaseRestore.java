@@ -221,7 +221,7 @@ public final class DatabaseRestore {
 
   private boolean load(String url, String user, String password, Path heads, boolean keepSchema)
       throws SQLException, IOException, ImportException {
-    Schema.bringTo(url, user, password, about.path("schema").asText());
+    Schema.migrateTo(url, user, password, about.path("schema").asText());
     connection.setAutoCommit(false);
     Instant now = Instant.now().truncatedTo(ChronoUnit.MICROS);
     Restore restore = new Restore(Ids.next(now), Instant.parse(about.path("made").asText()));
@@ -237,10 +237,10 @@ public final class DatabaseRestore {
     connection.commit();
     if (!keepSchema) {
       if (!schemaTracksRestores()) {
-        Schema.bringTo(url, user, password, Integer.toString(RESTORE_TRACKING_SCHEMA));
+        Schema.migrateTo(url, user, password, Integer.toString(RESTORE_TRACKING_SCHEMA));
         begin(restore, now);
       }
-      Schema.bringTo(url, user, password, Schema.LATEST);
+      Schema.migrateTo(url, user, password, Schema.LATEST);
     }
     boolean intact = verifyAuditTrails();
     connection.commit();

@@ -262,15 +262,15 @@ public final class PartnershipImport {
 
   /** Writes all signed tree heads to this installation's external store. */
   private void copyHeads(TreeHeadDirectory heads) throws IOException {
-    SqlAuditTrailSnapshot holdings =
+    SqlAuditTrailSnapshot snapshot =
         new SqlAuditTrailSnapshot(new Sql(connection), new PartnershipId(partnership));
-    List<VerificationKey> keys = holdings.keys();
+    List<VerificationKey> keys = snapshot.keys();
     if (!keys.isEmpty()) {
       heads.synchronise(
           partnership,
           keys.get(keys.size() - 1),
           keys,
-          counter -> holdings.heads(counter, HEAD_BATCH_SIZE));
+          counter -> snapshot.heads(counter, HEAD_BATCH_SIZE));
     }
   }
 }

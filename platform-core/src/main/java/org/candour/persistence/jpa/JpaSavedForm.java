@@ -49,7 +49,7 @@ public class JpaSavedForm {
     this.partnership = partnership.value();
     this.person = row.person().value();
     this.id = row.id();
-    this.keptAt = row.keptAt();
+    this.keptAt = row.savedAt();
     this.keptUntil = row.until();
     this.sealed = row.sealed();
   }

@@ -37,9 +37,9 @@ public final class S3ChunkStore implements ChunkStore {
   }
 
   @Override
-  public void put(PartnershipId partnership, String file, int number, ByteString piece)
+  public void put(PartnershipId partnership, String file, int number, ByteString chunk)
       throws IOException {
-    send("PUT", partnership, file, number, piece.array(), HTTP_OK);
+    send("PUT", partnership, file, number, chunk.array(), HTTP_OK);
   }
 
   @Override

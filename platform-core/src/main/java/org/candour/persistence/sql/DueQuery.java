@@ -59,7 +59,7 @@ record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
   }
 
   private boolean matchesNoOwner() {
-    return filter.owes().map(Set::isEmpty).orElse(false);
+    return filter.responsibleParty().map(Set::isEmpty).orElse(false);
   }
 
   long count(Sql sql) {
@@ -76,7 +76,7 @@ record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
       return 0;
     }
     List<Object> values = new ArrayList<>();
-    String index = filter.owes().isEmpty() ? "due_moment" : "due_owes";
+    String index = filter.responsibleParty().isEmpty() ? "due_moment" : "due_owes";
     String rows =
         "select 1 from due force index (" + index + ")" + where(values) + ownerCondition(values);
     values.add(most);
@@ -104,18 +104,20 @@ record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
 
   private String ownerCondition(List<Object> values) {
     values.addAll(owners());
-    return filter.owes().isEmpty()
+    return filter.responsibleParty().isEmpty()
         ? ""
         : owners().stream().map(o -> "?").collect(Collectors.joining(", ", " and owes in (", ")"));
   }
 
   private Set<String> owners() {
-    return new TreeSet<>(filter.owes().orElse(Set.of()));
+    return new TreeSet<>(filter.responsibleParty().orElse(Set.of()));
   }
 
   private String rows(long before, int most, List<Object> values) {
     String rows =
-        filter.owes().isEmpty() ? fromDueDateIndex(values) : fromOwnerIndex(before + most, values);
+        filter.responsibleParty().isEmpty()
+            ? fromDueDateIndex(values)
+            : fromOwnerIndex(before + most, values);
     values.add(most);
     values.add(before);
     return "select d.*, c.reference, c.about from (select * from "
@@ -148,11 +150,15 @@ record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
   private String where(List<Object> values) {
     CaseAccessSql cases = new CaseAccessSql(p, to);
     String open = filterConditions(values) + cases.andOr("due.subject", OF_NO_CASE, values);
-    if (to.everyCase() || filter.owes().filter(to.owes()::containsAll).isPresent()) {
+    if (to.everyCase()
+        || filter.responsibleParty().filter(to.responsibleParty()::containsAll).isPresent()) {
       return open;
     }
-    values.addAll(new TreeSet<>(to.owes()));
-    String own = to.owes().isEmpty() ? "false" : "owes in (" + Sql.placeholders(to.owes()) + ")";
+    values.addAll(new TreeSet<>(to.responsibleParty()));
+    String own =
+        to.responsibleParty().isEmpty()
+            ? "false"
+            : "owes in (" + Sql.placeholders(to.responsibleParty()) + ")";
     return open
         + " and ("
         + own

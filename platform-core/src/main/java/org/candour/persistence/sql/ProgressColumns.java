@@ -93,7 +93,7 @@ final class ProgressColumns {
         caseId,
         row.review(),
         row.step(),
-        row.owes(),
+        row.responsibleParty(),
         code(row.kind()),
         row.priority(),
         row.name(),

@@ -48,12 +48,14 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
 
   @Override
   public List<ActionItem> list(
-      PartnershipId partnership, ActionAccessScope to, ActionFilter filter) {
+      PartnershipId partnership, ActionAccessScope scope, ActionFilter filter) {
     boolean validFilter =
         Stream.of(filter.agency(), filter.type())
             .flatMap(Optional::stream)
             .allMatch(AsciiKeys::allValid);
-    if (!validFilter || filter.states().isEmpty() || (filter.theirs() && to.agencies().isEmpty())) {
+    if (!validFilter
+        || filter.states().isEmpty()
+        || (filter.theirs() && scope.agencies().isEmpty())) {
       return List.of();
     }
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
@@ -71,10 +73,10 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
                 filter.states().stream().map(SqlActionRepository::code).toList(),
                 values));
     if (filter.theirs()) {
-      text.append(" and ").append(in("a.agency", to.agencies(), values));
-      add(text, " and a.person in ('', ?)", values, to.person().value());
+      text.append(" and ").append(in("a.agency", scope.agencies(), values));
+      add(text, " and a.person in ('', ?)", values, scope.person().value());
     }
-    text.append(visibilityCondition(partnership, to, values));
+    text.append(visibilityCondition(partnership, scope, values));
     text.append(" order by a.last_day, a.case_id, a.action limit " + MOST);
     return sql.query(text.toString(), SqlActionRepository::row, values);
   }
@@ -83,19 +85,20 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
    * Returns the condition that the user has access to the case or is responsible for the action.
    */
   private static String visibilityCondition(
-      PartnershipId partnership, ActionAccessScope to, List<Object> values) {
+      PartnershipId partnership, ActionAccessScope scope, List<Object> values) {
     List<Object> own = new ArrayList<>();
     String others =
-        in("a.agency", to.answers(), own)
+        in("a.agency", scope.answers(), own)
             + " or "
-            + in("a.agency", to.agencies(), own)
+            + in("a.agency", scope.agencies(), own)
             + " and a.person = ?";
-    own.add(to.person().value());
+    own.add(scope.person().value());
     String text =
         new CaseAccessSql(
-                partnership, new AccessScope(to.person(), to.everyCase(), to.parties(), to.day()))
+                partnership,
+                new AccessScope(scope.person(), scope.everyCase(), scope.parties(), scope.day()))
             .andOr("a.case_id", others, values);
-    if (!to.everyCase()) {
+    if (!scope.everyCase()) {
       values.addAll(own);
     }
     return text;

@@ -57,11 +57,11 @@ public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId p) {
     if (all.isEmpty()) {
       return record;
     }
-    List<IntegrityViolation> faults = new ArrayList<>(record.faults());
+    List<IntegrityViolation> violations = new ArrayList<>(record.faults());
     all.stream()
         .filter(attached -> !attached.outside() && !attached.erased() && !isIntact(attached))
         .limit(MAX_REPORTED)
-        .forEach(attached -> faults.add(violation(attached)));
+        .forEach(attached -> violations.add(violation(attached)));
     List<String> found = new ArrayList<>(record.found());
     long erased = all.stream().filter(Attached::erased).count();
     found.add("Of " + all.size() + " attached files, " + erased + " are erased.");
@@ -71,7 +71,7 @@ public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId p) {
     if (outside > 0) {
       notes.add(outside + " files are in a store outside the database, and were not read.");
     }
-    return new VerificationReport(record.of(), found, faults, notes);
+    return new VerificationReport(record.of(), found, violations, notes);
   }
 
   /**

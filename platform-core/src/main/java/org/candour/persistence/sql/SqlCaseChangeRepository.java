@@ -70,10 +70,10 @@ public record SqlCaseChangeRepository(Sql sql) implements CaseChangeRepository {
   private record Numbered(CaseRow row, long number) {}
 
   @Override
-  public ChangedCases since(PartnershipId partnership, AccessScope to, long number, int most) {
+  public ChangedCases since(PartnershipId partnership, AccessScope scope, long number, int most) {
     ChangedCases newest = newest(partnership);
     List<Object> values = new ArrayList<>(List.of(partnership.value(), number));
-    String open = new CaseAccessSql(partnership, to).and("c.id", values);
+    String open = new CaseAccessSql(partnership, scope).and("c.id", values);
     values.add(most + 1);
     List<Numbered> found =
         sql.query(

@@ -27,8 +27,8 @@ public record SqlCasePartyRepository(Sql sql) implements CasePartyRepository {
   private static final String WHERE_CASE = " where partnership = ? and case_id = ?";
 
   @Override
-  public void replace(PartnershipId partnership, String caseId, CaseAccessProjection wanted) {
-    derive(partnership, caseId, wanted);
+  public void replace(PartnershipId partnership, String caseId, CaseAccessProjection projection) {
+    derive(partnership, caseId, projection);
     sql.update(
         "update review_case set derived = null where partnership = ? and id = ?",
         partnership.value(),
@@ -36,44 +36,44 @@ public record SqlCasePartyRepository(Sql sql) implements CasePartyRepository {
   }
 
   /** Writes only the differences. The caller then updates the digest on the case row. */
-  void derive(PartnershipId partnership, String caseId, CaseAccessProjection wanted) {
-    write(partnership, caseId, of(partnership, caseId), wanted);
+  void derive(PartnershipId partnership, String caseId, CaseAccessProjection projection) {
+    write(partnership, caseId, of(partnership, caseId), projection);
   }
 
   @Override
-  public void add(PartnershipId partnership, String caseId, CaseAccessProjection wanted) {
-    write(partnership, caseId, new CaseAccessProjection(List.of(), Set.of(), Map.of()), wanted);
+  public void add(PartnershipId partnership, String caseId, CaseAccessProjection projection) {
+    write(partnership, caseId, new CaseAccessProjection(List.of(), Set.of(), Map.of()), projection);
   }
 
   private void write(
       PartnershipId partnership,
       String caseId,
       CaseAccessProjection stored,
-      CaseAccessProjection wanted) {
+      CaseAccessProjection projection) {
     List<Object> key = List.of(partnership.value(), caseId);
     delete(
         key,
         "case_party",
         "party",
-        removedKeys(stored.parties(), wanted.parties(), PartyRow::party));
+        removedKeys(stored.parties(), projection.parties(), PartyRow::party));
     insert(
         key,
         "case_party (partnership, case_id, party, valid_until)",
-        difference(wanted.parties(), stored.parties()).stream()
+        difference(projection.parties(), stored.parties()).stream()
             .map(row -> values(row.party(), row.until().orElse(null)))
             .toList());
     delete(
         key,
         "case_exclusion",
         "person",
-        removedKeys(stored.excluded(), wanted.excluded(), PersonId::value));
+        removedKeys(stored.excluded(), projection.excluded(), PersonId::value));
     insert(
         key,
         "case_exclusion (partnership, case_id, person)",
-        difference(wanted.excluded(), stored.excluded()).stream()
+        difference(projection.excluded(), stored.excluded()).stream()
             .map(person -> values(person.value()))
             .toList());
-    Map<PersonId, Instant> asked = wanted.waiting();
+    Map<PersonId, Instant> asked = projection.waiting();
     delete(
         key,
         "case_request",
@@ -196,9 +196,9 @@ public record SqlCasePartyRepository(Sql sql) implements CasePartyRepository {
 
   @Override
   public List<AccessRequestRow> pendingAccessRequests(
-      PartnershipId partnership, AccessScope to, int most) {
+      PartnershipId partnership, AccessScope scope, int most) {
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
-    String open = new CaseAccessSql(partnership, to).and("w.case_id", values);
+    String open = new CaseAccessSql(partnership, scope).and("w.case_id", values);
     values.add(most);
     return sql.query(
         "select c.reference, w.person, w.asked_at from case_request w join review_case c"

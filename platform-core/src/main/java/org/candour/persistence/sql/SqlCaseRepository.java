@@ -109,10 +109,10 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
   }
 
   @Override
-  public void updateSubject(PartnershipId partnership, String id, CaseSubject who) {
+  public void updateSubject(PartnershipId partnership, String id, CaseSubject subject) {
     sql.update(
         "update review_case set about = ? where partnership = ? and id = ?",
-        who.serialise(),
+        subject.serialise(),
         partnership.value(),
         id);
   }
@@ -129,25 +129,25 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
   }
 
   @Override
-  public List<CaseRow> onHold(PartnershipId partnership, AccessScope to) {
-    return oldestFirst(partnership, to, "c.held", List.of());
+  public List<CaseRow> onHold(PartnershipId partnership, AccessScope scope) {
+    return oldestFirst(partnership, scope, "c.held", List.of());
   }
 
   @Override
-  public List<CaseRow> ended(PartnershipId partnership, AccessScope to, Instant receivedBefore) {
+  public List<CaseRow> ended(PartnershipId partnership, AccessScope scope, Instant receivedBefore) {
     return oldestFirst(
         partnership,
-        to,
+        scope,
         "not c.held and c.status <> 'open' and c.opened_at < ?"
             + " and (c.erased_at is null or c.erased_at < c.updated_at)",
         List.of(SqlTimestamps.forComparison(receivedBefore)));
   }
 
   private List<CaseRow> oldestFirst(
-      PartnershipId partnership, AccessScope to, String test, List<Object> parameters) {
+      PartnershipId partnership, AccessScope scope, String test, List<Object> parameters) {
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     values.addAll(parameters);
-    String condition = test + new CaseAccessSql(partnership, to).and("c.id", values);
+    String condition = test + new CaseAccessSql(partnership, scope).and("c.id", values);
     return sql.query(
         "select c.* from review_case c where c.partnership = ? and "
             + condition
@@ -157,9 +157,9 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
   }
 
   @Override
-  public List<CaseRow> accessibleTo(PartnershipId partnership, AccessScope to) {
+  public List<CaseRow> accessibleTo(PartnershipId partnership, AccessScope scope) {
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
-    String condition = new CaseAccessSql(partnership, to).and("c.id", values);
+    String condition = new CaseAccessSql(partnership, scope).and("c.id", values);
     return sql.query(
         "select c.* from review_case c where c.partnership = ?" + condition + " order by c.id desc",
         SqlCaseRepository::row,
@@ -222,20 +222,20 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
 
   @Override
   public void update(
-      PartnershipId partnership, CaseRow row, CaseAccessProjection openings, List<DueRow> due) {
-    byte[] derived = digest(openings, due);
+      PartnershipId partnership, CaseRow row, CaseAccessProjection projection, List<DueRow> due) {
+    byte[] derived = digest(projection, due);
     if (!update(partnership, row, derived, " and derived = ?", derived)) {
-      new SqlCasePartyRepository(sql).derive(partnership, row.id(), openings);
+      new SqlCasePartyRepository(sql).derive(partnership, row.id(), projection);
       new SqlDueDateRepository(sql).replace(partnership, row.id(), due);
       update(partnership, row, derived, "");
     }
   }
 
   /** Digests the case's projection rows, independently of their order. */
-  private static byte[] digest(CaseAccessProjection openings, List<DueRow> due) {
-    List<Object> rows = new ArrayList<>(openings.parties());
-    rows.addAll(openings.excluded());
-    rows.addAll(openings.waiting().entrySet());
+  private static byte[] digest(CaseAccessProjection projection, List<DueRow> due) {
+    List<Object> rows = new ArrayList<>(projection.parties());
+    rows.addAll(projection.excluded());
+    rows.addAll(projection.waiting().entrySet());
     due.forEach(row -> rows.add(line(row)));
     String all = rows.stream().map(Object::toString).sorted().collect(Collectors.joining("\n"));
     return Arrays.copyOf(ByteString.utf8(all).sha256().array(), DIGEST_BYTES);
@@ -248,8 +248,8 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
         row.review().orElse(""),
         row.rule(),
         row.step(),
-        row.owes(),
-        Integer.toString(row.rung()),
+        row.responsibleParty(),
+        Integer.toString(row.reminderLevel()),
         row.occurrence(),
         row.dueAt().getEpochSecond() + "." + row.dueAt().get(ChronoField.NANO_OF_SECOND),
         row.state());
@@ -282,14 +282,14 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
 
   @Override
   public PageOfCases list(
-      PartnershipId partnership, AccessScope to, CaseFilter filter, int number) {
+      PartnershipId partnership, AccessScope scope, CaseFilter filter, int number) {
     if (!isValidFilter(filter)) {
       return new PageOfCases(List.of(), number, 0);
     }
-    CaseAccessSql open = new CaseAccessSql(partnership, to);
-    long total = total(partnership, open, filter);
+    CaseAccessSql accessSql = new CaseAccessSql(partnership, scope);
+    long total = total(partnership, accessSql, filter);
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
-    String fromWhere = where(filter, values) + open.and("c.id", values);
+    String fromWhere = where(filter, values) + accessSql.and("c.id", values);
     values.add(PageOfCases.SIZE);
     values.add((number - 1L) * PageOfCases.SIZE);
     String page = "select c.*" + fromWhere + " order by c.id desc limit ? offset ?";
@@ -297,13 +297,14 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
   }
 
   @Override
-  public long countUpTo(PartnershipId partnership, AccessScope to, CaseFilter filter, long most) {
+  public long countUpTo(
+      PartnershipId partnership, AccessScope scope, CaseFilter filter, long most) {
     if (!isValidFilter(filter)) {
       return 0;
     }
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     String fromWhere =
-        where(filter, values) + new CaseAccessSql(partnership, to).and("c.id", values);
+        where(filter, values) + new CaseAccessSql(partnership, scope).and("c.id", values);
     values.add(most);
     return sql.query(
             "select count(*) from (select 1" + fromWhere + " limit ?) m",
@@ -314,13 +315,13 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
 
   @Override
   public List<CaseRow> older(
-      PartnershipId partnership, AccessScope to, CaseFilter filter, String id, int most) {
+      PartnershipId partnership, AccessScope scope, CaseFilter filter, String id, int most) {
     if (!isValidFilter(filter)) {
       return List.of();
     }
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     String fromWhere =
-        where(filter, values) + new CaseAccessSql(partnership, to).and("c.id", values);
+        where(filter, values) + new CaseAccessSql(partnership, scope).and("c.id", values);
     if (!id.isEmpty()) {
       values.add(id);
     }
@@ -338,17 +339,23 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
    * Counts the matching cases. As in {@link DueQuery}, excluded cases are counted separately and
    * subtracted.
    */
-  private long total(PartnershipId partnership, CaseAccessSql open, CaseFilter filter) {
+  private long total(PartnershipId partnership, CaseAccessSql accessSql, CaseFilter filter) {
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     String all = "select count(*)" + where(filter, values);
     String text;
-    if (open.to().everyCase()) {
+    if (accessSql.to().everyCase()) {
       values.add(partnership.value());
       String excluded = "select count(*)" + where(filter, values);
       text =
-          "select (" + all + ") - (" + excluded + " and " + open.isExcluded("c.id", values) + ")";
+          "select ("
+              + all
+              + ") - ("
+              + excluded
+              + " and "
+              + accessSql.isExcluded("c.id", values)
+              + ")";
     } else {
-      text = all + open.and("c.id", values);
+      text = all + accessSql.and("c.id", values);
     }
     return sql.query(text, row -> row.getLong(1), values).get(0);
   }

@@ -70,8 +70,8 @@ public record SqlDueDateRepository(Sql sql) implements DueDateRepository {
         row.review().orElse(""),
         row.rule(),
         row.step(),
-        row.owes(),
-        row.rung(),
+        row.responsibleParty(),
+        row.reminderLevel(),
         row.occurrence(),
         SqlTimestamps.forStorage(row.dueAt()),
         row.state());
@@ -103,32 +103,32 @@ public record SqlDueDateRepository(Sql sql) implements DueDateRepository {
   }
 
   @Override
-  public long count(PartnershipId partnership, AccessScope to, DueFilter filter) {
-    return new DueQuery(partnership, to, filter).count(sql);
+  public long count(PartnershipId partnership, AccessScope scope, DueFilter filter) {
+    return new DueQuery(partnership, scope, filter).count(sql);
   }
 
   @Override
-  public long countUpTo(PartnershipId partnership, AccessScope to, DueFilter filter, long most) {
-    return new DueQuery(partnership, to, filter).countUpTo(sql, most);
+  public long countUpTo(PartnershipId partnership, AccessScope scope, DueFilter filter, long most) {
+    return new DueQuery(partnership, scope, filter).countUpTo(sql, most);
   }
 
   @Override
   public List<DueItem> list(
-      PartnershipId partnership, AccessScope to, DueFilter filter, int number) {
-    return next(partnership, to, filter, (number - 1L) * DueItem.PAGE, DueItem.PAGE);
+      PartnershipId partnership, AccessScope scope, DueFilter filter, int number) {
+    return next(partnership, scope, filter, (number - 1L) * DueItem.PAGE, DueItem.PAGE);
   }
 
   @Override
   public List<DueItem> next(
-      PartnershipId partnership, AccessScope to, DueFilter filter, long before, int most) {
-    return new DueQuery(partnership, to, filter).rows(sql, before, most);
+      PartnershipId partnership, AccessScope scope, DueFilter filter, long before, int most) {
+    return new DueQuery(partnership, scope, filter).rows(sql, before, most);
   }
 
   @Override
   public Map<String, Instant> earliest(
-      PartnershipId partnership, AccessScope to, List<String> caseIds) {
+      PartnershipId partnership, AccessScope scope, List<String> caseIds) {
     return caseIds.isEmpty()
         ? Map.of()
-        : new DueQuery(partnership, to, DueFilter.all()).earliest(sql, caseIds);
+        : new DueQuery(partnership, scope, DueFilter.all()).earliest(sql, caseIds);
   }
 }

@@ -32,13 +32,13 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
   }
 
   @Override
-  public void put(PartnershipId partnership, String id, int number, ByteString piece) {
+  public void put(PartnershipId partnership, String id, int number, ByteString chunk) {
     sql.update(
         "insert into file_piece (partnership, file, number, content) values (?, ?, ?, ?)",
         partnership.value(),
         id,
         number,
-        piece.array());
+        chunk.array());
   }
 
   @Override

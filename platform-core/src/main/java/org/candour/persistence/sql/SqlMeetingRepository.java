@@ -51,9 +51,9 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
 
   @Override
   public List<MeetingRow> between(
-      PartnershipId partnership, AccessScope to, Instant from, Instant until) {
+      PartnershipId partnership, AccessScope scope, Instant from, Instant until) {
     List<Object> values = new ArrayList<>();
-    CaseAccessSql cases = new CaseAccessSql(partnership, to);
+    CaseAccessSql cases = new CaseAccessSql(partnership, scope);
     String shown =
         cases.notExcluded("i.case_id", values)
             + " and ("
@@ -61,8 +61,8 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
             + " or (i.state = 'listed' and m.starts_at >= ? and exists (select 1 from item_guest g"
             + " where g.partnership = i.partnership and g.body = i.body and g.meeting = i.meeting"
             + " and g.item = i.item and g.person = ?)))";
-    values.add(SqlTimestamps.forComparison(LondonTime.startOf(to.day())));
-    values.add(to.person().value());
+    values.add(SqlTimestamps.forComparison(LondonTime.startOf(scope.day())));
+    values.add(scope.person().value());
     values.addAll(
         List.of(
             partnership.value(),

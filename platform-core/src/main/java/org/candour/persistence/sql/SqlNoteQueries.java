@@ -16,9 +16,9 @@ import org.candour.proof.ByteString;
 /** The statements on private notes that involve other tables: case access and appointments. */
 public record SqlNoteQueries(Sql sql) {
 
-  public List<OwnTaskItem> tasks(PartnershipId partnership, AccessScope to, int most) {
-    List<Object> values = new ArrayList<>(List.of(partnership.value(), to.person().value()));
-    String open = new CaseAccessSql(partnership, to).and("n.subject", values);
+  public List<OwnTaskItem> tasks(PartnershipId partnership, AccessScope scope, int most) {
+    List<Object> values = new ArrayList<>(List.of(partnership.value(), scope.person().value()));
+    String open = new CaseAccessSql(partnership, scope).and("n.subject", values);
     values.add(most);
     return sql.query(
         "select n.*, c.reference from own_note n join review_case c"

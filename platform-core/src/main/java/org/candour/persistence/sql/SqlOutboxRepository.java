@@ -39,13 +39,13 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
                         row.subject(),
                         row.about(),
                         row.occurrence(),
-                        SqlTimestamps.forStorage(row.putAt()),
+                        SqlTimestamps.forStorage(row.queuedAt()),
                         row.mail(),
-                        row.tries(),
+                        row.attempts(),
                         SqlTimestamps.forStorage(row.nextAt()),
                         code(row.state()),
-                        row.why(),
-                        row.callback()))
+                        row.failureCode(),
+                        row.webhookId()))
             .toList(),
         " on duplicate key update id = id"); // a duplicate notification is ignored
   }

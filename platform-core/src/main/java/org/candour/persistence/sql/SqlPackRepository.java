@@ -43,10 +43,10 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
   }
 
   @Override
-  public boolean saveLayout(PartnershipId partnership, String pack, ByteString laid) {
+  public boolean saveLayout(PartnershipId partnership, String pack, ByteString layout) {
     return sql.update(
             "update pack set laid = ? where partnership = ? and id = ? and laid is null",
-            laid.array(),
+            layout.array(),
             partnership.value(),
             pack)
         > 0;

@@ -86,7 +86,7 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
   }
 
   private static List<String> key(OpenTaskRow task) {
-    return List.of(task.review(), task.step(), task.owes());
+    return List.of(task.review(), task.step(), task.responsibleParty());
   }
 
   private void upsert(
@@ -112,13 +112,14 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
   }
 
   @Override
-  public List<ReviewItem> ofCases(PartnershipId partnership, AccessScope to, List<String> caseIds) {
+  public List<ReviewItem> ofCases(
+      PartnershipId partnership, AccessScope scope, List<String> caseIds) {
     return caseIds.isEmpty()
         ? List.of()
         : reviews(
             new Range(
                 partnership,
-                to,
+                scope,
                 "primary",
                 "r.subject in (" + Sql.placeholders(caseIds) + ")",
                 caseIds),
@@ -128,21 +129,21 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
 
   @Override
   public List<ReviewItem> mostUrgent(
-      PartnershipId partnership, AccessScope to, ReviewProgressRow.Phase phase, int most) {
-    return reviews(inPhase(partnership, to, phase), "r.urgent_at, r.subject, r.review", most);
+      PartnershipId partnership, AccessScope scope, ReviewProgressRow.Phase phase, int most) {
+    return reviews(inPhase(partnership, scope, phase), "r.urgent_at, r.subject, r.review", most);
   }
 
   @Override
   public long count(
-      PartnershipId partnership, AccessScope to, ReviewProgressRow.Phase phase, long most) {
-    return countUpTo("review_progress", inPhase(partnership, to, phase), most);
+      PartnershipId partnership, AccessScope scope, ReviewProgressRow.Phase phase, long most) {
+    return countUpTo("review_progress", inPhase(partnership, scope, phase), most);
   }
 
   private static Range inPhase(
-      PartnershipId partnership, AccessScope to, ReviewProgressRow.Phase phase) {
+      PartnershipId partnership, AccessScope scope, ReviewProgressRow.Phase phase) {
     return new Range(
         partnership,
-        to,
+        scope,
         "review_progress_urgency",
         "r.phase = ?",
         List.of(ProgressColumns.code(phase)));
@@ -150,11 +151,11 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
 
   @Override
   public List<ReviewItem> clocksEnding(
-      PartnershipId partnership, AccessScope to, Instant from, Instant until, int most) {
+      PartnershipId partnership, AccessScope scope, Instant from, Instant until, int most) {
     return reviews(
         new Range(
             partnership,
-            to,
+            scope,
             "review_progress_clock",
             "r.clock_due_at > ? and r.clock_due_at <= ?",
             List.of(SqlTimestamps.forComparison(from), SqlTimestamps.forComparison(until))),
@@ -163,12 +164,13 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
   }
 
   @Override
-  public long countClocksPassed(PartnershipId partnership, AccessScope to, Instant now, long most) {
+  public long countClocksPassed(
+      PartnershipId partnership, AccessScope scope, Instant now, long most) {
     return countUpTo(
         "review_progress",
         new Range(
             partnership,
-            to,
+            scope,
             "review_progress_clock",
             "r.clock_due_at <= ?",
             List.of(SqlTimestamps.forComparison(now))),
@@ -177,22 +179,22 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
 
   @Override
   public List<ReviewItem> concludedSince(
-      PartnershipId partnership, AccessScope to, LocalDate day, int most) {
+      PartnershipId partnership, AccessScope scope, LocalDate day, int most) {
     return reviews(
         new Range(
-            partnership, to, "review_progress_concluded", "r.concluded_on >= ?", List.of(day)),
+            partnership, scope, "review_progress_concluded", "r.concluded_on >= ?", List.of(day)),
         "r.concluded_on desc",
         most);
   }
 
   @Override
   public long countOverdueReturns(
-      PartnershipId partnership, AccessScope to, Instant now, long most) {
+      PartnershipId partnership, AccessScope scope, Instant now, long most) {
     return countUpTo(
         "open_task",
         new Range(
             partnership,
-            to,
+            scope,
             "open_task_kind",
             "r.kind = ? and r.due_at <= ? and not r.target",
             List.of(
@@ -220,8 +222,9 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
     }
   }
 
-  private static String readable(PartnershipId partnership, AccessScope to, List<Object> values) {
-    CaseAccessSql access = new CaseAccessSql(partnership, to);
+  private static String readable(
+      PartnershipId partnership, AccessScope scope, List<Object> values) {
+    CaseAccessSql access = new CaseAccessSql(partnership, scope);
     return " and "
         + access.reads("r.subject", "r.review", values)
         + " and "
@@ -265,39 +268,39 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
 
   @Override
   public List<OpenTaskItem> undatedTasks(
-      PartnershipId partnership, AccessScope to, boolean own, int most) {
+      PartnershipId partnership, AccessScope scope, boolean own, int most) {
     String undated = "r.due_at is null and r.kind <> 'meeting'";
-    if (own || !to.everyCase()) {
-      return ownTasks(partnership, to, undated, "r.subject, r.review, r.step", most);
+    if (own || !scope.everyCase()) {
+      return ownTasks(partnership, scope, undated, "r.subject, r.review, r.step", most);
     }
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     String rows =
         "select r.* from open_task r where r.partnership = ? and "
             + undated
-            + new CaseAccessSql(partnership, to).and("r.subject", values)
+            + new CaseAccessSql(partnership, scope).and("r.subject", values)
             + " order by r.subject limit ?";
     values.add(most);
     return tasks(rows, "r.subject, r.review, r.step", most, values);
   }
 
   @Override
-  public List<OpenTaskItem> approvals(PartnershipId partnership, AccessScope to, int most) {
+  public List<OpenTaskItem> approvals(PartnershipId partnership, AccessScope scope, int most) {
     return ownTasks(
-        partnership, to, "r.kind = 'approval'", "r.due_at is null, r.due_at, r.subject", most);
+        partnership, scope, "r.kind = 'approval'", "r.due_at is null, r.due_at, r.subject", most);
   }
 
   /** Queries each owner's index range separately, because an IN list would be sorted in full. */
   private List<OpenTaskItem> ownTasks(
-      PartnershipId partnership, AccessScope to, String condition, String order, int most) {
+      PartnershipId partnership, AccessScope scope, String condition, String order, int most) {
     List<Object> values = new ArrayList<>();
     List<String> parts = new ArrayList<>();
-    for (String owes : new TreeSet<>(to.owes())) {
+    for (String owes : new TreeSet<>(scope.responsibleParty())) {
       values.add(partnership.value());
       values.add(owes);
       parts.add(
           "(select r.* from open_task r force index (open_task_owner) where r.partnership = ? and r.owes = ? and "
               + condition
-              + new CaseAccessSql(partnership, to).and("r.subject", values)
+              + new CaseAccessSql(partnership, scope).and("r.subject", values)
               + " order by r.due_at, r.subject limit ?)");
       values.add(most);
     }
@@ -323,7 +326,7 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
   @Override
   public List<CaseRow> matching(
       PartnershipId partnership,
-      AccessScope to,
+      AccessScope scope,
       CaseFilter cases,
       ReviewFilter reviews,
       long skip,
@@ -332,7 +335,7 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
       return List.of();
     }
     List<Object> values = new ArrayList<>();
-    String from = matchingCases(partnership, to, cases, reviews, values);
+    String from = matchingCases(partnership, scope, cases, reviews, values);
     values.add(most);
     values.add(skip);
     return sql.query(
@@ -343,13 +346,13 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
 
   @Override
   public long countMatching(
-      PartnershipId partnership, AccessScope to, CaseFilter cases, ReviewFilter reviews) {
+      PartnershipId partnership, AccessScope scope, CaseFilter cases, ReviewFilter reviews) {
     if (!isValid(cases, reviews)) {
       return 0;
     }
     List<Object> values = new ArrayList<>();
     return sql.query(
-            "select count(*)" + matchingCases(partnership, to, cases, reviews, values),
+            "select count(*)" + matchingCases(partnership, scope, cases, reviews, values),
             row -> row.getLong(1),
             values)
         .get(0);
@@ -361,7 +364,7 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
 
   private static String matchingCases(
       PartnershipId partnership,
-      AccessScope to,
+      AccessScope scope,
       CaseFilter cases,
       ReviewFilter reviews,
       List<Object> values) {
@@ -371,7 +374,7 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
         + equalTo("r.review_type", reviews.type(), values)
         + equalTo("r.stage", reviews.stage(), values)
         + equalTo("r.outcome", reviews.outcome(), values)
-        + readable(partnership, to, values)
+        + readable(partnership, scope, values)
         + " limit 1) = 1";
   }
 

@@ -58,9 +58,9 @@ public record SqlSearchRepository(Sql sql) implements SearchRepository {
   }
 
   @Override
-  public List<PersonId> otherNoteAuthors(PartnershipId partnership, AccessScope to) {
-    List<Object> values = new ArrayList<>(List.of(partnership.value(), to.person().value()));
-    String accessible = new CaseAccessSql(partnership, to).and("n.subject", values);
+  public List<PersonId> otherNoteAuthors(PartnershipId partnership, AccessScope scope) {
+    List<Object> values = new ArrayList<>(List.of(partnership.value(), scope.person().value()));
+    String accessible = new CaseAccessSql(partnership, scope).and("n.subject", values);
     return sql.query(
         "select distinct n.person from own_note n where n.partnership = ? and n.person <> ?"
             + accessible,
@@ -69,9 +69,9 @@ public record SqlSearchRepository(Sql sql) implements SearchRepository {
   }
 
   @Override
-  public List<String> agenciesWithDrafts(PartnershipId partnership, AccessScope to) {
+  public List<String> agenciesWithDrafts(PartnershipId partnership, AccessScope scope) {
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
-    String accessible = new CaseAccessSql(partnership, to).and("h.subject", values);
+    String accessible = new CaseAccessSql(partnership, scope).and("h.subject", values);
     return sql.query(
         "select distinct h.agency from half_return h where h.partnership = ?" + accessible,
         row -> row.getString(1),

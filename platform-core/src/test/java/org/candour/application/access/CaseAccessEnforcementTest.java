@@ -155,7 +155,7 @@ class CaseAccessEnforcementTest {
 
   private static <T> T done(Outcome<T> outcome) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return done.now();
+      return done.result();
     }
     throw new AssertionError(outcome);
   }
@@ -258,7 +258,7 @@ class CaseAccessEnforcementTest {
       assertEquals(Optional.empty(), at.casework().cases().view(at.who("head"), asked));
       assertEquals(
           Optional.empty(), at.casework().cases().view(at.who("head"), asked, TestStore.NOW));
-      assertEquals(List.of(), at.casework().record().entries(at.who("head"), asked));
+      assertEquals(List.of(), at.casework().auditTrail().entries(at.who("head"), asked));
       assertEquals(Optional.empty(), at.casework().access().view(at.who("head"), asked));
       CaseCommand facts = new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(true)));
       assertEquals(
@@ -279,7 +279,7 @@ class CaseAccessEnforcementTest {
     assertTrue(at.hasAccess("second", reference));
     assertFalse(done(at.executeAccessCommand("second", reference, conflict("second"))).open());
     assertFalse(at.hasAccess("second", reference));
-    assertEquals(List.of(), at.casework().record().entries(at.who("second"), reference));
+    assertEquals(List.of(), at.casework().auditTrail().entries(at.who("second"), reference));
     assertEquals(0, at.casework().lists().work(at.who("second"), false, 1).counts().openCases());
     done(at.executeAccessCommand("manager", reference, conflict("director")));
     assertFalse(at.hasAccess("director", reference));
@@ -310,9 +310,9 @@ class CaseAccessEnforcementTest {
     Fixture at = Fixture.staffed(db);
     at.refer();
     compared(at, InclusiveDateRange.yearTo(LocalDate.of(2026, 1, 14)));
-    assertTrue(at.casework().record().accessLog(at.who("nobody-here"), 1).isEmpty());
+    assertTrue(at.casework().auditTrail().accessLog(at.who("nobody-here"), 1).isEmpty());
     List<ListRows.AccessLogRow> rows =
-        at.casework().record().accessLog(at.who("manager"), 1).orElseThrow().rows();
+        at.casework().auditTrail().accessLog(at.who("manager"), 1).orElseThrow().rows();
     assertEquals(
         Set.of(ReadKind.COMPARISON, ReadKind.READINGS),
         rows.stream()
@@ -323,7 +323,7 @@ class CaseAccessEnforcementTest {
         rows.stream().anyMatch(ListRows.AccessLogRow::refused), "no role in this partnership");
     assertTrue(
         rows.stream().anyMatch(r -> r.what() == ReadKind.COMPARISON && !r.capacity().isEmpty()));
-    assertTrue(at.casework().record().accessLog(at.who("head"), 1).isEmpty());
+    assertTrue(at.casework().auditTrail().accessLog(at.who("head"), 1).isEmpty());
   }
 
   @Test
@@ -340,7 +340,7 @@ class CaseAccessEnforcementTest {
     List<ListRows.AccessLogRow> tried =
         at
             .casework()
-            .record()
+            .auditTrail()
             .accessLog(at.who("manager"), reference, 1)
             .orElseThrow()
             .rows()
@@ -392,12 +392,12 @@ class CaseAccessEnforcementTest {
     String firstReference = at.refer();
     String two = at.refer();
     MeetingView meeting = at.call();
-    String id = meeting.standing().meeting();
+    String id = meeting.status().meeting();
     for (String reference : List.of(firstReference, two)) {
       done(at.meets("manager", id, new AgendaCommand.ListItem(reference, "review-1", "what-next")));
     }
-    String first = at.meeting("manager", id).standing().items().get(0).item();
-    assertEquals(2, at.meeting("nurse", id).standing().items().size());
+    String first = at.meeting("manager", id).status().items().get(0).item();
+    assertEquals(2, at.meeting("nurse", id).status().items().size());
     assertEquals(0, shown(at, "head", id));
     done(at.meets("manager", id, new AgendaCommand.Invite(first, new PersonId("head"))));
     assertEquals(1, shown(at, "head", id));
@@ -429,7 +429,7 @@ class CaseAccessEnforcementTest {
   private static int shown(Fixture at, String person, String meeting) {
     MeetingView view = at.meeting(person, meeting);
     Set<String> items =
-        view.standing().items().stream()
+        view.status().items().stream()
             .map(i -> i.item())
             .collect(java.util.stream.Collectors.toSet());
     view.history().stream()

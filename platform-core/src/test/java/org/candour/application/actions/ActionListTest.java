@@ -69,8 +69,8 @@ class ActionListTest {
       return new ActionCommand.AgreeActions.Agreed(what, agency, person, TODAY.plusDays(days));
     }
 
-    List<String> seenBy(String person, ActionSearchCriteria wanted) {
-      return panel.casework().actions().list(panel.who(person), wanted, 1).rows().stream()
+    List<String> seenBy(String person, ActionSearchCriteria criteria) {
+      return panel.casework().actions().list(panel.who(person), criteria, 1).rows().stream()
           .map(view -> view.action().what().words())
           .toList();
     }

@@ -35,21 +35,19 @@ class OverdueActionsTest {
   private static final LocalDate TUESDAY = LocalDate.of(2026, 1, 20);
 
   /** Returns the emails sent at nine on this day, except those about other deadlines. */
-  private static List<String> notifications(
-      TestStore db, ReferenceDataCache policies, LocalDate day) {
+  private static List<String> notifications(TestStore db, ReferenceDataCache cache, LocalDate day) {
     Instant nine = Instant.parse(day + "T09:00:00Z");
-    new Casework(db.store(), policies, () -> nine).reminders().enqueue(db.here());
-    MailOutbox outgoing =
-        new MailOutbox(db.store(), policies, () -> nine.plus(Duration.ofHours(1)));
+    new Casework(db.store(), cache, () -> nine).reminders().enqueue(db.here());
+    MailOutbox outbox = new MailOutbox(db.store(), cache, () -> nine.plus(Duration.ofHours(1)));
     List<String> all = new ArrayList<>();
-    Optional<RenderedMail> next = outgoing.next(db.here());
+    Optional<RenderedMail> next = outbox.next(db.here());
     while (next.isPresent()) {
       RenderedMail mail = next.get();
       mail.items().stream()
           .filter(item -> item.link().path().contains("actions"))
           .forEach(item -> all.add(mail.person() + ": " + item.subject()));
-      outgoing.markSent(mail);
-      next = outgoing.next(db.here());
+      outbox.markSent(mail);
+      next = outbox.next(db.here());
     }
     return all.stream().sorted().toList();
   }
@@ -63,11 +61,11 @@ class OverdueActionsTest {
           new PersonRow(new PersonId(person), person, Optional.of(person + "@example.org"));
       db.run(tx -> tx.appointments().upsertPerson(db.here(), known));
     }
-    ReferenceDataCache policies =
+    ReferenceDataCache cache =
         new ReferenceDataCache(
             new StubPolicyTextService(
                 Northshire.notifying("records", new Owner.HolderOf("nurse", "Designated Nurse"))));
-    Casework casework = new Casework(db.store(), policies, () -> TestStore.NOW);
+    Casework casework = new Casework(db.store(), cache, () -> TestStore.NOW);
     ReferralCommand.Refer referral =
         new ReferralCommand.Refer(
             "rapid",
@@ -88,13 +86,13 @@ class OverdueActionsTest {
                     "Ring the police on the same day.", "schools", Optional.empty(), TUESDAY)));
     done(casework.cases().execute(panel.who("manager"), reference, actions, CommandOptions.now()));
 
-    notifications(db, policies, TUESDAY);
+    notifications(db, cache, TUESDAY);
     String inCase = " (" + reference + ")";
     assertEquals(
         List.of(
             "nurse: Overdue from Northshire Schools since 20 January: Action 1" + inCase,
             "teacher: Overdue since 20 January: Complete action 1" + inCase),
-        notifications(db, policies, TUESDAY.plusDays(1)));
-    assertEquals(List.of(), notifications(db, policies, TUESDAY.plusDays(2)));
+        notifications(db, cache, TUESDAY.plusDays(1)));
+    assertEquals(List.of(), notifications(db, cache, TUESDAY.plusDays(2)));
   }
 }

@@ -187,7 +187,7 @@ class RefusalLogQueryTest {
         RequestedReturnsFixture asked, String person, int number) {
       return asked
           .casework()
-          .record()
+          .auditTrail()
           .refusals(RequestedReturnsFixture.who(asked.db(), person), number);
     }
 

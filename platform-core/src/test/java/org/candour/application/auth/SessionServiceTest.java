@@ -46,7 +46,7 @@ class SessionServiceTest {
   }
 
   private static Standing status(Optional<SessionState> presence) {
-    return presence.orElseThrow().standing();
+    return presence.orElseThrow().status();
   }
 
   @Test
@@ -222,12 +222,12 @@ class SessionServiceTest {
     void for_that_user_in_that_browser(TestStore db) {
       PersonId person = newPerson(db);
       assertTrue(save(db, person));
-      SavedForm kept = forms(db).of(person, browser).get(0);
-      assertEquals(fields, kept.fields());
-      assertEquals("/p/x/refer/a", kept.address());
-      assertEquals("Refer a case", kept.title());
-      assertEquals(now.plus(LIMITS.kept()), kept.until());
-      assertEquals(Optional.of(kept), forms(db).find(db.here(), person, browser, kept.id()));
+      SavedForm saved = forms(db).of(person, browser).get(0);
+      assertEquals(fields, saved.fields());
+      assertEquals("/p/x/refer/a", saved.address());
+      assertEquals("Refer a case", saved.title());
+      assertEquals(now.plus(LIMITS.kept()), saved.until());
+      assertEquals(Optional.of(saved), forms(db).find(db.here(), person, browser, saved.id()));
     }
 
     @Test
@@ -278,7 +278,7 @@ class SessionServiceTest {
       assertEquals(10, kept.size());
       assertNotEquals(
           TestStore.NOW,
-          kept.stream().map(SavedForm::keptAt).min(Instant::compareTo).orElseThrow());
+          kept.stream().map(SavedForm::savedAt).min(Instant::compareTo).orElseThrow());
     }
 
     @Test

@@ -75,12 +75,12 @@ class ClosureDaysTest {
   }
 
   /** A partnership with its people, at a fixed time. */
-  private record Office(TestStore db, Instant now, ReferenceDataCache policies) {
+  private record Office(TestStore db, Instant now, ReferenceDataCache cache) {
     static Office staffed(TestStore db) {
       Office at = new Office(db, TestStore.NOW, new ReferenceDataCache(new Texts()));
-      InitialAppointmentService first =
-          new InitialAppointmentService(db.store(), at.policies, () -> at.now);
-      first.appoint(
+      InitialAppointmentService initialAppointments =
+          new InitialAppointmentService(db.store(), at.cache, () -> at.now);
+      initialAppointments.appoint(
           db.here(),
           List.of(
               new InitialAppointmentService.First(
@@ -106,11 +106,11 @@ class ClosureDaysTest {
     }
 
     Office later(int days) {
-      return new Office(db, now.plus(Duration.ofDays(days)), policies);
+      return new Office(db, now.plus(Duration.ofDays(days)), cache);
     }
 
     Casework casework() {
-      return new Casework(db.store(), policies, () -> now);
+      return new Casework(db.store(), cache, () -> now);
     }
 
     TenantUser who(String person) {
@@ -137,7 +137,7 @@ class ClosureDaysTest {
 
     /** Recalculates every open case whose deadlines are not based on the current calendar. */
     int recalculate() {
-      DeadlineRecalculator again = new DeadlineRecalculator(db.store(), policies, () -> now);
+      DeadlineRecalculator again = new DeadlineRecalculator(db.store(), cache, () -> now);
       int cases = 0;
       List<String> next = again.next(db.here(), "");
       while (!next.isEmpty()) {
@@ -166,7 +166,7 @@ class ClosureDaysTest {
 
     private static String line(String reference, DueRow due) {
       return String.join(
-          " ", reference, due.step(), due.rule(), due.owes(), due.dueAt().toString());
+          " ", reference, due.step(), due.rule(), due.responsibleParty(), due.dueAt().toString());
     }
 
     private static String line(String reference, StepDeadline due) {
@@ -175,14 +175,14 @@ class ClosureDaysTest {
           reference,
           due.step(),
           due.rule().id().value(),
-          due.owes(),
+          due.responsibleParty(),
           due.dueBefore().orElseThrow().toString());
     }
 
     /** Returns the rows expected after applying exactly the forecast changes. */
-    static Set<String> after(Set<String> rows, ClosureImpact foretold) {
+    static Set<String> after(Set<String> rows, ClosureImpact impact) {
       Set<String> all = new HashSet<>(rows);
-      for (ClosureImpact.Moved moved : foretold.moved()) {
+      for (ClosureImpact.Moved moved : impact.moved()) {
         moved
             .date()
             .before()
@@ -199,7 +199,7 @@ class ClosureDaysTest {
 
   private static <T> T done(Outcome<T> outcome) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return done.now();
+      return done.result();
     }
     throw new AssertionError(outcome);
   }
@@ -219,24 +219,24 @@ class ClosureDaysTest {
     at.recalculate();
     Set<String> before = at.rows();
     LocalDate closed = TODAY.plusDays(22);
-    ClosureImpact foretold = at.forecast(closed, closed.plusDays(1));
-    assertEquals(12, foretold.cases());
-    assertFalse(foretold.moved().isEmpty());
-    assertTrue(foretold.affectedCases() < 12, "some were due before");
+    ClosureImpact impact = at.forecast(closed, closed.plusDays(1));
+    assertEquals(12, impact.cases());
+    assertFalse(impact.moved().isEmpty());
+    assertTrue(impact.affectedCases() < 12, "some were due before");
     assertEquals(before, at.rows(), "nothing is stored by looking");
     assertEquals(0, at.recalculate());
     at.does("ann", closing(closed, closed.plusDays(1)));
     assertEquals(before, at.rows());
     assertEquals(12, at.recalculate());
-    assertEquals(Office.after(before, foretold), at.rows());
+    assertEquals(Office.after(before, impact), at.rows());
     assertEquals(0, at.recalculate(), "each once");
-    String moved = foretold.moved().get(0).reference();
+    String moved = impact.moved().get(0).reference();
     assertTrue(
         done(new Outcome.Done<>(at.casework().cases().view(at.who("ann"), moved).orElseThrow()))
             .assessment()
             .open()
             .stream()
-            .flatMap(due -> due.reckoning().stream())
+            .flatMap(due -> due.calculation().stream())
             .anyMatch(
                 deadlineCalculation ->
                     deadlineCalculation.words().contains("(office closed: Staff training)")));
@@ -252,10 +252,10 @@ class ClosureDaysTest {
     at.recalculate();
     Set<String> between = at.rows();
     assertFalse(before.equals(between));
-    ClosureImpact foretold =
+    ClosureImpact impact =
         at.casework().closures().forecastImpact(at.who("ben"), place).orElseThrow();
-    assertTrue(foretold.opens());
-    assertEquals(before, Office.after(between, foretold));
+    assertTrue(impact.opens());
+    assertEquals(before, Office.after(between, impact));
     at.does("ann", new CalendarCommand.OpenDays(place, "It is next month."));
     at.recalculate();
     assertEquals(before, at.rows());
@@ -269,9 +269,9 @@ class ClosureDaysTest {
     Office at = first.later(22); // one day after fifteen working days
     at.recalculate();
     LocalDate snow = TODAY.plusDays(5);
-    ClosureImpact foretold = at.forecast(snow, snow);
-    assertTrue(foretold.second());
-    assertEquals(Change.NO_LONGER_OVERDUE, foretold.moved().get(0).date().change());
+    ClosureImpact impact = at.forecast(snow, snow);
+    assertTrue(impact.second());
+    assertEquals(Change.NO_LONGER_OVERDUE, impact.moved().get(0).date().change());
     ClosureView asked = at.does("ann", closing(snow, snow));
     assertEquals(State.TO_CLOSE, asked.closures().all().get(0).state());
     assertEquals(0, at.recalculate());
@@ -284,7 +284,7 @@ class ClosureDaysTest {
     Set<String> before = at.rows();
     at.does("ben", yes);
     assertEquals(1, at.recalculate());
-    assertEquals(Office.after(before, foretold), at.rows());
+    assertEquals(Office.after(before, impact), at.rows());
   }
 
   @Test
@@ -328,9 +328,9 @@ class ClosureDaysTest {
                 reference,
                 new AccessCommand.DeclareConflict(new PersonId("ann"), "A cousin."),
                 CommandOptions.now()));
-    ClosureImpact foretold = at.forecast(TODAY.plusDays(2), TODAY.plusDays(2));
-    assertEquals(List.of(), foretold.moved());
-    assertEquals(0, foretold.cases());
+    ClosureImpact impact = at.forecast(TODAY.plusDays(2), TODAY.plusDays(2));
+    assertEquals(List.of(), impact.moved());
+    assertEquals(0, impact.cases());
   }
 
   @Test
@@ -363,7 +363,7 @@ class ClosureDaysTest {
             ByteString.utf8("x").sha256(),
             at.now);
     db.run(tx -> tx.partnerships().publish(db.here(), next));
-    ReferenceDataCache policies =
+    ReferenceDataCache cache =
         new ReferenceDataCache(
             new PolicyTextService() {
               @Override
@@ -386,7 +386,7 @@ class ClosureDaysTest {
     Map<Integer, String> regions =
         Map.of(0, "england-and-wales", 300, "scotland", 5, "england-and-wales");
     for (int days : List.of(0, 300, 5)) {
-      Office then = new Office(db, at.later(days).now, policies);
+      Office then = new Office(db, at.later(days).now, cache);
       assertEquals(
           regions.get(days),
           then.casework().closures().view(then.who("ann")).orElseThrow().calendar().name(),

@@ -78,10 +78,10 @@ class MigratedCasesTest {
   /** One run of the service, from a start to the next. */
   private record Service(TestStore db, Store store, Casework casework, BackgroundWork behind) {
     static Service started(TestStore db, Store store, Instant now) {
-      ReferenceDataCache policies = new ReferenceDataCache(TEXTS);
-      Casework casework = new Casework(store, policies, () -> now);
+      ReferenceDataCache cache = new ReferenceDataCache(TEXTS);
+      Casework casework = new Casework(store, cache, () -> now);
       return new Service(
-          db, store, casework, new BackgroundWork(casework, store, policies, TEXTS, () -> now));
+          db, store, casework, new BackgroundWork(casework, store, cache, TEXTS, () -> now));
     }
 
     void finish() {
@@ -117,7 +117,7 @@ class MigratedCasesTest {
     return new TenantUser(db.here(), ann);
   }
 
-  private static List<String> referred(Service service, TenantUser who) {
+  private static List<String> referred(Service service, TenantUser user) {
     List<String> references = new ArrayList<>();
     for (int i = 0; i < CASES; i++) {
       ReferralCommand.Refer referral =
@@ -128,37 +128,37 @@ class MigratedCasesTest {
               Map.of("summary", new Value.Text("A fall.")));
       references.add(
           RequestedReturnsFixture.done(
-                  service.casework().cases().refer(who, referral, CommandOptions.now()))
+                  service.casework().cases().refer(user, referral, CommandOptions.now()))
               .reference());
     }
     return references;
   }
 
-  private static long moves(Service service, TenantUser who, String reference) {
-    return service.casework().cases().view(who, reference).orElseThrow().history().stream()
+  private static long moves(Service service, TenantUser user, String reference) {
+    return service.casework().cases().view(user, reference).orElseThrow().history().stream()
         .filter(entry -> entry.what() instanceof CaseMigrationEvent.GoesByVersion)
         .count();
   }
 
   private static Outcome<CaseMigrationView> move(
-      Service service, TenantUser who, List<String> cases) {
+      Service service, TenantUser user, List<String> cases) {
     return service
         .casework()
         .moves()
-        .begin(who, new CaseMigrationCommand.MoveCases(2, cases), CommandOptions.now());
+        .begin(user, new CaseMigrationCommand.MoveCases(2, cases), CommandOptions.now());
   }
 
   @Test
   void get_a_dry_run_first_that_changes_nothing(TestStore db) {
-    TenantUser who = businessUnitUser(db);
-    List<String> references = referred(Service.started(db, db.store(), JANUARY), who);
+    TenantUser user = businessUnitUser(db);
+    List<String> references = referred(Service.started(db, db.store(), JANUARY), user);
     Service service = Service.started(db, db.store(), LATER);
-    assertInstanceOf(Outcome.Refused.class, move(service, who, List.of()), "nobody has looked");
-    assertTrue(service.casework().trials().begin(who, 2).isPresent());
+    assertInstanceOf(Outcome.Refused.class, move(service, user, List.of()), "nobody has looked");
+    assertTrue(service.casework().trials().begin(user, 2).isPresent());
     assertEquals(java.util.Set.of(db.here()), service.behind().takeTriggered());
     service.finish();
     DryRunView found =
-        service.casework().trials().view(who, DryRunService.version(2)).orElseThrow();
+        service.casework().trials().view(user, DryRunService.version(2)).orElseThrow();
     assertEquals(TrialRow.State.DONE, found.state());
     assertEquals(CASES, found.done());
     assertEquals(CASES, found.cases());
@@ -167,33 +167,33 @@ class MigratedCasesTest {
         found.changes().stream()
             .map(c -> c.kind() + " " + c.step() + " " + c.by() + " " + c.cases().size())
             .toList());
-    assertEquals(0, moves(service, who, references.get(0)));
+    assertEquals(0, moves(service, user, references.get(0)));
   }
 
   @Test
   void are_migrated_exactly_once_whenever_the_service_stops(TestStore db) {
-    TenantUser who = businessUnitUser(db);
-    List<String> references = referred(Service.started(db, db.store(), JANUARY), who);
+    TenantUser user = businessUnitUser(db);
+    List<String> references = referred(Service.started(db, db.store(), JANUARY), user);
     Service service = Service.started(db, db.store(), LATER);
-    service.casework().trials().begin(who, 2);
+    service.casework().trials().begin(user, 2);
     service.finish();
-    assertEquals(CASES, RequestedReturnsFixture.done(move(service, who, List.of())).waiting());
+    assertEquals(CASES, RequestedReturnsFixture.done(move(service, user, List.of())).waiting());
     for (int after : new int[] {3, 5}) {
       Service stopped = Service.started(db, new CrashingStore(db.store(), after), LATER);
       assertThrows(
           IllegalStateException.class,
           () -> stopped.casework().moves().migrateNextBatch(db.here(), CASES));
     }
-    CaseMigrationView half = service.casework().moves().view(who, 2).orElseThrow();
+    CaseMigrationView half = service.casework().moves().view(user, 2).orElseThrow();
     assertTrue(half.moved() > 0 && half.waiting() > 0, half::toString);
     Service again = Service.started(db, db.store(), LATER);
     again.finish();
-    assertEquals(CASES, again.casework().moves().view(who, 2).orElseThrow().moved());
-    references.forEach(reference -> assertEquals(1, moves(again, who, reference), reference));
-    DryRunView left = again.casework().trials().view(who, DryRunService.version(2)).orElseThrow();
+    assertEquals(CASES, again.casework().moves().view(user, 2).orElseThrow().moved());
+    references.forEach(reference -> assertEquals(1, moves(again, user, reference), reference));
+    DryRunView left = again.casework().trials().view(user, DryRunService.version(2)).orElseThrow();
     assertEquals(CASES, left.there());
     assertEquals(List.of(), left.changes());
-    assertInstanceOf(Outcome.Refused.class, move(again, who, List.of()), "all of them have moved");
+    assertInstanceOf(Outcome.Refused.class, move(again, user, List.of()), "all of them have moved");
     assertFalse(again.casework().moves().migrateNextBatch(db.here(), CASES));
   }
 
@@ -218,49 +218,49 @@ class MigratedCasesTest {
 
   @Test
   void can_be_selected_and_ineligible_ones_give_a_reason(TestStore db) {
-    TenantUser who = businessUnitUser(db);
-    List<String> references = referred(Service.started(db, db.store(), JANUARY), who);
+    TenantUser user = businessUnitUser(db);
+    List<String> references = referred(Service.started(db, db.store(), JANUARY), user);
     Service service = Service.started(db, db.store(), LATER);
-    service.casework().trials().begin(who, 2);
+    service.casework().trials().begin(user, 2);
     service.finish();
     String first = references.get(0);
     String second = references.get(1);
-    RequestedReturnsFixture.done(move(service, who, List.of(first, second)));
-    assertInstanceOf(Outcome.Refused.class, move(service, who, List.of()), "others are moved");
+    RequestedReturnsFixture.done(move(service, user, List.of(first, second)));
+    assertInstanceOf(Outcome.Refused.class, move(service, user, List.of()), "others are moved");
     RequestedReturnsFixture.done(
         service
             .casework()
             .cases()
             .execute(
-                who,
+                user,
                 second,
                 new ReviewCommand.SetAside(Optional.empty(), "Twice."),
                 CommandOptions.now()));
     service.finish();
-    CaseMigrationView done = service.casework().moves().view(who, 2).orElseThrow();
-    assertEquals(1, done.moved());
+    CaseMigrationView view = service.casework().moves().view(user, 2).orElseThrow();
+    assertEquals(1, view.moved());
     assertEquals(
-        List.of(second), done.staying().stream().map(CaseMigrationView.Stays::reference).toList());
-    assertTrue(done.staying().get(0).why().contains("by mistake"), done.staying()::toString);
-    assertEquals(1, moves(service, who, first));
-    assertEquals(0, moves(service, who, references.get(2)));
+        List.of(second), view.staying().stream().map(CaseMigrationView.Stays::reference).toList());
+    assertTrue(view.staying().get(0).why().contains("by mistake"), view.staying()::toString);
+    assertEquals(1, moves(service, user, first));
+    assertEquals(0, moves(service, user, references.get(2)));
   }
 
   @Test
   void are_left_unmigrated_when_a_user_cancels(TestStore db) {
-    TenantUser who = businessUnitUser(db);
-    referred(Service.started(db, db.store(), JANUARY), who);
+    TenantUser user = businessUnitUser(db);
+    referred(Service.started(db, db.store(), JANUARY), user);
     Service service = Service.started(db, db.store(), LATER);
-    service.casework().trials().begin(who, 2);
-    assertTrue(service.casework().trials().stop(who, DryRunService.version(2)));
+    service.casework().trials().begin(user, 2);
+    assertTrue(service.casework().trials().stop(user, DryRunService.version(2)));
     assertFalse(service.behind().runNextBatch(db.here(), "node"));
-    service.casework().trials().begin(who, 2);
+    service.casework().trials().begin(user, 2);
     service.finish();
-    move(service, who, List.of());
+    move(service, user, List.of());
     service.casework().moves().migrateNextBatch(db.here(), 5);
-    assertTrue(service.casework().moves().stop(who, 2));
+    assertTrue(service.casework().moves().stop(user, 2));
     service.finish();
-    CaseMigrationView done = service.casework().moves().view(who, 2).orElseThrow();
-    assertEquals(List.of(5L, CASES - 5L), List.of(done.moved(), done.stopped()));
+    CaseMigrationView view = service.casework().moves().view(user, 2).orElseThrow();
+    assertEquals(List.of(5L, CASES - 5L), List.of(view.moved(), view.stopped()));
   }
 }

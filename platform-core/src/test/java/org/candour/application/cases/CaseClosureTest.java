@@ -67,7 +67,7 @@ class CaseClosureTest {
   }
 
   private static String refer(
-      TestStore db, TenantUser who, CommandOptions terms, Map<String, Value> answers) {
+      TestStore db, TenantUser user, CommandOptions options, Map<String, Value> answers) {
     ReferralCommand.Refer referral =
         new ReferralCommand.Refer(
             "rapid",
@@ -80,36 +80,36 @@ class CaseClosureTest {
                 "aware",
                 new Value.Moment(new AtInstant(NOW))),
             answers);
-    return done(casework(db).cases().refer(who, referral, terms)).reference();
+    return done(casework(db).cases().refer(user, referral, options)).reference();
   }
 
-  private static String refer(TestStore db, TenantUser who) {
-    return refer(db, who, CommandOptions.now(), Map.of("summary", new Value.Text("A fall.")));
+  private static String refer(TestStore db, TenantUser user) {
+    return refer(db, user, CommandOptions.now(), Map.of("summary", new Value.Text("A fall.")));
   }
 
   private static <T> T done(Outcome<T> outcome) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return done.now();
+      return done.result();
     }
     throw new AssertionError(outcome);
   }
 
-  private static ListRows.CaseRow row(TestStore db, TenantUser who, String reference) {
-    return casework(db).lists().cases(who, reference, 1).rows().get(0);
+  private static ListRows.CaseRow row(TestStore db, TenantUser user, String reference) {
+    return casework(db).lists().cases(user, reference, 1).rows().get(0);
   }
 
-  private static List<ListRows.WorkRow> due(TestStore db, TenantUser who, String reference) {
-    return casework(db).lists().work(who, false, 1).due().rows().stream()
+  private static List<ListRows.WorkRow> due(TestStore db, TenantUser user, String reference) {
+    return casework(db).lists().work(user, false, 1).due().rows().stream()
         .filter(workRow -> workRow.reference().equals(reference))
         .toList();
   }
 
   private static Outcome<CaseView> setAside(
-      TestStore db, TenantUser who, String reference, Optional<String> instead) {
+      TestStore db, TenantUser user, String reference, Optional<String> instead) {
     return casework(db)
         .cases()
         .execute(
-            who,
+            user,
             reference,
             new ReviewCommand.SetAside(instead, "Sent twice."),
             CommandOptions.now());
@@ -117,34 +117,34 @@ class CaseClosureTest {
 
   @Test
   void a_case_opened_by_mistake_leaves_the_lists_of_what_is_due(TestStore db) {
-    TenantUser who = holder(db, MANAGER);
-    String goesOn = refer(db, who);
-    String twice = refer(db, who);
-    assertTrue(!due(db, who, twice).isEmpty());
+    TenantUser user = holder(db, MANAGER);
+    String goesOn = refer(db, user);
+    String twice = refer(db, user);
+    assertTrue(!due(db, user, twice).isEmpty());
     String typed = "case " + goesOn.toLowerCase(Locale.UK);
-    CaseView closed = done(setAside(db, who, twice, Optional.of(typed)));
+    CaseView closed = done(setAside(db, user, twice, Optional.of(typed)));
     assertEquals(Optional.of(goesOn), closed.assessment().mistake().orElseThrow().instead());
-    assertEquals("opened-by-mistake", row(db, who, twice).status());
-    assertEquals(Optional.empty(), row(db, who, twice).nextDue());
-    assertEquals(List.of(), due(db, who, twice));
-    assertEquals(1, casework(db).lists().work(who, false, 1).counts().openCases());
+    assertEquals("opened-by-mistake", row(db, user, twice).status());
+    assertEquals(Optional.empty(), row(db, user, twice).nextDue());
+    assertEquals(List.of(), due(db, user, twice));
+    assertEquals(1, casework(db).lists().work(user, false, 1).counts().openCases());
   }
 
   @Test
   void the_replacement_case_must_exist_and_be_open(TestStore db) {
-    TenantUser who = holder(db, MANAGER);
-    String firstReference = refer(db, who);
-    String other = refer(db, who);
+    TenantUser user = holder(db, MANAGER);
+    String firstReference = refer(db, user);
+    String other = refer(db, user);
     assertInstanceOf(
-        Outcome.Refused.class, setAside(db, who, firstReference, Optional.of("NS-2026-999")));
-    done(setAside(db, who, firstReference, Optional.of(other)));
-    assertInstanceOf(Outcome.Refused.class, setAside(db, who, other, Optional.of(firstReference)));
-    assertEquals("open", row(db, who, other).status());
+        Outcome.Refused.class, setAside(db, user, firstReference, Optional.of("NS-2026-999")));
+    done(setAside(db, user, firstReference, Optional.of(other)));
+    assertInstanceOf(Outcome.Refused.class, setAside(db, user, other, Optional.of(firstReference)));
+    assertEquals("open", row(db, user, other).status());
   }
 
   @Test
   void a_referral_without_effect_stays_open_and_is_the_business_units_to_look_at(TestStore db) {
-    TenantUser who = holder(db, MANAGER);
+    TenantUser user = holder(db, MANAGER);
     CommandOptions report =
         new CommandOptions(
             EntryBasis.REPORT,
@@ -152,38 +152,39 @@ class CaseClosureTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty());
-    String lost = refer(db, who, report, Map.of());
-    assertEquals("open", row(db, who, lost).status());
+    String lost = refer(db, user, report, Map.of());
+    assertEquals("open", row(db, user, lost).status());
     assertEquals(
         List.of("Check a referral that did not start a review"),
-        due(db, who, lost).stream().map(ListRows.WorkRow::stepName).toList());
-    assertTrue(due(db, who, lost).get(0).mine());
+        due(db, user, lost).stream().map(ListRows.WorkRow::stepName).toList());
+    assertTrue(due(db, user, lost).get(0).mine());
     CaseCommand anew =
         new ReviewCommand.OpenReview(
             "rapid", "council", Map.of(), Map.of("summary", new Value.Text("A fall.")));
-    done(casework(db).cases().execute(who, lost, anew, CommandOptions.now()));
+    done(casework(db).cases().execute(user, lost, anew, CommandOptions.now()));
     assertTrue(
-        due(db, who, lost).stream().noneMatch(workRow -> workRow.stepName().startsWith("Look at")));
+        due(db, user, lost).stream()
+            .noneMatch(workRow -> workRow.stepName().startsWith("Look at")));
   }
 
   @Test
   void a_duty_of_a_vacant_post_reports_the_vacancy(TestStore db) {
-    TenantUser who = holder(db, MANAGER);
-    String reference = refer(db, who);
+    TenantUser user = holder(db, MANAGER);
+    String reference = refer(db, user);
     assertEquals(
         List.of(Optional.of("This role is vacant")),
-        due(db, who, reference).stream()
+        due(db, user, reference).stream()
             .filter(workRow -> workRow.rule().equals("NS-H-01"))
-            .map(ListRows.WorkRow::nobody)
+            .map(ListRows.WorkRow::unassignedReason)
             .toList());
     holder(db, DIRECTOR);
     assertEquals(
         List.of("Northshire Police"),
-        casework(db).lists().unassignedWork(who).stream().map(ListRows.WorkRow::owesName).toList(),
+        casework(db).lists().unassignedWork(user).stream().map(ListRows.WorkRow::owesName).toList(),
         "nobody of the police is known here, and somebody is the director now");
     Appointment last =
         new Appointment(DIRECTOR, "council", new HoldsPost("director"), SINCE, Optional.empty());
-    ListRows.LeftVacant left = casework(db).lists().leftVacantBy(who, last, LondonTime.dayOf(NOW));
+    ListRows.LeftVacant left = casework(db).lists().leftVacantBy(user, last, LondonTime.dayOf(NOW));
     assertEquals(
         List.of("NS-H-01", "NS-H-06", "NS-H-07"),
         left.due().stream().map(ListRows.WorkRow::rule).toList());

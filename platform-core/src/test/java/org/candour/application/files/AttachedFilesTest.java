@@ -52,7 +52,7 @@ class AttachedFilesTest {
       Optional.of(new ReviewStepKey("review-1", "returns"));
 
   /** A case with its panel and the file storage configuration. */
-  private record Fixture(PanelFixture panel, String reference, FileStorageConfig vault) {
+  private record Fixture(PanelFixture panel, String reference, FileStorageConfig storage) {
     static Fixture on(TestStore db) {
       PanelFixture panel = PanelFixture.appointed(db);
       panel.holds("scrutineer", "council");
@@ -69,16 +69,16 @@ class AttachedFilesTest {
           panel.db().store(),
           new ReferenceDataCache(new StubPolicyTextService()),
           panel::now,
-          vault);
+          storage);
     }
 
     AttachmentTarget theCase() {
       return new AttachmentTarget.InCase(reference);
     }
 
-    Outcome<FileView> attach(String person, AttachmentTarget where, IncomingFile sent) {
+    Outcome<FileView> attach(String person, AttachmentTarget target, IncomingFile sent) {
       try {
-        return files().attach(panel.who(person), where, sent, CommandOptions.now());
+        return files().attach(panel.who(person), target, sent, CommandOptions.now());
       } catch (IOException e) {
         throw new AssertionError(e);
       }
@@ -92,9 +92,9 @@ class AttachedFilesTest {
       return seenBy(person).stream().map(FileView::name).toList();
     }
 
-    byte[] content(String person, AttachmentTarget where, String file) throws IOException {
+    byte[] content(String person, AttachmentTarget target, String file) throws IOException {
       ByteArrayOutputStream out = new ByteArrayOutputStream();
-      files().open(panel.who(person), where, file).orElseThrow().writeTo(out);
+      files().open(panel.who(person), target, file).orElseThrow().writeTo(out);
       return out.toByteArray();
     }
 

@@ -20,9 +20,9 @@ class FileCipherTest {
 
   @Test
   void decrypts_only_with_the_key_of_its_partnership() throws GeneralSecurityException {
-    FileCipher seal = FileCipher.withNewKey("f1");
-    byte[] sealed = seal.encrypt(0, true, PIECE, PIECE.length);
-    ByteString key = seal.wrappedKey(KENT);
+    FileCipher cipher = FileCipher.withNewKey("f1");
+    byte[] sealed = cipher.encrypt(0, true, PIECE, PIECE.length);
+    ByteString key = cipher.wrappedKey(KENT);
     assertArrayEquals(PIECE, FileCipher.of("f1", key, KENT).decrypt(0, true, sealed));
     assertThrows(GeneralSecurityException.class, () -> FileCipher.of("f1", key, ESSEX));
     assertThrows(GeneralSecurityException.class, () -> FileCipher.of("f2", key, KENT));
@@ -33,11 +33,11 @@ class FileCipherTest {
 
   @Test
   void reveals_moving_tampering_and_truncation() throws GeneralSecurityException {
-    FileCipher seal = FileCipher.withNewKey("f1");
-    byte[] sealed = seal.encrypt(1, false, PIECE, PIECE.length);
-    assertThrows(GeneralSecurityException.class, () -> seal.decrypt(0, false, sealed));
-    assertThrows(GeneralSecurityException.class, () -> seal.decrypt(1, true, sealed));
+    FileCipher cipher = FileCipher.withNewKey("f1");
+    byte[] sealed = cipher.encrypt(1, false, PIECE, PIECE.length);
+    assertThrows(GeneralSecurityException.class, () -> cipher.decrypt(0, false, sealed));
+    assertThrows(GeneralSecurityException.class, () -> cipher.decrypt(1, true, sealed));
     sealed[5] ^= 1;
-    assertThrows(GeneralSecurityException.class, () -> seal.decrypt(1, false, sealed));
+    assertThrows(GeneralSecurityException.class, () -> cipher.decrypt(1, false, sealed));
   }
 }

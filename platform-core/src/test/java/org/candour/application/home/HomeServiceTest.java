@@ -44,8 +44,8 @@ class HomeServiceTest {
     return at.casework().home().view(at.who(person)).orElseThrow();
   }
 
-  private static List<String> outcomes(Casework casework, TenantUser who) {
-    return casework.lists().cases(who, "", 1).rows().stream()
+  private static List<String> outcomes(Casework casework, TenantUser user) {
+    return casework.lists().cases(user, "", 1).rows().stream()
         .flatMap(row -> row.reviews().stream())
         .map(line -> line.progress().outcome())
         .toList();
@@ -147,9 +147,9 @@ class HomeServiceTest {
     asked(decided.at());
 
     for (String person : List.of("manager", "nurse")) {
-      TenantUser who = decided.at().who(person);
-      assertThat(outcomes(casework, who)).contains("review");
-      assertThat(casework.lists().cases(who, DECIDED, 1).rows())
+      TenantUser user = decided.at().who(person);
+      assertThat(outcomes(casework, user)).contains("review");
+      assertThat(casework.lists().cases(user, DECIDED, 1).rows())
           .extracting(ListRows.CaseRow::reference)
           .containsExactly(decided.reference());
     }

@@ -87,12 +87,12 @@ class MailTest {
   /** Returns all emails sent at this time. */
   private static List<RenderedMail> sent(PanelFixture at, Instant when) {
     List<RenderedMail> all = new ArrayList<>();
-    MailOutbox outgoing = outgoing(at, when);
-    Optional<RenderedMail> next = outgoing.next(at.db().here());
+    MailOutbox outbox = outgoing(at, when);
+    Optional<RenderedMail> next = outbox.next(at.db().here());
     while (next.isPresent()) {
       all.add(next.get());
-      outgoing.markSent(next.get());
-      next = outgoing.next(at.db().here());
+      outbox.markSent(next.get());
+      next = outbox.next(at.db().here());
     }
     return all;
   }
@@ -454,7 +454,7 @@ class MailTest {
                     starts,
                     MeetingMode.REMOTE,
                     CommandOptions.now()))
-            .standing()
+            .status()
             .meeting();
     List<RenderedMail> invited = sent(panel, minutes(3));
     assertEquals(List.of("director: Invitation: Review Panel, 19 January at 10am"), lines(invited));
@@ -477,7 +477,7 @@ class MailTest {
     panel.execute(
         meeting, CommandOptions.now(), new ScheduleCommand.CallOffMeeting("The chair is ill."));
     List<RenderedMail> off = sent(panel, minutes(3));
-    assertTrue(off.get(0).invitation().orElseThrow().calledOff());
+    assertTrue(off.get(0).invitation().orElseThrow().cancelled());
     assertFalse(off.toString().contains("ill."));
   }
 }

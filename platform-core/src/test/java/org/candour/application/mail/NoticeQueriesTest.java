@@ -58,7 +58,7 @@ class NoticeQueriesTest {
 
   /** A case whose policy has a step that notifies these recipients. */
   private record Fixture(
-      PanelFixture panel, ReferenceDataCache policies, String reference, String step) {
+      PanelFixture panel, ReferenceDataCache cache, String reference, String step) {
     /** Uses the request to the agencies as the notifying step. */
     static Fixture of(TestStore db, List<String> reached, Owner... whom) {
       return by(db, "request", reached, whom);
@@ -77,7 +77,7 @@ class NoticeQueriesTest {
                             new PersonId(person), person, Optional.of(person + "@example.org"))));
       }
       Framework framework = Northshire.notifying(step, whom);
-      ReferenceDataCache policies = new ReferenceDataCache(new StubPolicyTextService(framework));
+      ReferenceDataCache cache = new ReferenceDataCache(new StubPolicyTextService(framework));
       ReferralCommand.Refer referral =
           new ReferralCommand.Refer(
               "rapid",
@@ -85,15 +85,15 @@ class NoticeQueriesTest {
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
               Map.of("summary", new Value.Text("Alex fell.")));
       String reference =
-          done(new Casework(db.store(), policies, () -> NOW)
+          done(new Casework(db.store(), cache, () -> NOW)
                   .cases()
                   .refer(panel.who("officer"), referral, CommandOptions.now()))
               .reference();
-      return new Fixture(panel, policies, reference, step);
+      return new Fixture(panel, cache, reference, step);
     }
 
     Casework at(Instant when) {
-      return new Casework(panel.db().store(), policies, () -> when);
+      return new Casework(panel.db().store(), cache, () -> when);
     }
 
     Outcome<CaseView> sends(Instant when) {
@@ -131,17 +131,17 @@ class NoticeQueriesTest {
 
     /** Sends the notices due at this time; delivery to the given people fails. */
     List<RenderedMail> deliver(Instant when, String... refused) {
-      MailOutbox outgoing = new MailOutbox(panel.db().store(), policies, () -> when);
+      MailOutbox outbox = new MailOutbox(panel.db().store(), cache, () -> when);
       List<RenderedMail> all = new ArrayList<>();
-      Optional<RenderedMail> next = outgoing.next(panel.db().here());
+      Optional<RenderedMail> next = outbox.next(panel.db().here());
       while (next.isPresent()) {
         if (List.of(refused).contains(next.get().person().value())) {
-          outgoing.markFailed(next.get(), MailFailure.REFUSED);
+          outbox.markFailed(next.get(), MailFailure.REFUSED);
         } else {
-          outgoing.markSent(next.get());
+          outbox.markSent(next.get());
           next.filter(NoticeQueriesTest::isNotice).ifPresent(all::add);
         }
-        next = outgoing.next(panel.db().here());
+        next = outbox.next(panel.db().here());
       }
       return all;
     }
@@ -225,8 +225,8 @@ class NoticeQueriesTest {
     told.record(tomorrow);
     List<JournalEntry> given = told.given(tomorrow);
     assertEquals(1, given.size());
-    assertEquals(new PersonId("manager"), given.get(0).stamp().by().person());
-    assertEquals(new AtInstant(minutes(6)), given.get(0).stamp().happened());
+    assertEquals(new PersonId("manager"), given.get(0).metadata().by().person());
+    assertEquals(new AtInstant(minutes(6)), given.get(0).metadata().happened());
     assertEquals(StepStatus.State.MET, told.state(tomorrow));
     assertEquals(List.of(), told.deliver(tomorrow.plusSeconds(60)), "once");
   }

@@ -91,14 +91,14 @@ class BodyCalendarDeadlineTest {
   }
 
   /** A partnership that uses that policy. */
-  private record Office(TestStore db, ReferenceDataCache policies) {
+  private record Office(TestStore db, ReferenceDataCache cache) {
     static Office staffed(TestStore db) {
       PanelFixture.appointed(db);
       return new Office(db, new ReferenceDataCache(new StubPolicyTextService(framework())));
     }
 
     Casework casework() {
-      return new Casework(db.store(), policies, () -> TestStore.NOW);
+      return new Casework(db.store(), cache, () -> TestStore.NOW);
     }
 
     TenantUser who() {
@@ -132,8 +132,7 @@ class BodyCalendarDeadlineTest {
      * then show.
      */
     List<Instant> listed() {
-      DeadlineRecalculator again =
-          new DeadlineRecalculator(db.store(), policies, () -> TestStore.NOW);
+      DeadlineRecalculator again = new DeadlineRecalculator(db.store(), cache, () -> TestStore.NOW);
       List<String> cases = again.next(db.here(), "");
       cases.forEach(id -> again.recalculate(db.here(), id));
       return cases.stream()
@@ -156,7 +155,7 @@ class BodyCalendarDeadlineTest {
                 .casework()
                 .meetings()
                 .call(office.who(), "board", THURSDAY, MeetingMode.IN_ROOM, CommandOptions.now()))
-            .standing()
+            .status()
             .meeting();
     assertEquals(Optional.of(LocalDate.of(2026, 1, 22)), office.due(reference));
     assertEquals(List.of(Instant.parse("2026-01-23T00:00:00Z")), office.listed());

@@ -58,7 +58,7 @@ class MeetingCancellationTest {
   void unschedules_its_cases_and_is_unlisted_but_stays_readable(TestStore db) {
     PanelFixture panel = PanelFixture.appointed(db);
     String reference = DecidedCase.referred(panel);
-    String meeting = called(panel, reference, SET).standing().meeting();
+    String meeting = called(panel, reference, SET).status().meeting();
     assertEquals(1, view(panel, reference).meetings().size());
 
     panel.execute(
@@ -69,7 +69,7 @@ class MeetingCancellationTest {
     assertEquals(List.of(), panel.casework().lists().meetings(panel.who("manager")));
     MeetingView off =
         panel.casework().meetings().view(panel.who("manager"), "panel", meeting).orElseThrow();
-    assertTrue(off.standing().calledOff());
+    assertTrue(off.status().cancelled());
     assertFalse(off.mayChange());
   }
 
@@ -77,7 +77,7 @@ class MeetingCancellationTest {
   void keeps_the_date_of_another_scheduled_meeting(TestStore db) {
     PanelFixture panel = PanelFixture.appointed(db);
     String reference = DecidedCase.referred(panel);
-    String first = called(panel, reference, SET).standing().meeting();
+    String first = called(panel, reference, SET).status().meeting();
     called(panel, reference, OTHER);
 
     panel.execute(

@@ -51,14 +51,14 @@ class MeetingReschedulingTest {
     }
 
     private static String called(PanelFixture panel, String reference, EventTime starts) {
-      return done(call(panel, reference, starts)).standing().meeting();
+      return done(call(panel, reference, starts)).status().meeting();
     }
 
-    Outcome<MeetingView> execute(String person, CommandOptions terms, MeetingCommand command) {
+    Outcome<MeetingView> execute(String person, CommandOptions options, MeetingCommand command) {
       return panel
           .casework()
           .meetings()
-          .execute(panel.who(person), "panel", meeting, command, terms);
+          .execute(panel.who(person), "panel", meeting, command, options);
     }
 
     Optional<EventTime> plannedFor() {
@@ -109,7 +109,7 @@ class MeetingReschedulingTest {
             planned.execute(
                 "inspector", CommandOptions.now(), new ScheduleCommand.MoveMeeting(LATER)));
 
-    assertEquals(LATER, moved.standing().startsAt());
+    assertEquals(LATER, moved.status().startsAt());
     assertEquals(Optional.of(LATER), planned.plannedFor());
     assertEquals(List.of(LATER), planned.listed());
   }

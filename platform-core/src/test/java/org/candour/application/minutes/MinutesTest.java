@@ -129,7 +129,7 @@ class MinutesTest {
     Outcome<MinutesView> second =
         held.by("manager", new MinutesCommand.WriteMinutes(OTHER, "Tea was served.", seen));
     Outcome.Changed<?> changed = assertInstanceOf(Outcome.Changed.class, second);
-    assertTrue(changed.now().toString().contains("The chair thanked everybody."));
+    assertTrue(changed.current().toString().contains("The chair thanked everybody."));
     held.writes("The chair thanked everybody. Tea was served.");
     assertTrue(text(held.seenBy("manager")).contains("everybody. Tea was served."));
   }

@@ -144,13 +144,13 @@ class NoteServiceTest {
   /** Returns the task reminders sent at this time. */
   private static List<String> reminders(TestStore db, Instant when) {
     casework(db, when).reminders().enqueue(db.here());
-    MailOutbox outgoing =
+    MailOutbox outbox =
         new MailOutbox(
             db.store(),
             new ReferenceDataCache(new StubPolicyTextService()),
             () -> when.plus(Duration.ofMinutes(15)));
-    Optional<RenderedMail> mail = outgoing.next(db.here());
-    mail.ifPresent(outgoing::markSent);
+    Optional<RenderedMail> mail = outbox.next(db.here());
+    mail.ifPresent(outbox::markSent);
     assertFalse(mail.toString().contains("school"));
     return mail.stream()
         .flatMap(rendered -> rendered.items().stream())

@@ -133,7 +133,7 @@ record DirectoryFixture(TestStore db, Instant now) {
 
   static <T> T done(Outcome<T> outcome) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return done.now();
+      return done.result();
     }
     throw new AssertionError(outcome);
   }

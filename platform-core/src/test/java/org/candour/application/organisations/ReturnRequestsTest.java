@@ -137,9 +137,9 @@ class ReturnRequestsTest {
     assertThat(receipt.deliveries())
         .noneMatch(RequestReceipt.Delivery::reached)
         .noneMatch(RequestReceipt.Delivery::inviteeNeedsAccess);
-    ReturnLocator at =
+    ReturnLocator locator =
         new ReturnLocator(reference, "review-1", "returns", receipt.deliveries().get(0).agency());
-    assertThat(unit.casework().returns().view(unit.who("sam"), at).flatMap(ReturnView::words))
+    assertThat(unit.casework().returns().view(unit.who("sam"), locator).flatMap(ReturnView::words))
         .contains("Look at March.");
   }
 

@@ -52,7 +52,7 @@ class MeetingPreparationTest {
   /** A case referred today, on the agenda of a meeting next week. */
   private static final class Fixture {
     final PanelFixture panel;
-    final ReferenceDataCache policies;
+    final ReferenceDataCache cache;
     final Casework casework;
     final PackService packs;
     final TenantUser manager;
@@ -70,9 +70,9 @@ class MeetingPreparationTest {
                         new PersonRow(
                             new PersonId(person), person, Optional.of(person + "@example.org"))));
       }
-      policies = new ReferenceDataCache(new StubPolicyTextService(framework));
-      casework = new Casework(db.store(), policies, panel::now);
-      packs = new PackService(db.store(), policies, panel::now, STORAGE, new PackWorkTrigger());
+      cache = new ReferenceDataCache(new StubPolicyTextService(framework));
+      casework = new Casework(db.store(), cache, panel::now);
+      packs = new PackService(db.store(), cache, panel::now, STORAGE, new PackWorkTrigger());
       manager = panel.who("manager");
       ReferralCommand.Refer referral =
           new ReferralCommand.Refer(
@@ -93,7 +93,7 @@ class MeetingPreparationTest {
                           "panel", new AtInstant(PanelFixture.TEN), MeetingMode.REMOTE),
                       new AgendaCommand.ListItem(reference, "review-1", "what-next"),
                       CommandOptions.now()));
-      meeting = new PackTarget.OfMeeting("panel", booked.standing().meeting());
+      meeting = new PackTarget.OfMeeting("panel", booked.status().meeting());
     }
 
     Outcome<CaseView> record(String step) {
@@ -121,12 +121,12 @@ class MeetingPreparationTest {
 
     void createPack() {
       done(packs.make(manager, meeting));
-      new PackPdfGenerator(panel.db().store(), policies, panel::now, STORAGE, new PackWorkTrigger())
+      new PackPdfGenerator(panel.db().store(), cache, panel::now, STORAGE, new PackWorkTrigger())
           .run("node", true);
     }
 
-    Outcome<PackDispatch> send(TenantUser who) {
-      return packs.send(who, meeting, new PackCommand.SendPack(Map.of()), CommandOptions.now());
+    Outcome<PackDispatch> send(TenantUser user) {
+      return packs.send(user, meeting, new PackCommand.SendPack(Map.of()), CommandOptions.now());
     }
 
     void cancel() {
@@ -142,7 +142,7 @@ class MeetingPreparationTest {
     }
 
     List<RenderedMail> emailsAboutPapers() {
-      MailOutbox outbox = new MailOutbox(panel.db().store(), policies, panel::now);
+      MailOutbox outbox = new MailOutbox(panel.db().store(), cache, panel::now);
       List<RenderedMail> sent = new ArrayList<>();
       for (Optional<RenderedMail> next = outbox.next(panel.db().here());
           next.isPresent();
@@ -261,7 +261,7 @@ class MeetingPreparationTest {
     Fixture at = new Fixture(db, Northshire.declaring());
     PersonId nurse = new PersonId("nurse");
     Function<TenantUser, MeetingView> view =
-        who -> at.casework.meetings().view(who, "panel", at.meeting.meeting()).orElseThrow();
+        user -> at.casework.meetings().view(user, "panel", at.meeting.meeting()).orElseThrow();
     assertThat(view.apply(at.manager).undeclaredCases(nurse)).containsExactly(at.reference);
     assertThat(view.apply(at.panel.who("officer")).undeclaredCases(nurse)).isEmpty();
     done(

@@ -137,13 +137,13 @@ class PackServiceTest {
     }
 
     void runBackgroundWork() {
-      PackWorkTrigger errands = new PackWorkTrigger();
+      PackWorkTrigger trigger = new PackWorkTrigger();
       new PackPdfGenerator(
               panel.db().store(),
               new ReferenceDataCache(new StubPolicyTextService(RESTRICTED)),
               panel::now,
               VAULT,
-              errands)
+              trigger)
           .run("node", true);
     }
 
@@ -289,20 +289,20 @@ class PackServiceTest {
   void counts_as_having_read_the_returns(TestStore db) {
     Fixture ground = Fixture.on(db);
     ground.makes();
-    ReturnLocator at = new ReturnLocator(ground.reference(), "review-1", "returns", "police");
-    assertTrue(read(ground, at).isEmpty());
+    ReturnLocator locator = new ReturnLocator(ground.reference(), "review-1", "returns", "police");
+    assertTrue(read(ground, locator).isEmpty());
     ground.seenBy("nurse", 1);
-    assertTrue(read(ground, at).isPresent());
+    assertTrue(read(ground, locator).isPresent());
   }
 
   @Test
   void counts_as_read_for_a_user_who_only_downloads_its_pdf(TestStore db) {
     Fixture ground = Fixture.on(db);
     ground.makes();
-    ReturnLocator at = new ReturnLocator(ground.reference(), "review-1", "returns", "police");
+    ReturnLocator locator = new ReturnLocator(ground.reference(), "review-1", "returns", "police");
     assertTrue(
         ground.service().requestPdf(ground.panel().who("nurse"), ground.of(), 1).isPresent());
-    assertTrue(read(ground, at).isPresent());
+    assertTrue(read(ground, locator).isPresent());
   }
 
   @Test
@@ -321,12 +321,12 @@ class PackServiceTest {
         ground.later(3).part("nurse", "Return what you hold").passages());
   }
 
-  private static Optional<?> read(Fixture ground, ReturnLocator at) {
+  private static Optional<?> read(Fixture ground, ReturnLocator locator) {
     return ground
         .panel()
         .casework()
         .returns()
-        .view(ground.panel().who("officer"), at)
+        .view(ground.panel().who("officer"), locator)
         .orElseThrow()
         .sent()
         .orElseThrow()

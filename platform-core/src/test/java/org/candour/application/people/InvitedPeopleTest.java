@@ -87,15 +87,15 @@ class InvitedPeopleTest {
     }
 
     List<RenderedMail> mails() {
-      MailOutbox outgoing =
+      MailOutbox outbox =
           new MailOutbox(
               db.store(), new ReferenceDataCache(new PeopleJournalTest.Texts()), () -> now);
       List<RenderedMail> all = new ArrayList<>();
-      for (Optional<RenderedMail> next = outgoing.next(db.here());
+      for (Optional<RenderedMail> next = outbox.next(db.here());
           next.isPresent();
-          next = outgoing.next(db.here())) {
+          next = outbox.next(db.here())) {
         all.add(next.get());
-        outgoing.markSent(next.get());
+        outbox.markSent(next.get());
       }
       return all;
     }
@@ -119,7 +119,7 @@ class InvitedPeopleTest {
 
     /** Follows the link with another address, and returns the id of the resulting request. */
     long requests(PersonId account, String address, Secret link) {
-      assertThat(done(acceptInvitation(account, verified(address), link)).standing())
+      assertThat(done(acceptInvitation(account, verified(address), link)).status())
           .isEqualTo(InvitationAcceptance.LinkStatus.WAITING);
       return view().roster().accountRequest(waiting(), account).orElseThrow().place();
     }
@@ -129,15 +129,15 @@ class InvitedPeopleTest {
           .invitationAcceptance()
           .find(new TenantUser(db.here(), account), AccountProfile.UNKNOWN, link)
           .orElseThrow()
-          .standing();
+          .status();
     }
 
     PeopleHistory history() {
-      return casework().record().ofPartnership(ann()).orElseThrow();
+      return casework().auditTrail().ofPartnership(ann()).orElseThrow();
     }
 
     InvitationAcceptance.LinkStatus linkStatus(Secret link) {
-      return casework().invitationAcceptance().find(db.here(), link).orElseThrow().standing();
+      return casework().invitationAcceptance().find(db.here(), link).orElseThrow().status();
     }
 
     PersonId waiting() {
@@ -187,7 +187,7 @@ class InvitedPeopleTest {
 
   private static <T> T done(Outcome<T> outcome) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return done.now();
+      return done.result();
     }
     throw new AssertionError(outcome);
   }
@@ -224,14 +224,14 @@ class InvitedPeopleTest {
     assertEquals(
         List.of(TODAY.plusDays(2), TODAY.plusDays(2)),
         later.view().roster().held().stream()
-            .filter(held -> held.appointment().person().equals(BEN))
-            .map(held -> held.appointment().from())
+            .filter(status -> status.appointment().person().equals(BEN))
+            .map(status -> status.appointment().from())
             .toList(),
         "from the day on which they came in");
     assertEquals(
         Optional.of("01632 960 001"), later.view().roster().contactDetails(BEN).telephone());
     assertFalse(later.view().roster().people().contains(waiting));
-    assertTrue(later.casework().record().ofPartnership(later.ann()).orElseThrow().chainHolds());
+    assertTrue(later.casework().auditTrail().ofPartnership(later.ann()).orElseThrow().chainHolds());
   }
 
   @Test
@@ -259,7 +259,7 @@ class InvitedPeopleTest {
       assertEquals(Optional.empty(), place.caller(EVE));
       assertEquals(Map.of(BEN, NOW), place.view().tried());
       RefusedCommandView seen =
-          place.casework().record().refusals(place.ann(), 1).orElseThrow().rows().get(0);
+          place.casework().auditTrail().refusals(place.ann(), 1).orElseThrow().rows().get(0);
       assertEquals("Accept an invitation", seen.wanted());
     }
 
@@ -332,7 +332,7 @@ class InvitedPeopleTest {
               AccountProfile.UNKNOWN);
       for (AccountProfile profile : profiles) {
         PersonId account = new PersonId("account-" + profiles.indexOf(profile));
-        assertThat(done(place.acceptInvitation(account, profile, link)).standing())
+        assertThat(done(place.acceptInvitation(account, profile, link)).status())
             .isEqualTo(InvitationAcceptance.LinkStatus.WAITING);
         assertThat(place.caller(account)).isEmpty();
         assertThat(place.casework().partnerships().of(account)).isEmpty();
@@ -360,7 +360,8 @@ class InvitedPeopleTest {
       assertThat(history.entries())
           .filteredOn(entry -> entry.place() >= request)
           .extracting(
-              entry -> entry.stamp().by().person() + ": " + history.entryFormatter().title(entry))
+              entry ->
+                  entry.metadata().by().person() + ": " + history.entryFormatter().title(entry))
           .containsExactly(
               BEN + ": Account confirmation requested for Ben Field",
               "ann: Account confirmed for Ben Field",
@@ -660,14 +661,14 @@ class InvitedPeopleTest {
             .contains("Only the business unit can manage people"),
         "of themself alone");
     String bytes =
-        place.casework().record().ofPartnership(place.ann()).orElseThrow().stored().stream()
+        place.casework().auditTrail().ofPartnership(place.ann()).orElseThrow().stored().stream()
             .map(entry -> entry.content().utf8())
             .collect(Collectors.joining());
     for (String personal : List.of("Field", "ben@", "07700", "01632", "2026-01-19")) {
       assertFalse(bytes.contains(personal), personal);
     }
     List<ErasureCommand.Erase.Answer> all =
-        place.casework().record().ofPartnership(place.ann()).orElseThrow().entries().stream()
+        place.casework().auditTrail().ofPartnership(place.ann()).orElseThrow().entries().stream()
             .filter(entry -> entry.place() > 2)
             .flatMap(
                 entry ->

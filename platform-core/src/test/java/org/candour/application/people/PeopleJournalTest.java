@@ -126,17 +126,17 @@ class PeopleJournalTest {
     return new TenantUser(db.here(), ANN);
   }
 
-  private static PeopleView does(TestStore db, TenantUser who, PeopleCommand... commands) {
-    PeopleView last = casework(db).people().view(who, Optional.empty()).orElseThrow();
+  private static PeopleView does(TestStore db, TenantUser user, PeopleCommand... commands) {
+    PeopleView last = casework(db).people().view(user, Optional.empty()).orElseThrow();
     for (PeopleCommand command : commands) {
-      last = done(casework(db).people().execute(who, command, CommandOptions.now()));
+      last = done(casework(db).people().execute(user, command, CommandOptions.now()));
     }
     return last;
   }
 
   private static <T> T done(Outcome<T> outcome) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return done.now();
+      return done.result();
     }
     throw new AssertionError(outcome);
   }
@@ -145,15 +145,15 @@ class PeopleJournalTest {
     return new PersonCommand.NamePerson(person, name);
   }
 
-  private static List<StoredEntry> entries(TestStore db, TenantUser who) {
-    return casework(db).record().ofPartnership(who).orElseThrow().stored();
+  private static List<StoredEntry> entries(TestStore db, TenantUser user) {
+    return casework(db).auditTrail().ofPartnership(user).orElseThrow().stored();
   }
 
   @Test
   void so_every_row_derives_from_an_entry_and_the_chain_verifies(TestStore db) {
-    TenantUser who = begun(db);
-    PeopleView view = does(db, who, named(BEN, "Ben Field"), lay(BEN));
-    PeopleHistory history = casework(db).record().ofPartnership(who).orElseThrow();
+    TenantUser user = begun(db);
+    PeopleView view = does(db, user, named(BEN, "Ben Field"), lay(BEN));
+    PeopleHistory history = casework(db).auditTrail().ofPartnership(user).orElseThrow();
     assertEquals(
         List.of("person-named", "appointed", "person-named", "appointed"),
         history.stored().stream().map(StoredEntry::kind).toList());
@@ -171,22 +171,22 @@ class PeopleJournalTest {
 
   @Test
   void in_which_names_and_reasons_are_salted_hashes_only(TestStore db) {
-    TenantUser who = begun(db);
-    PeopleView view = does(db, who, named(BEN, "Ben Field"), lay(BEN));
+    TenantUser user = begun(db);
+    PeopleView view = does(db, user, named(BEN, "Ben Field"), lay(BEN));
     String seat = view.roster().held().get(1).id();
     does(
         db,
-        who,
+        user,
         new AppointmentCommand.EndAppointment(
             seat, Optional.empty(), AppointmentEnded.Because.OTHER, Optional.of("A long illness")));
     String bytes =
-        entries(db, who).stream().map(e -> e.content().utf8()).collect(Collectors.joining());
+        entries(db, user).stream().map(e -> e.content().utf8()).collect(Collectors.joining());
     assertTrue(bytes.contains("\"ben\""));
     for (String personal : List.of("Carter", "Field", "illness")) {
       assertFalse(bytes.contains(personal), personal);
     }
     List<org.candour.domain.journal.JournalEntry> read =
-        casework(db).record().ofPartnership(who).orElseThrow().entries();
+        casework(db).auditTrail().ofPartnership(user).orElseThrow().entries();
     assertEquals(
         "A long illness", read.get(read.size() - 1).what().answers().get("reason").words());
   }
@@ -200,7 +200,7 @@ class PeopleJournalTest {
             new TreeHeadDirectory(
                 Files.createTempDirectory(Files.createDirectories(Path.of("target")), "heads-"));
         return AuditTrailCheckCommand.check(new Sql(runtime), db.here(), heads).faults().stream()
-            .filter(fault -> fault.kind() == IntegrityViolation.Kind.APPOINTED)
+            .filter(violation -> violation.kind() == IntegrityViolation.Kind.APPOINTED)
             .map(IntegrityViolation::line)
             .toList();
       }
@@ -216,11 +216,11 @@ class PeopleJournalTest {
     @Test
     void follows_from_the_journal_however_it_was_changed_by_the_service(TestStore db)
         throws SQLException, IOException {
-      TenantUser who = begun(db);
-      PeopleView view = does(db, who, named(BEN, "Ben Field"), lay(BEN));
+      TenantUser user = begun(db);
+      PeopleView view = does(db, user, named(BEN, "Ben Field"), lay(BEN));
       does(
           db,
-          who,
+          user,
           new AppointmentCommand.EndAppointment(
               view.roster().held().get(1).id(),
               Optional.empty(),
@@ -370,7 +370,7 @@ class PeopleJournalTest {
       assertTrue(first(db).appoint(db.there(), List.of(benThere())));
       TenantUser ann = new TenantUser(db.there(), ANN);
       assertTrue(casework(db).people().view(ann, Optional.empty()).isEmpty());
-      assertTrue(casework(db).record().ofPartnership(ann).isEmpty());
+      assertTrue(casework(db).auditTrail().ofPartnership(ann).isEmpty());
       assertInstanceOf(
           Outcome.NotFound.class,
           casework(db).people().execute(ann, named(BEN, "B"), CommandOptions.now()));
@@ -407,8 +407,8 @@ class PeopleJournalTest {
         appointment(sue, new HoldsPost("scrutineer"), Map.of()));
     assertTrue(
         casework(db).people().view(new TenantUser(db.here(), BEN), Optional.empty()).isPresent());
-    assertTrue(casework(db).record().ofPartnership(new TenantUser(db.here(), BEN)).isEmpty());
-    assertTrue(casework(db).record().ofPartnership(new TenantUser(db.here(), sue)).isPresent());
+    assertTrue(casework(db).auditTrail().ofPartnership(new TenantUser(db.here(), BEN)).isEmpty());
+    assertTrue(casework(db).auditTrail().ofPartnership(new TenantUser(db.here(), sue)).isPresent());
     String subject = entries(db, ann).get(0).subject();
     assertTrue(
         db.get(tx -> tx.requests().reads(db.here(), subject, 1)).stream()

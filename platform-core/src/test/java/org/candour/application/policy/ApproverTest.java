@@ -105,8 +105,8 @@ class ApproverTest {
 
   @Test
   void sees_only_the_date_changes_for_cases_they_cannot_access(TestStore db) {
-    ReferenceDataCache policies = new ReferenceDataCache(TEXTS);
-    new InitialAppointmentService(db.store(), policies, () -> NOW)
+    ReferenceDataCache cache = new ReferenceDataCache(TEXTS);
+    new InitialAppointmentService(db.store(), cache, () -> NOW)
         .appoint(
             db.here(),
             List.of(
@@ -114,7 +114,7 @@ class ApproverTest {
                     "Ann Carter", appointment("ann", "council", "manager"))));
     TenantUser ann = new TenantUser(db.here(), new PersonId("ann"));
     TenantUser mo = new TenantUser(db.here(), new PersonId("mo"));
-    Casework casework = new Casework(db.store(), policies, () -> NOW);
+    Casework casework = new Casework(db.store(), cache, () -> NOW);
     for (PeopleCommand named :
         List.of(
             new PersonCommand.NamePerson(mo.person(), "Mo Hall"),
@@ -173,7 +173,7 @@ class ApproverTest {
 
     String tried = DryRunService.version(sent.version());
     assertTrue(casework.trials().begin(mo, tried, ByteString.utf8(SECOND)).isPresent());
-    BackgroundWork behind = new BackgroundWork(casework, db.store(), policies, TEXTS, () -> NOW);
+    BackgroundWork behind = new BackgroundWork(casework, db.store(), cache, TEXTS, () -> NOW);
     while (behind.runNextBatch(db.here(), "node")) {
       // until no work remains
     }

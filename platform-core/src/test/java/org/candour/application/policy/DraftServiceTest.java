@@ -56,13 +56,14 @@ class DraftServiceTest {
             Map.of()));
   }
 
-  private static Outcome<DraftView> does(TestStore db, TenantUser who, PolicyDraftCommand command) {
-    return casework(db).drafts().execute(who, command, CommandOptions.now());
+  private static Outcome<DraftView> does(
+      TestStore db, TenantUser user, PolicyDraftCommand command) {
+    return casework(db).drafts().execute(user, command, CommandOptions.now());
   }
 
-  private static DraftView done(TestStore db, TenantUser who, PolicyDraftCommand command) {
-    Outcome<DraftView> outcome = does(db, who, command);
-    return assertInstanceOf(Outcome.Done.class, outcome).now() instanceof DraftView draftView
+  private static DraftView done(TestStore db, TenantUser user, PolicyDraftCommand command) {
+    Outcome<DraftView> outcome = does(db, user, command);
+    return assertInstanceOf(Outcome.Done.class, outcome).result() instanceof DraftView draftView
         ? draftView
         : null;
   }
@@ -109,7 +110,7 @@ class DraftServiceTest {
     Outcome<DraftView> second =
         does(db, ben, new PolicyDraftCommand.ReviseDraft(id, 1, "name: Of Ben", ""));
     DraftView shown =
-        (DraftView) assertInstanceOf(Outcome.Changed.class, second, second.toString()).now();
+        (DraftView) assertInstanceOf(Outcome.Changed.class, second, second.toString()).current();
     assertEquals("name: Of Ann", shown.clashes().get(0).newest());
     assertEquals("name: Of Ben", shown.policy().text());
     assertEquals(2, casework(db).drafts().open(ann).orElseThrow().draft().revision());

@@ -91,14 +91,14 @@ class ReminderScheduleTest {
         framework.bodies(),
         framework.facts(),
         reviews,
-        framework.ladders(),
+        framework.escalationPaths(),
         framework.rules(),
         framework.appointmentAsks(),
         framework.duties(),
         framework.occasions(),
         framework.papers(),
         framework.tags(),
-        framework.beside(),
+        framework.additionalRules(),
         framework.ofCase(),
         framework.access(),
         framework.approving(),
@@ -122,8 +122,8 @@ class ReminderScheduleTest {
                       new PersonRow(
                           new PersonId(person), person, Optional.of(person + "@example.org"))));
     }
-    ReferenceDataCache policies = new ReferenceDataCache(new StubPolicyTextService(framework));
-    Casework first = new Casework(db.store(), policies, () -> TestStore.NOW);
+    ReferenceDataCache cache = new ReferenceDataCache(new StubPolicyTextService(framework));
+    Casework first = new Casework(db.store(), cache, () -> TestStore.NOW);
     String reference =
         done(first
                 .cases()
@@ -146,11 +146,9 @@ class ReminderScheduleTest {
     Map<String, List<String>> all = new TreeMap<>();
     for (int day = 19; day <= 40; day++) {
       Instant nine = Instant.parse("2026-01-01T09:00:00Z").plus(Duration.ofDays(day - 1L));
-      new Casework(db.store(), policies, () -> nine).reminders().enqueue(db.here());
-      new Casework(db.store(), policies, () -> nine.plusSeconds(1800))
-          .reminders()
-          .enqueue(db.here());
-      List<String> lines = sent(db, policies, nine.plusSeconds(3600));
+      new Casework(db.store(), cache, () -> nine).reminders().enqueue(db.here());
+      new Casework(db.store(), cache, () -> nine.plusSeconds(1800)).reminders().enqueue(db.here());
+      List<String> lines = sent(db, cache, nine.plusSeconds(3600));
       if (!lines.isEmpty()) {
         all.put(nine.toString().substring(0, 10), lines);
       }
@@ -158,10 +156,10 @@ class ReminderScheduleTest {
     return all;
   }
 
-  private static List<String> sent(TestStore db, ReferenceDataCache policies, Instant when) {
-    MailOutbox outgoing = new MailOutbox(db.store(), policies, () -> when);
+  private static List<String> sent(TestStore db, ReferenceDataCache cache, Instant when) {
+    MailOutbox outbox = new MailOutbox(db.store(), cache, () -> when);
     List<String> all = new java.util.ArrayList<>();
-    Optional<RenderedMail> next = outgoing.next(db.here());
+    Optional<RenderedMail> next = outbox.next(db.here());
     while (next.isPresent()) {
       RenderedMail mail = next.get();
       mail.items().stream()
@@ -170,8 +168,8 @@ class ReminderScheduleTest {
                   item.subject()
                       .matches(".*(your return|information request|Return what you hold).*"))
           .forEach(item -> all.add(mail.person() + ": " + item.kind()));
-      outgoing.markSent(mail);
-      next = outgoing.next(db.here());
+      outbox.markSent(mail);
+      next = outbox.next(db.here());
     }
     return all.stream().sorted().toList();
   }

@@ -210,7 +210,7 @@ class ReportServiceTest {
     Outcome<ReportView> stale = at.save("director", "facts", "Second.", 0);
 
     assertThat(stale).isInstanceOf(Outcome.Changed.class);
-    ReportSection theirs = section(((Outcome.Changed<ReportView>) stale).now(), "facts");
+    ReportSection theirs = section(((Outcome.Changed<ReportView>) stale).current(), "facts");
     assertThat(theirs.text()).isEqualTo("First.");
     assertThat(
             section(

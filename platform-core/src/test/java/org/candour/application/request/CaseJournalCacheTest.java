@@ -55,25 +55,25 @@ class CaseJournalCacheTest {
     return new TenantUser(db.here(), MANAGER);
   }
 
-  private static String refer(Casework node, TenantUser who) {
+  private static String refer(Casework node, TenantUser user) {
     ReferralCommand.Refer referral =
         new ReferralCommand.Refer(
             "rapid",
             "council",
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
             Map.of("summary", new Value.Text("A fall.")));
-    return done(node.cases().refer(who, referral, CommandOptions.now())).reference();
+    return done(node.cases().refer(user, referral, CommandOptions.now())).reference();
   }
 
   private static <T> T done(Outcome<T> outcome) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return done.now();
+      return done.result();
     }
     throw new AssertionError(outcome);
   }
 
-  private static List<Value> texts(Casework node, TenantUser who, String reference) {
-    return node.cases().view(who, reference).orElseThrow().history().stream()
+  private static List<Value> texts(Casework node, TenantUser user, String reference) {
+    return node.cases().view(user, reference).orElseThrow().history().stream()
         .flatMap(entry -> entry.what().answers().values().stream())
         .filter(Value.Personal.class::isInstance)
         .map(Value::open)
@@ -82,10 +82,10 @@ class CaseJournalCacheTest {
 
   @Test
   void is_shown_without_a_personal_value_as_soon_as_it_is_erased(TestStore db) {
-    TenantUser who = manager(db);
+    TenantUser user = manager(db);
     Casework node = node(db);
-    String reference = refer(node, who);
-    assertEquals(List.of(new Value.Text("A fall.")), texts(node, who, reference));
+    String reference = refer(node, user);
+    assertEquals(List.of(new Value.Text("A fall.")), texts(node, user, reference));
     db.run(
         tx -> {
           String id = tx.cases().byReference(db.here(), reference).orElseThrow().id();
@@ -93,18 +93,18 @@ class CaseJournalCacheTest {
             tx.journals().erase(db.here(), id, value.id(), TestStore.NOW);
           }
         });
-    assertEquals(List.of(new Value.Erased()), texts(node, who, reference));
+    assertEquals(List.of(new Value.Erased()), texts(node, user, reference));
   }
 
   @Test
   void is_shown_with_what_another_node_wrote_since(TestStore db) {
-    TenantUser who = manager(db);
+    TenantUser user = manager(db);
     Casework node = node(db);
-    String reference = refer(node, who);
-    int before = node.cases().view(who, reference).orElseThrow().history().size();
+    String reference = refer(node, user);
+    int before = node.cases().view(user, reference).orElseThrow().history().size();
     CaseCommand facts = new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(true)));
-    done(node(db).cases().execute(who, reference, facts, CommandOptions.now()));
-    assertEquals(before + 1, node.cases().view(who, reference).orElseThrow().history().size());
-    done(node.cases().execute(who, reference, facts, CommandOptions.now()));
+    done(node(db).cases().execute(user, reference, facts, CommandOptions.now()));
+    assertEquals(before + 1, node.cases().view(user, reference).orElseThrow().history().size());
+    done(node.cases().execute(user, reference, facts, CommandOptions.now()));
   }
 }

@@ -145,8 +145,8 @@ class RetentionRulesTest {
       done(records(of, look));
     }
 
-    Outcome<RetentionView> does(RetainedRecordId of, RetentionCommand command) {
-      return casework().retention().execute(who(), of, command, CommandOptions.now());
+    Outcome<RetentionView> does(RetainedRecordId recordId, RetentionCommand command) {
+      return casework().retention().execute(who(), recordId, command, CommandOptions.now());
     }
 
     void execute(PeopleCommand command) {
@@ -161,12 +161,12 @@ class RetentionRulesTest {
       return list().past().stream().map(RetentionView.Row::of).toList();
     }
 
-    void attaches(AttachmentTarget where) throws IOException {
+    void attaches(AttachmentTarget target) throws IOException {
       IncomingFile file =
           new IncomingFile("Quill.txt", new ByteArrayInputStream("A note.".getBytes(UTF_8)));
       done(
           new AttachmentService(db.store(), policies(), () -> now, VAULT)
-              .attach(who(), where, file, CommandOptions.now()));
+              .attach(who(), target, file, CommandOptions.now()));
     }
 
     /** Returns the tables that still contain the word, and how many files are still readable. */
@@ -438,7 +438,7 @@ class RetentionRulesTest {
                 .roster()
                 .held()
                 .stream()
-                .filter(held -> held.appointment().person().equals(una.person()))
+                .filter(status -> status.appointment().person().equals(una.person()))
                 .findFirst()
                 .orElseThrow()
                 .place()
@@ -639,8 +639,8 @@ class RetentionRulesTest {
                 ERASE,
                 CommandOptions.now(),
                 Optional.empty(),
-                change -> {
-                  CaseCommandHandler cases = new CaseCommandHandler(change);
+                context -> {
+                  CaseCommandHandler cases = new CaseCommandHandler(context);
                   RequestContext.OpenedCase opened = cases.find(decided.reference());
                   cases.erase(
                       opened.row(),
@@ -737,9 +737,9 @@ class RetentionRulesTest {
             .held()
             .stream()
             .filter(
-                held ->
-                    held.appointment().person().equals(una.person())
-                        && held.appointment().until().isEmpty())
+                status ->
+                    status.appointment().person().equals(una.person())
+                        && status.appointment().until().isEmpty())
             .findFirst()
             .orElseThrow();
     db.run(

@@ -100,19 +100,19 @@ class BodyAccessRequestTest {
 
     AccessCommand give = new AccessCommand.GiveAccess(CLERK, UNTIL);
     for (String member : List.of("director", "inspector", "nurse")) {
-      TenantUser who = new TenantUser(db.here(), new PersonId(member));
-      AccessView seen = casework.access().view(who, reference).orElseThrow();
+      TenantUser user = new TenantUser(db.here(), new PersonId(member));
+      AccessView seen = casework.access().view(user, reference).orElseThrow();
       assertEquals(Optional.of("the Review Panel"), seen.together());
       assertEquals(1, seen.waiting().size());
       assertFalse(casework.access().hasAccess(clerk, reference), "before " + member);
       assertInstanceOf(
           Outcome.Refused.class,
-          casework.access().execute(who, reference, give, CommandOptions.now()));
+          casework.access().execute(user, reference, give, CommandOptions.now()));
       RequestedReturnsFixture.done(
           casework
               .access()
               .execute(
-                  who,
+                  user,
                   reference,
                   AccessCommand.AgreeOnAccess.asMemberAgreement(give),
                   CommandOptions.now()));

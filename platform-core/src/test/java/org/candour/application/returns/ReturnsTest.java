@@ -199,17 +199,17 @@ class ReturnsTest {
     Instant sent = asked.panel().casework().now();
     done(asked.withdraws("officer"));
     for (String person : List.of("officer", "manager", "nurse")) {
-      TenantUser who = asked.panel().who(person);
+      TenantUser user = asked.panel().who(person);
       var cases = asked.panel().casework().cases();
       for (Optional<CaseView> view :
-          List.of(cases.view(who, asked.reference()), cases.view(who, asked.reference(), sent))) {
+          List.of(cases.view(user, asked.reference()), cases.view(user, asked.reference(), sent))) {
         boolean read =
             view.orElseThrow().history().stream()
                 .flatMap(entry -> entry.what().answers().values().stream())
                 .anyMatch(value -> value.open().words().contains("Called out"));
         assertEquals(!person.equals("nurse"), read, person);
       }
-      int found = asked.panel().casework().lists().find(who, "Called out twice", 1).rows().size();
+      int found = asked.panel().casework().lists().find(user, "Called out twice", 1).rows().size();
       assertEquals(person.equals("nurse") ? 0 : 1, found, person);
     }
   }
@@ -301,11 +301,11 @@ class ReturnsTest {
     Fixture asked = Fixture.on(db);
     done(asked.writes("officer", "About the Quill family.", 0));
     PanelFixture panel = asked.panel();
-    FileStorageConfig vault = FileStorageConfig.of(new FileKeys(ByteString.of(new byte[32])));
+    FileStorageConfig storage = FileStorageConfig.of(new FileKeys(ByteString.of(new byte[32])));
     AttachmentService files =
         new AttachmentService(
-            db.store(), new ReferenceDataCache(new StubPolicyTextService()), panel::now, vault);
-    AttachmentTarget where =
+            db.store(), new ReferenceDataCache(new StubPolicyTextService()), panel::now, storage);
+    AttachmentTarget target =
         new AttachmentTarget.InCase(
             asked.reference(),
             Optional.of(new ReviewStepKey("review-1", "returns")),
@@ -314,7 +314,7 @@ class ReturnsTest {
         new IncomingFile(
             "Quill.txt", new ByteArrayInputStream("A note.".getBytes(StandardCharsets.UTF_8)));
     String fileId =
-        done(files.attach(panel.who("officer"), where, file, CommandOptions.now())).id();
+        done(files.attach(panel.who("officer"), target, file, CommandOptions.now())).id();
     ErasureService erasure = panel.casework().erasure();
     ErasureScope scope = new ErasureScope.Case(asked.reference());
     TenantUser unit = panel.who("manager");
@@ -355,13 +355,13 @@ class ReturnsTest {
         .extracting(StoredData.Item::id)
         .doesNotContainAnyElementsOf(hidden);
     assertThat(asked.textsFor("officer")).containsExactly(Redactor.MARKER);
-    assertThat(files.open(panel.who("officer"), where, fileId)).isEmpty();
+    assertThat(files.open(panel.who("officer"), target, fileId)).isEmpty();
   }
 
   @Test
   void is_due_by_a_day_of_its_own_where_the_agency_was_given_one(TestStore db) {
     Fixture asked = Fixture.on(db);
-    StepDeadline before = asked.seenBy("officer").orElseThrow().standing().due().get(0);
+    StepDeadline before = asked.seenBy("officer").orElseThrow().status().due().get(0);
     CaseCommand earlier =
         new AgencyCommand.AskAgencies(
             "review-1",
@@ -394,10 +394,10 @@ class ReturnsTest {
                     Optional.empty(),
                     Optional.empty())));
     ReturnView after = asked.seenBy("officer").orElseThrow();
-    assertEquals(before.day().map(day -> day.minusDays(1)), after.standing().due().get(0).day());
+    assertEquals(before.day().map(day -> day.minusDays(1)), after.status().due().get(0).day());
     assertTrue(
         after
-            .standing()
+            .status()
             .due()
             .get(0)
             .says()

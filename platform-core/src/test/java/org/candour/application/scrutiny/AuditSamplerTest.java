@@ -86,11 +86,11 @@ class AuditSamplerTest {
   private record Fixture(TestStore db, Instant now) {
     static Fixture staffed(TestStore db) {
       Fixture at = new Fixture(db, TestStore.NOW);
-      InitialAppointmentService first =
+      InitialAppointmentService initialAppointments =
           new InitialAppointmentService(
               db.store(), new ReferenceDataCache(new Texts()), () -> at.now);
       assertTrue(
-          first.appoint(
+          initialAppointments.appoint(
               db.here(),
               List.of(
                   new InitialAppointmentService.First(
@@ -195,13 +195,13 @@ class AuditSamplerTest {
     }
 
     PeopleHistory history(String person) {
-      return casework().record().ofPartnership(who(person)).orElseThrow();
+      return casework().auditTrail().ofPartnership(who(person)).orElseThrow();
     }
   }
 
   private static <T> T done(Outcome<T> outcome) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return done.now();
+      return done.result();
     }
     throw new AssertionError(outcome);
   }
@@ -247,10 +247,10 @@ class AuditSamplerTest {
   void that_change_no_case_and_no_appointment(TestStore db) {
     Fixture at = Fixture.staffed(db);
     String reference = at.refer();
-    int entries = at.casework().record().entries(at.who("ann"), reference).size();
+    int entries = at.casework().auditTrail().entries(at.who("ann"), reference).size();
     var rows = db.get(tx -> tx.appointments().all(db.here()));
     at.drawn(4, "1");
-    assertEquals(entries, at.casework().record().entries(at.who("ann"), reference).size());
+    assertEquals(entries, at.casework().auditTrail().entries(at.who("ann"), reference).size());
     assertEquals(rows, db.get(tx -> tx.appointments().all(db.here())));
     assertEquals(
         List.of(),
@@ -553,7 +553,7 @@ class AuditSamplerTest {
           Set.of("sue <b>", "tom <b>"),
           at
               .casework()
-              .record()
+              .auditTrail()
               .accessLog(at.who("ann"), otherDrawn.reference(), 1)
               .orElseThrow()
               .rows()

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 @OnDatabase
 @DisplayName("A search")
 class SearchResultsTest {
-  private static SearchResults search(SearchScenario at, TenantUser who, String text, int page) {
-    return at.casework().lists().search(who, text, page);
+  private static SearchResults search(SearchScenario at, TenantUser user, String text, int page) {
+    return at.casework().lists().search(user, text, page);
   }
 
   private static List<String> references(SearchResults results) {

@@ -13,10 +13,10 @@ public final class AccessLogRowFixture {
       String id,
       PersonId person,
       Instant at,
-      ReadKind what,
+      ReadKind kind,
       Optional<String> subject,
       String capacity,
       boolean refused) {
-    return new AccessLogRow(id, person, at, what, subject, "", capacity, refused);
+    return new AccessLogRow(id, person, at, kind, subject, "", capacity, refused);
   }
 }

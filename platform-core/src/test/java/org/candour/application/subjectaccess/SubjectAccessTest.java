@@ -92,8 +92,8 @@ class SubjectAccessTest {
     return entries;
   }
 
-  private static SubjectAccessResults search(SearchScenario at, TenantUser who, int page) {
-    return at.casework().subjectAccess().search(who, ZOE, page).orElseThrow();
+  private static SubjectAccessResults search(SearchScenario at, TenantUser user, int page) {
+    return at.casework().subjectAccess().search(user, ZOE, page).orElseThrow();
   }
 
   @Test

@@ -74,12 +74,12 @@ class WebhookNotificationsTest {
 
   private static List<WebhookMessage> delivered(TestStore db, Instant now) {
     List<WebhookMessage> all = new ArrayList<>();
-    WebhookOutbox outgoing = outgoing(db, now);
-    for (Optional<WebhookMessage> next = outgoing.next(db.here());
+    WebhookOutbox outbox = outgoing(db, now);
+    for (Optional<WebhookMessage> next = outbox.next(db.here());
         next.isPresent();
-        next = outgoing.next(db.here())) {
+        next = outbox.next(db.here())) {
       all.add(next.get());
-      outgoing.markSent(next.get());
+      outbox.markSent(next.get());
     }
     return all;
   }
@@ -152,7 +152,7 @@ class WebhookNotificationsTest {
         db
             .get(tx -> tx.repository(OutboxRepository.class).undeliveredWebhooks(db.here(), 5))
             .stream()
-            .anyMatch(row -> row.callback().equals("c1")));
+            .anyMatch(row -> row.webhookId().equals("c1")));
   }
 
   @Test
@@ -163,15 +163,15 @@ class WebhookNotificationsTest {
     Instant now = NOW;
     List<Duration> pauses = new ArrayList<>();
     for (int tried = 0; tried < 5; tried++) {
-      WebhookOutbox outgoing = outgoing(db, now);
-      WebhookMessage change = outgoing.next(db.here()).orElseThrow();
-      outgoing.markFailed(change, WebhookFailure.AWAY);
-      assertTrue(outgoing.next(db.here()).isEmpty(), "nothing else is tried there either");
+      WebhookOutbox outbox = outgoing(db, now);
+      WebhookMessage message = outbox.next(db.here()).orElseThrow();
+      outbox.markFailed(message, WebhookFailure.AWAY);
+      assertTrue(outbox.next(db.here()).isEmpty(), "nothing else is tried there either");
       Instant next =
           db
               .get(tx -> tx.repository(OutboxRepository.class).undeliveredWebhooks(db.here(), 5))
               .stream()
-              .filter(row -> row.mail().equals(change.id()))
+              .filter(row -> row.mail().equals(message.id()))
               .findFirst()
               .orElseThrow()
               .nextAt();
@@ -180,11 +180,11 @@ class WebhookNotificationsTest {
     }
     assertEquals(List.of(1L, 5L, 30L, 60L, 60L), pauses.stream().map(Duration::toMinutes).toList());
     Instant late = NOW.plus(Duration.ofDays(3));
-    WebhookOutbox outgoing = outgoing(db, late);
-    for (Optional<WebhookMessage> next = outgoing.next(db.here());
+    WebhookOutbox outbox = outgoing(db, late);
+    for (Optional<WebhookMessage> next = outbox.next(db.here());
         next.isPresent();
-        next = outgoing.next(db.here())) {
-      outgoing.markFailed(next.get(), WebhookFailure.ofStatus(503));
+        next = outbox.next(db.here())) {
+      outbox.markFailed(next.get(), WebhookFailure.ofStatus(503));
     }
     var left =
         db.get(tx -> tx.repository(OutboxRepository.class).undeliveredWebhooks(db.here(), 5));
@@ -202,8 +202,8 @@ class WebhookNotificationsTest {
   void gets_the_next_change_after_rejecting_one(TestStore db) {
     PanelFixture panel = withWebhook(db, "manager", "case-referred", "case-changed");
     records(panel, referred(panel));
-    WebhookOutbox outgoing = outgoing(db, NOW);
-    outgoing.markFailed(outgoing.next(db.here()).orElseThrow(), WebhookFailure.ofStatus(422));
+    WebhookOutbox outbox = outgoing(db, NOW);
+    outbox.markFailed(outbox.next(db.here()).orElseThrow(), WebhookFailure.ofStatus(422));
     assertEquals(1, delivered(db, NOW).size());
     assertEquals(1, delivered(db, NOW.plus(Duration.ofMinutes(2))).size());
   }

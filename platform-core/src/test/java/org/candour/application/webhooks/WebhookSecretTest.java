@@ -32,7 +32,7 @@ class WebhookSecretTest {
   @Test
   void is_signed_with_every_valid_secret_and_only_points_to_the_changes() {
     WebhookSecret made = WebhookSecret.generate();
-    WebhookMessage change =
+    WebhookMessage message =
         new WebhookMessage(
             new PartnershipId("kent"),
             "c1",
@@ -42,19 +42,19 @@ class WebhookSecretTest {
             "decision-made",
             Instant.parse("2026-01-14T09:15:00Z"),
             Optional.of("KE-2026-0001"));
-    String body = change.body(URI.create("https://candour.example.org"));
+    String body = message.body(URI.create("https://candour.example.org"));
     assertEquals(
         "{\"id\":\"m1\",\"kind\":\"decision-made\",\"time\":\"2026-01-14T09:15:00Z\","
             + "\"partnership\":\"kent\",\"reference\":\"KE-2026-0001\",\"link\":"
             + "\"https://candour.example.org/api/partnerships/kent/cases/KE-2026-0001\"}",
         body);
-    var headers = change.headers(body, Instant.ofEpochSecond(7, 999));
+    var headers = message.headers(body, Instant.ofEpochSecond(7, 999));
     assertEquals("m1", headers.get("webhook-id"));
     assertEquals("7", headers.get("webhook-timestamp"));
     assertEquals(
         made.sign("m1", 7, body) + " " + KNOWN.sign("m1", 7, body),
         headers.get("webhook-signature"));
     assertTrue(made.encode().startsWith("whsec_"));
-    assertFalse(change.toString().contains(made.encode()));
+    assertFalse(message.toString().contains(made.encode()));
   }
 }

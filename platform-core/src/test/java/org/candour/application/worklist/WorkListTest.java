@@ -93,54 +93,54 @@ class WorkListTest {
 
   @Test
   void shows_a_full_page_of_what_is_mine_however_much_of_others_comes_before(TestStore db) {
-    TenantUser who = manager(db);
+    TenantUser user = manager(db);
     fill(db);
-    ListRows.Page<ListRows.WorkRow> first = casework(db).lists().work(who, true, 1).due();
-    ListRows.Page<ListRows.WorkRow> second = casework(db).lists().work(who, true, 2).due();
+    ListRows.Page<ListRows.WorkRow> first = casework(db).lists().work(user, true, 1).due();
+    ListRows.Page<ListRows.WorkRow> second = casework(db).lists().work(user, true, 2).due();
     assertEquals(25, first.rows().size());
     assertEquals(5, second.rows().size());
     assertEquals(30, first.total());
     assertEquals(2, first.pages());
     assertTrue(first.rows().stream().allMatch(ListRows.WorkRow::mine));
-    assertEquals(90, casework(db).lists().work(who, false, 1).due().total());
+    assertEquals(90, casework(db).lists().work(user, false, 1).due().total());
   }
 
   @Test
   void caps_the_count_if_an_api_client_asks_and_still_pages_to_the_last_row(TestStore db) {
-    TenantUser who = manager(db);
+    TenantUser user = manager(db);
     List<DueRow> rows = Collections.nCopies(1_110, owed("agency:police", -1));
     db.run(tx -> tx.dueDates().replace(db.here(), db.openCase(db.here()), rows));
     ListService lists = casework(db).lists();
-    ListRows.Work whole = lists.work(who, false, 1);
-    ListRows.Work capped = lists.workCapped(who, false, 1);
+    ListRows.Work whole = lists.work(user, false, 1);
+    ListRows.Work capped = lists.workCapped(user, false, 1);
     assertEquals(whole.due().rows(), capped.due().rows());
     assertEquals(List.of(1_110L, 1_110L), List.of(whole.counts().overdue(), whole.due().total()));
     assertEquals(List.of(1_001L, 1_000L), List.of(capped.counts().overdue(), capped.due().total()));
     assertTrue(capped.due().more());
-    assertEquals(41, lists.workCapped(who, false, 40).due().pages());
-    assertEquals(lists.work(who, false, 45).due(), lists.workCapped(who, false, 45).due());
+    assertEquals(41, lists.workCapped(user, false, 40).due().pages());
+    assertEquals(lists.work(user, false, 45).due(), lists.workCapped(user, false, 45).due());
   }
 
   /** Private tasks fall before, among and after the other deadlines, over several pages. */
   @Test
   void merges_private_tasks_by_date_with_overdue_items_first(TestStore db) {
-    TenantUser who = manager(db);
+    TenantUser user = manager(db);
     fill(db);
-    String reference = refer(db, who);
+    String reference = refer(db, user);
     LocalDate today = LocalDate.ofInstant(NOW, ZoneOffset.UTC);
     for (int days : List.of(-1, 3, 30)) {
       String id = "task" + days;
       assertTrue(
           casework(db)
               .notes()
-              .save(who, reference, id, "Ring.", Optional.of(today.plusDays(days)), false)
+              .save(user, reference, id, "Ring.", Optional.of(today.plusDays(days)), false)
               .isPresent());
     }
     ListRows.WorkFilter workFilter = new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL);
     List<ListRows.WorkRow> all = new ArrayList<>();
     ListRows.Page<ListRows.WorkRow> page;
     do {
-      page = casework(db).lists().work(who, workFilter, all.size() / 25 + 1).due();
+      page = casework(db).lists().work(user, workFilter, all.size() / 25 + 1).due();
       all.addAll(page.rows());
     } while (page.rows().size() == 25);
     assertEquals(page.total(), all.size());
@@ -149,40 +149,40 @@ class WorkListTest {
     assertTrue(all.get(0).overdue());
     List<Instant> days = all.stream().map(ListRows.WorkRow::dueBefore).toList();
     assertEquals(days.stream().sorted().toList(), days);
-    assertEquals(1, casework(db).lists().work(who, workFilter, 1).counts().overdue());
+    assertEquals(1, casework(db).lists().work(user, workFilter, 1).counts().overdue());
   }
 
   @Test
   void takes_as_many_statements_for_its_last_page_as_for_its_first(TestStore db) {
-    TenantUser who = manager(db);
+    TenantUser user = manager(db);
     fill(db);
     Casework casework = casework(db);
-    casework.lists().work(who, false, 1);
-    int first = StatementRecorder.during(() -> casework.lists().work(who, false, 1)).size();
-    int last = StatementRecorder.during(() -> casework.lists().work(who, false, 4)).size();
+    casework.lists().work(user, false, 1);
+    int first = StatementRecorder.during(() -> casework.lists().work(user, false, 1)).size();
+    int last = StatementRecorder.during(() -> casework.lists().work(user, false, 4)).size();
     assertEquals(first, last);
   }
 
-  private static String refer(TestStore db, TenantUser who) {
+  private static String refer(TestStore db, TenantUser user) {
     ReferralCommand.Refer referral =
         new ReferralCommand.Refer(
             "rapid",
             "council",
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
             Map.of("summary", new Value.Text("A fall.")));
-    return done(casework(db).cases().refer(who, referral, CommandOptions.now())).reference();
+    return done(casework(db).cases().refer(user, referral, CommandOptions.now())).reference();
   }
 
-  private static MeetingView call(TestStore db, TenantUser who, int hours) {
+  private static MeetingView call(TestStore db, TenantUser user, int hours) {
     AtInstant starts = new AtInstant(NOW.plus(Duration.ofHours(hours)));
     return done(
         casework(db)
             .meetings()
-            .call(who, "panel", starts, MeetingMode.IN_ROOM, CommandOptions.now()));
+            .call(user, "panel", starts, MeetingMode.IN_ROOM, CommandOptions.now()));
   }
 
-  private static MeetingView list(TestStore db, TenantUser who, MeetingView at, String reference) {
-    CaseView view = casework(db).cases().view(who, reference).orElseThrow();
+  private static MeetingView list(TestStore db, TenantUser user, MeetingView at, String reference) {
+    CaseView view = casework(db).cases().view(user, reference).orElseThrow();
     String step =
         view.assessment().reviews().get(0).steps().stream()
             .filter(s -> s.step().owner().code().equals("body:panel"))
@@ -194,58 +194,58 @@ class WorkListTest {
         casework(db)
             .meetings()
             .execute(
-                who,
+                user,
                 "panel",
-                at.standing().meeting(),
+                at.status().meeting(),
                 new AgendaCommand.ListItem(reference, "review-1", step),
                 CommandOptions.now()));
   }
 
   private static <T> T done(Outcome<T> outcome) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return done.now();
+      return done.result();
     }
     throw new AssertionError(outcome);
   }
 
   @Test
   void query_once_for_the_meetings_of_a_case(TestStore db) {
-    TenantUser who = manager(db);
-    String reference = refer(db, who);
-    list(db, who, call(db, who, 7 * 24), reference);
-    int statementsForOne = ofCase(db, who, reference, 1);
-    list(db, who, call(db, who, 8 * 24), reference);
-    list(db, who, call(db, who, 9 * 24), reference);
-    assertEquals(statementsForOne, ofCase(db, who, reference, 3));
+    TenantUser user = manager(db);
+    String reference = refer(db, user);
+    list(db, user, call(db, user, 7 * 24), reference);
+    int statementsForOne = ofCase(db, user, reference, 1);
+    list(db, user, call(db, user, 8 * 24), reference);
+    list(db, user, call(db, user, 9 * 24), reference);
+    assertEquals(statementsForOne, ofCase(db, user, reference, 3));
   }
 
-  private static int ofCase(TestStore db, TenantUser who, String reference, int meetings) {
+  private static int ofCase(TestStore db, TenantUser user, String reference, int meetings) {
     return StatementRecorder.during(
             () ->
                 assertEquals(
                     meetings,
-                    casework(db).cases().view(who, reference).orElseThrow().meetings().size()))
+                    casework(db).cases().view(user, reference).orElseThrow().meetings().size()))
         .size();
   }
 
   @Test
   void query_once_for_the_cases_of_a_meeting_and_read_and_log_each_journal(TestStore db) {
-    TenantUser who = manager(db);
-    MeetingView meeting = call(db, who, 7 * 24);
-    list(db, who, meeting, refer(db, who));
-    int statementsForOne = ofMeeting(db, who, meeting, 1);
-    list(db, who, meeting, refer(db, who));
-    list(db, who, meeting, refer(db, who));
+    TenantUser user = manager(db);
+    MeetingView meeting = call(db, user, 7 * 24);
+    list(db, user, meeting, refer(db, user));
+    int statementsForOne = ofMeeting(db, user, meeting, 1);
+    list(db, user, meeting, refer(db, user));
+    list(db, user, meeting, refer(db, user));
     int journalValuesAndThatItWasRead = 3;
     assertEquals(
-        statementsForOne + 2 * journalValuesAndThatItWasRead, ofMeeting(db, who, meeting, 3));
+        statementsForOne + 2 * journalValuesAndThatItWasRead, ofMeeting(db, user, meeting, 3));
   }
 
-  private static int ofMeeting(TestStore db, TenantUser who, MeetingView meeting, int cases) {
-    String id = meeting.standing().meeting();
+  private static int ofMeeting(TestStore db, TenantUser user, MeetingView meeting, int cases) {
+    String id = meeting.status().meeting();
     return StatementRecorder.during(
             () -> {
-              MeetingView view = casework(db).meetings().view(who, "panel", id).orElseThrow();
+              MeetingView view = casework(db).meetings().view(user, "panel", id).orElseThrow();
               assertEquals(cases, view.cases().size());
               assertTrue(view.cases().values().stream().noneMatch(c -> c.reference().isEmpty()));
             })
@@ -254,8 +254,8 @@ class WorkListTest {
 
   @Test
   void keep_an_attendee_present_when_a_change_of_attendance_is_refused(TestStore db) {
-    TenantUser who = manager(db);
-    MeetingView meeting = call(db, who, 0);
+    TenantUser user = manager(db);
+    MeetingView meeting = call(db, user, 0);
     AttendanceCommand.Arrive asGuest =
         new AttendanceCommand.Arrive(
             MANAGER, AttendanceClass.IN_ATTENDANCE, MeetingMode.IN_ROOM, Optional.empty());
@@ -265,43 +265,42 @@ class WorkListTest {
     AttendanceCommand.Arrive online =
         new AttendanceCommand.Arrive(
             MANAGER, AttendanceClass.IN_ATTENDANCE, MeetingMode.REMOTE, Optional.empty());
-    String id = meeting.standing().meeting();
+    String id = meeting.status().meeting();
     Casework casework = casework(db);
-    done(casework.meetings().execute(who, "panel", id, asGuest, CommandOptions.now()));
+    done(casework.meetings().execute(user, "panel", id, asGuest, CommandOptions.now()));
     Outcome<MeetingView> refused =
         casework
             .meetings()
             .execute(
-                who,
+                user,
                 "panel",
                 id,
                 new AttendanceCommand.AttendOtherwise(asMember),
                 CommandOptions.now());
     assertInstanceOf(Outcome.Refused.class, refused);
     assertEquals(
-        1, casework.meetings().view(who, "panel", id).orElseThrow().standing().present().size());
+        1, casework.meetings().view(user, "panel", id).orElseThrow().status().present().size());
     MeetingView after =
         done(
             casework
                 .meetings()
                 .execute(
-                    who,
+                    user,
                     "panel",
                     id,
                     new AttendanceCommand.AttendOtherwise(online),
                     CommandOptions.now()));
     assertEquals(
-        List.of(MeetingMode.REMOTE),
-        after.standing().present().stream().map(a -> a.mode()).toList());
+        List.of(MeetingMode.REMOTE), after.status().present().stream().map(a -> a.mode()).toList());
   }
 
   @Test
   void refuse_people_whom_the_partnership_does_not_know(TestStore db) {
-    TenantUser who = manager(db);
-    String reference = refer(db, who);
-    MeetingView meeting = list(db, who, call(db, who, 7 * 24), reference);
+    TenantUser user = manager(db);
+    String reference = refer(db, user);
+    MeetingView meeting = list(db, user, call(db, user, 7 * 24), reference);
     PersonId nobody = new PersonId("A B <b>é");
-    String item = meeting.standing().items().get(0).item();
+    String item = meeting.status().items().get(0).item();
     for (MeetingCommand command :
         List.of(
             new AttendanceCommand.Arrive(
@@ -310,7 +309,7 @@ class WorkListTest {
       Outcome<MeetingView> outcome =
           casework(db)
               .meetings()
-              .execute(who, "panel", meeting.standing().meeting(), command, CommandOptions.now());
+              .execute(user, "panel", meeting.status().meeting(), command, CommandOptions.now());
       Outcome.Refused<?> refused = assertInstanceOf(Outcome.Refused.class, outcome);
       assertEquals(Optional.of("person"), refused.reasons().get(0).field());
     }
@@ -318,14 +317,14 @@ class WorkListTest {
 
   @Test
   void never_show_a_target_as_overdue(TestStore db) {
-    TenantUser who = manager(db);
+    TenantUser user = manager(db);
     Instant past = NOW.minus(Duration.ofHours(30));
     DueRow aim =
         new DueRow(Optional.of("review-1"), "NS-X", "x", "post:a", 0, "1@a", past, "target");
     DueRow limit =
         new DueRow(Optional.of("review-1"), "NS-Y", "y", "post:a", 0, "1@b", past, "open");
     db.run(tx -> tx.dueDates().replace(db.here(), db.openCase(db.here()), List.of(aim, limit)));
-    ListRows.Work work = casework(db).lists().work(who, false, 1);
+    ListRows.Work work = casework(db).lists().work(user, false, 1);
     assertEquals(2, work.due().rows().size());
     assertEquals(1, work.due().rows().stream().filter(ListRows.WorkRow::overdue).count());
     assertEquals(1, work.counts().overdue());

@@ -30,8 +30,8 @@ class SpreadsheetWriterTest {
   void has_text_that_stays_text_days_and_numbers() throws IOException {
     List<List<String>> rows =
         WorkbookReadBack.rows(
-            book ->
-                book.sheet(
+            workbook ->
+                workbook.sheet(
                     "List",
                     COLUMNS,
                     sheet -> {
@@ -59,14 +59,15 @@ class SpreadsheetWriterTest {
   void keeps_a_line_break_that_was_pasted_from_word() throws IOException {
     List<List<String>> rows =
         WorkbookReadBack.rows(
-            book -> book.sheet("List", COLUMNS, sheet -> sheet.row("at\013home")), 0);
+            workbook -> workbook.sheet("List", COLUMNS, sheet -> sheet.row("at\013home")), 0);
 
     assertThat(rows.get(1).get(0)).isEqualTo("at\nhome");
   }
 
   private static String part(String name) throws IOException {
     Path file = Files.createTempFile("list", ".xlsx");
-    Files.write(file, WorkbookReadBack.file(book -> book.sheet("List", COLUMNS, sheet -> {})));
+    Files.write(
+        file, WorkbookReadBack.file(workbook -> workbook.sheet("List", COLUMNS, sheet -> {})));
     try (ZipFile zip = new ZipFile(file.toFile())) {
       return new String(zip.getInputStream(zip.getEntry(name)).readAllBytes(), UTF_8);
     } finally {
@@ -79,8 +80,8 @@ class SpreadsheetWriterTest {
     ByteArrayOutputStream sent = new ByteArrayOutputStream();
     SpreadsheetWriter.write(
         sent,
-        book ->
-            book.sheet(
+        workbook ->
+            workbook.sheet(
                 "Long",
                 COLUMNS,
                 sheet -> {
@@ -110,8 +111,8 @@ class SpreadsheetWriterTest {
             () ->
                 SpreadsheetWriter.write(
                     sent,
-                    book ->
-                        book.sheet(
+                    workbook ->
+                        workbook.sheet(
                             "List",
                             COLUMNS,
                             sheet -> {

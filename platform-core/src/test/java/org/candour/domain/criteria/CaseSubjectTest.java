@@ -53,19 +53,19 @@ class CaseSubjectTest {
 
   @Test
   void round_trips_through_storage() {
-    for (CaseSubject who :
+    for (CaseSubject subject :
         List.of(
             of("name", "Zoë O’Brien"),
             CaseSubject.unknown(),
             new CaseSubject(List.of("A", "B"), Optional.empty()),
             new CaseSubject(List.of(), Optional.of("2019")))) {
-      assertEquals(who, CaseSubject.parse(who.serialise()));
+      assertEquals(subject, CaseSubject.parse(subject.serialise()));
     }
   }
 
   @Test
   void matches_regardless_of_accents_and_name_order() {
-    CaseSubject who = of("name", "Zoë O’Brien-Łukasz");
+    CaseSubject subject = of("name", "Zoë O’Brien-Łukasz");
     for (String typed :
         List.of(
             "zoe obrien",
@@ -76,31 +76,32 @@ class CaseSubjectTest {
             "o’brien",
             "o brien",
             "obrienlukasz")) {
-      assertTrue(who.matchesName(SearchNormaliser.terms(typed)), typed);
+      assertTrue(subject.matchesName(SearchNormaliser.terms(typed)), typed);
     }
     for (String typed : List.of("brien zoe", "zoe smith", "rien")) {
-      assertFalse(who.matchesName(SearchNormaliser.terms(typed)), typed);
+      assertFalse(subject.matchesName(SearchNormaliser.terms(typed)), typed);
     }
     for (String typed : List.of("zoe obrein", "lucasz", "o'brienn")) {
-      assertFalse(who.matchesName(SearchNormaliser.terms(typed)), typed);
-      assertTrue(who.matchesNameFuzzily(SearchNormaliser.terms(typed)), typed);
+      assertFalse(subject.matchesName(SearchNormaliser.terms(typed)), typed);
+      assertTrue(subject.matchesNameFuzzily(SearchNormaliser.terms(typed)), typed);
     }
     for (String typed : List.of("joe obrien", "zoe obrains", "luke")) {
-      assertFalse(who.matchesNameFuzzily(SearchNormaliser.terms(typed)), typed);
+      assertFalse(subject.matchesNameFuzzily(SearchNormaliser.terms(typed)), typed);
     }
   }
 
   @Test
   void is_a_possible_match_unless_the_birth_dates_differ() {
-    CaseSubject who = of("name", "Zoë O’Brien");
-    assertTrue(who.mayBeSamePerson(of("child-name", "zoe obrien")));
-    assertTrue(who.mayBeSamePerson(new CaseSubject(List.of("Zoe O'Brien"), Optional.empty())));
-    assertFalse(who.mayBeSamePerson(new CaseSubject(List.of("Zoe O'Brien"), Optional.of("2018"))));
-    assertFalse(who.mayBeSamePerson(of("name", "Zoe Brown")));
-    assertTrue(who.mayBeSamePerson(of("name", "O'Brien, Zoe Marie")));
-    assertTrue(who.mayBeSamePerson(of("name", "Zoe O'Brein")), "born on the same day");
-    assertFalse(who.mayBeSamePerson(new CaseSubject(List.of("Zoe O'Brein"), Optional.empty())));
-    assertFalse(who.mayBeSamePerson(new CaseSubject(List.of("Zoe"), Optional.empty())));
+    CaseSubject subject = of("name", "Zoë O’Brien");
+    assertTrue(subject.mayBeSamePerson(of("child-name", "zoe obrien")));
+    assertTrue(subject.mayBeSamePerson(new CaseSubject(List.of("Zoe O'Brien"), Optional.empty())));
+    assertFalse(
+        subject.mayBeSamePerson(new CaseSubject(List.of("Zoe O'Brien"), Optional.of("2018"))));
+    assertFalse(subject.mayBeSamePerson(of("name", "Zoe Brown")));
+    assertTrue(subject.mayBeSamePerson(of("name", "O'Brien, Zoe Marie")));
+    assertTrue(subject.mayBeSamePerson(of("name", "Zoe O'Brein")), "born on the same day");
+    assertFalse(subject.mayBeSamePerson(new CaseSubject(List.of("Zoe O'Brein"), Optional.empty())));
+    assertFalse(subject.mayBeSamePerson(new CaseSubject(List.of("Zoe"), Optional.empty())));
     assertFalse(CaseSubject.unknown().mayBeSamePerson(CaseSubject.unknown()));
   }
 }

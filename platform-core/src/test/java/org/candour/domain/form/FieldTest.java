@@ -188,12 +188,12 @@ class FieldTest {
 
     @Test
     void must_be_stated_and_differs_from_no_answer() {
-      PathwayQuestion ask =
+      PathwayQuestion question =
           new PathwayQuestion(HOUSEHOLD, Optional.of(RULE), Set.of(), Optional.empty(), Set.of());
-      assertEquals(Optional.empty(), ask.validate(Map.of("household", new Value.Nil())));
+      assertEquals(Optional.empty(), question.validate(Map.of("household", new Value.Nil())));
       for (Map<String, Value> silent :
           List.<Map<String, Value>>of(Map.of(), Map.of("household", new Value.Rows(List.of())))) {
-        Reason reason = ask.validate(silent).orElseThrow();
+        Reason reason = question.validate(silent).orElseThrow();
         assertEquals(Optional.of(RULE), reason.rule());
         assertEquals(Optional.of("Enter an answer, or select “Nobody”."), reason.remedy());
       }

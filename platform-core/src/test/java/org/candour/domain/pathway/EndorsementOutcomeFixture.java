@@ -10,7 +10,8 @@ public final class EndorsementOutcomeFixture {
 
   /** Creates an outcome that passes or returns the decision without replacing it. */
   public static EndorsementOutcome of(
-      String id, String label, Effect effect, OutcomeEffect sequel, Set<String> rulesOut) {
-    return new EndorsementOutcome(id, label, effect, sequel, rulesOut, Optional.empty(), false);
+      String id, String label, Effect effect, OutcomeEffect outcomeEffect, Set<String> rulesOut) {
+    return new EndorsementOutcome(
+        id, label, effect, outcomeEffect, rulesOut, Optional.empty(), false);
   }
 }

@@ -47,8 +47,9 @@ public final class AttendeeFixtures {
         attendee.terms());
   }
 
-  public static Attendee guest(String name, AttendanceClass as) {
-    return Attendee.guest(new PersonId(name), Optional.empty(), as, MeetingMode.IN_ROOM, name);
+  public static Attendee guest(String name, AttendanceClass attendanceClass) {
+    return Attendee.guest(
+        new PersonId(name), Optional.empty(), attendanceClass, MeetingMode.IN_ROOM, name);
   }
 
   public static Attendee named(String name, Attendee attendee) {
@@ -110,7 +111,11 @@ public final class AttendeeFixtures {
   }
 
   private static Attendee with(
-      Attendee attendee, PersonId person, String name, AttendanceClass as, MeetingMode mode) {
+      Attendee attendee,
+      PersonId person,
+      String name,
+      AttendanceClass attendanceClass,
+      MeetingMode mode) {
     return new Attendee(
         person,
         attendee.agency(),
@@ -118,7 +123,7 @@ public final class AttendeeFixtures {
         attendee.posts(),
         attendee.seat(),
         attendee.seatTags(),
-        as,
+        attendanceClass,
         mode,
         name,
         attendee.terms());

@@ -35,11 +35,11 @@ class FilledSeatShareTest {
       Stream.concat(members(5, "statutory", STATUTORY), members(7, "other")).toList();
 
   private static QuorumVerdict evaluate(
-      Quorum quorum, int statutory, int others, SeatOccupancy filled) {
+      Quorum quorum, int statutory, int others, SeatOccupancy occupancy) {
     return quorum.evaluate(
         Stream.concat(members(statutory, "statutory", STATUTORY), members(others, "other"))
             .toList(),
-        filled);
+        occupancy);
   }
 
   /** Sets how many of the five statutory and seven other seats are filled. */

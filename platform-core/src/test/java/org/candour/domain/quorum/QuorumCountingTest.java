@@ -38,8 +38,8 @@ class QuorumCountingTest {
     "INVITEE, 'The scrutineer is invited, not a member.'",
     "PRESENTER, 'The scrutineer is presenting, not a member.'"
   })
-  void only_members_and_deputies(AttendanceClass as, String why) {
-    QuorumVerdict verdict = evaluate(TWO, FIRST, guest("The scrutineer", as));
+  void only_members_and_deputies(AttendanceClass attendanceClass, String why) {
+    QuorumVerdict verdict = evaluate(TWO, FIRST, guest("The scrutineer", attendanceClass));
     assertEquals(State.NOT_QUORATE, verdict.state());
     assertEquals(why, verdict.notCounted().get(0).message());
   }

@@ -32,27 +32,27 @@ class CaseAccessSqlTest {
   private static final String REVIEW = TestStore.due("r", TestStore.NOW).review().orElseThrow();
   private static final LocalDate TODAY = TestStore.ALL.day();
 
-  private static String openCase(TestStore db, CaseAccessProjection openings) {
+  private static String openCase(TestStore db, CaseAccessProjection projection) {
     String id = db.openCase(db.here());
     db.addSamAndPat(db.here());
     db.run(
         tx -> {
-          tx.parties().replace(db.here(), id, asFullReaders(openings));
+          tx.parties().replace(db.here(), id, asFullReaders(projection));
           tx.dueDates().replace(db.here(), id, List.of(TestStore.due("r", TestStore.NOW)));
         });
     return id;
   }
 
-  private static CaseAccessProjection asFullReaders(CaseAccessProjection openings) {
-    List<PartyRow> rows = new ArrayList<>(openings.parties());
-    openings
+  private static CaseAccessProjection asFullReaders(CaseAccessProjection projection) {
+    List<PartyRow> rows = new ArrayList<>(projection.parties());
+    projection
         .parties()
         .forEach(
             row ->
                 rows.add(
                     new PartyRow(
                         CaseAccessProjection.READS + REVIEW + ":" + row.party(), row.until())));
-    return new CaseAccessProjection(rows, openings.excluded(), openings.waiting());
+    return new CaseAccessProjection(rows, projection.excluded(), projection.waiting());
   }
 
   private static CaseAccessProjection party(String... codes) {
@@ -75,16 +75,16 @@ class CaseAccessSqlTest {
   /**
    * Counts the cases and deadline rows in a user's lists, asserting that pages and totals agree.
    */
-  private static long listed(TestStore db, AccessScope to) {
-    PageOfCases page = db.get(tx -> tx.cases().list(db.here(), to, CaseFilter.all(), 1));
+  private static long listed(TestStore db, AccessScope scope) {
+    PageOfCases page = db.get(tx -> tx.cases().list(db.here(), scope, CaseFilter.all(), 1));
     assertEquals(page.rows().size(), page.total());
-    int due = db.get(tx -> tx.dueDates().list(db.here(), to, DueFilter.all(), 1)).size();
-    long counted = db.get(tx -> tx.dueDates().count(db.here(), to, DueFilter.all()));
+    int due = db.get(tx -> tx.dueDates().list(db.here(), scope, DueFilter.all(), 1)).size();
+    long counted = db.get(tx -> tx.dueDates().count(db.here(), scope, DueFilter.all()));
     assertEquals(page.total(), due);
     assertEquals(page.total(), counted);
     DueFilter dueFilter = DueFilter.all().owedBy(Set.of("lead"));
-    assertEquals(counted, db.get(tx -> tx.dueDates().list(db.here(), to, dueFilter, 1)).size());
-    assertEquals(counted, (long) db.get(tx -> tx.dueDates().count(db.here(), to, dueFilter)));
+    assertEquals(counted, db.get(tx -> tx.dueDates().list(db.here(), scope, dueFilter, 1)).size());
+    assertEquals(counted, (long) db.get(tx -> tx.dueDates().count(db.here(), scope, dueFilter)));
     return page.total();
   }
 
@@ -113,8 +113,8 @@ class CaseAccessSqlTest {
     assertThat(earliest(db, owner, id)).containsEntry(id, TestStore.NOW);
   }
 
-  private static Map<String, Instant> earliest(TestStore db, AccessScope to, String id) {
-    return db.get(tx -> tx.dueDates().earliest(db.here(), to, List.of(id)));
+  private static Map<String, Instant> earliest(TestStore db, AccessScope scope, String id) {
+    return db.get(tx -> tx.dueDates().earliest(db.here(), scope, List.of(id)));
   }
 
   @Test
@@ -210,9 +210,11 @@ class CaseAccessSqlTest {
             tx.meetings().invite(db.here(), "panel", "m1", "i-" + id.substring(20), TestStore.SAM));
   }
 
-  private static int items(TestStore db, AccessScope to) {
+  private static int items(TestStore db, AccessScope scope) {
     return db.get(
-            tx -> tx.meetings().between(db.here(), to, TestStore.NOW, TestStore.NOW.plusSeconds(1)))
+            tx ->
+                tx.meetings()
+                    .between(db.here(), scope, TestStore.NOW, TestStore.NOW.plusSeconds(1)))
         .get(0)
         .items();
   }

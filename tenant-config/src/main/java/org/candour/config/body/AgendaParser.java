@@ -16,10 +16,10 @@ import org.candour.domain.body.AgendaItem.Publicity;
  * Parses a body's standing agenda items, each for every meeting or for meetings in given months.
  */
 final class AgendaParser {
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
 
-  AgendaParser(FrameworkParseContext known) {
-    this.known = known;
+  AgendaParser(FrameworkParseContext context) {
+    this.context = context;
   }
 
   Agenda agenda(YamlSection body) {
@@ -27,14 +27,14 @@ final class AgendaParser {
   }
 
   private AgendaItem item(YamlSection section) {
-    known.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
     Optional<String> open = section.optionalText("public").map(YamlNode.Text::text);
     boolean exempt = open.equals(Optional.of("no"));
     return new AgendaItem(
         section.id(),
         section.text("name"),
-        known.rules().of(section),
-        section.has("in") ? MonthListParser.of(section, "in", known) : Set.<Month>of(),
+        context.rules().of(section),
+        section.has("in") ? MonthListParser.of(section, "in", context) : Set.<Month>of(),
         section.flag("public", false)
             ? Publicity.PUBLIC
             : exempt ? Publicity.EXEMPT : Publicity.NOT_SET,

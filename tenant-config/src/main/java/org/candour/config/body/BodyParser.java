@@ -19,17 +19,17 @@ import org.candour.domain.rule.Rule;
 
 /** Parses a body: its seats, chair, quorum and voting method. */
 public final class BodyParser {
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
 
-  public BodyParser(FrameworkParseContext known) {
-    this.known = known;
+  public BodyParser(FrameworkParseContext context) {
+    this.context = context;
   }
 
   public Constitution body(YamlSection section) {
-    Rule rule = known.rules().of(section);
-    known.duties().ofBody(section);
-    QuorumParser quorum = new QuorumParser(known);
-    ChairParser chair = new ChairParser(known);
+    Rule rule = context.rules().of(section);
+    context.duties().ofBody(section);
+    QuorumParser quorum = new QuorumParser(context);
+    ChairParser chair = new ChairParser(context);
     VotingParser voting = voting(section);
     Body body =
         new Body(
@@ -40,7 +40,7 @@ public final class BodyParser {
             chair.chair(section),
             rule.cites(),
             Optional.of(rule),
-            new EligibilityParser(known).eligibility(section));
+            new EligibilityParser(context).eligibility(section));
     return new Constitution(
         body,
         chair.rule(rule),
@@ -49,12 +49,12 @@ public final class BodyParser {
         voting.voting(section),
         voting.rule(),
         section.subsections("business", kind -> business(kind, section)),
-        new MeetingsParser(known).meetings(section),
-        new AgendaParser(known).agenda(section));
+        new MeetingsParser(context).meetings(section),
+        new AgendaParser(context).agenda(section));
   }
 
   private VotingParser voting(YamlSection body) {
-    return new VotingParser(known, ids(body, "seats").keySet(), ids(body, "business"));
+    return new VotingParser(context, ids(body, "seats").keySet(), ids(body, "business"));
   }
 
   /** Returns the names of the entries under a key, by id. */
@@ -80,8 +80,8 @@ public final class BodyParser {
   }
 
   private BusinessRules business(YamlSection section, YamlSection body) {
-    known.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
-    QuorumParser quorum = new QuorumParser(known);
+    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    QuorumParser quorum = new QuorumParser(context);
     VotingParser voting = voting(body);
     return new BusinessRules(
         section.text("name"),
@@ -96,28 +96,28 @@ public final class BodyParser {
     return new Seat(
         section.id(),
         section.text("name"),
-        agency.map(id -> known.names().check(SymbolKind.AGENCY, id)),
+        agency.map(id -> context.names().check(SymbolKind.AGENCY, id)),
         section.texts("held by").stream()
-            .map(id -> known.names().check(SymbolKind.POST, id))
+            .map(id -> context.names().check(SymbolKind.POST, id))
             .toList(),
         places(section),
-        new CriterionParser(known).parseOptional(section, "when"),
+        new CriterionParser(context).parseOptional(section, "when"),
         section.texts("is").stream()
-            .map(id -> known.names().check(SymbolKind.TAG, id))
+            .map(id -> context.names().check(SymbolKind.TAG, id))
             .collect(Collectors.toSet()),
         section.flag("deputy", section.flag("named deputy", false)),
         section.flag("counts", true),
         section.flag("votes", true),
         section.flag("named deputy", false),
-        new EligibilityParser(known).eligibility(section),
-        known.rules().optionalRule(section));
+        new EligibilityParser(context).eligibility(section),
+        context.rules().optionalRule(section));
   }
 
   private int places(YamlSection section) {
     Optional<YamlNode.Text> places = section.optionalText("places");
     if (places.isPresent() && !places.get().text().matches("[1-9][0-9]?")) {
-      known
-          .defects()
+      context
+          .frameworkErrors()
           .add(
               places.get().place(),
               Kind.BAD_VALUE,

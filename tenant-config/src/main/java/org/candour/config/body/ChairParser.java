@@ -28,12 +28,12 @@ import org.candour.domain.rule.Rule;
 
 /** Parses who chairs a body. The key is required, even if its value is "not set". */
 final class ChairParser {
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
   private Optional<Rule> rule = Optional.empty();
   private boolean set;
 
-  ChairParser(FrameworkParseContext known) {
-    this.known = known;
+  ChairParser(FrameworkParseContext context) {
+    this.context = context;
   }
 
   ChairRule chair(YamlSection body) {
@@ -58,14 +58,14 @@ final class ChairParser {
           .<ChairRule>map(text -> new ChairPost(post(text)))
           .orElse(new ChairNotSet());
     }
-    return YamlSection.read(node, known.defects(), this::chairIn);
+    return YamlSection.read(node, context.frameworkErrors(), this::chairIn);
   }
 
   private ChairRule chairIn(YamlSection section) {
-    rule = Optional.of(known.rules().of(section));
+    rule = Optional.of(context.rules().of(section));
     ChairRule chair = chairOf(section);
     ChairRule both = section.has("vice") ? new ChairWithVice(chair, vice(section)) : chair;
-    return KeywordSet.IF_AWAY.of(section.optionalText("if away"), known.defects())
+    return KeywordSet.IF_AWAY.of(section.optionalText("if away"), context.frameworkErrors())
         ? new ChairAlone(both)
         : both;
   }
@@ -77,7 +77,7 @@ final class ChairParser {
         .flatMap(section::text)
         .<ChairRule>map(
             id ->
-                known.names().has(SymbolKind.AGENCY, id.text())
+                context.names().has(SymbolKind.AGENCY, id.text())
                     ? new ChairOf(id.text())
                     : new ChairPost(post(id)))
         .orElse(new ChairNotSet());
@@ -97,7 +97,7 @@ final class ChairParser {
   private ChairRule byCase(YamlSection section) {
     List<ChairByCase.Line> lines =
         section.items("by case").stream()
-            .map(node -> YamlSection.read(node, known.defects(), this::line))
+            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::line))
             .toList();
     return new ChairByCase(lines, post(section, "otherwise"));
   }
@@ -107,7 +107,7 @@ final class ChairParser {
       section.reportError(Kind.MISSING, "when");
     }
     return new ChairByCase.Line(
-        new CriterionParser(known)
+        new CriterionParser(context)
             .parseOptional(section, "when")
             .orElse(new Criterion.All(List.of())),
         post(section, "post"));
@@ -115,13 +115,14 @@ final class ChairParser {
 
   private ChairRule rotates(YamlSection section) {
     List<ChairTurn> turns = section.texts("rotates").stream().map(this::turn).toList();
-    ChairTerm.Ends ends = KeywordSet.ENDS.of(section.optionalText("ends"), known.defects());
+    ChairTerm.Ends ends =
+        KeywordSet.ENDS.of(section.optionalText("ends"), context.frameworkErrors());
     boolean passes = section.flag("interest passes it on", false);
     LocalDate since =
         section
             .required("since")
             .flatMap(section::text)
-            .map(t -> FrameworkDateParser.parse(t, known.defects()))
+            .map(t -> FrameworkDateParser.parse(t, context.frameworkErrors()))
             .orElse(LocalDate.EPOCH);
     Period every =
         section
@@ -136,15 +137,18 @@ final class ChairParser {
 
   /** Parses one turn of a rotating chair: an agency or a post. */
   private ChairTurn turn(YamlNode.Text id) {
-    return known.names().has(SymbolKind.POST, id.text())
+    return context.names().has(SymbolKind.POST, id.text())
         ? ChairTurn.ofPost(id.text())
-        : ChairTurn.ofAgency(known.names().check(SymbolKind.AGENCY, id));
+        : ChairTurn.ofAgency(context.names().check(SymbolKind.AGENCY, id));
   }
 
   private Optional<ChairTerm> term(YamlSection section) {
     Optional<LocalDate> since =
-        section.optionalText("since").map(t -> FrameworkDateParser.parse(t, known.defects()));
-    ChairTerm.Ends ends = KeywordSet.ENDS.of(section.optionalText("ends"), known.defects());
+        section
+            .optionalText("since")
+            .map(t -> FrameworkDateParser.parse(t, context.frameworkErrors()));
+    ChairTerm.Ends ends =
+        KeywordSet.ENDS.of(section.optionalText("ends"), context.frameworkErrors());
     if (!section.has("for") && (section.has("since") || section.has("ends"))) {
       section.reportError(Kind.MISSING, "for");
     }
@@ -153,8 +157,8 @@ final class ChairParser {
 
   private Period period(YamlNode.Text text) {
     if (!text.text().matches("[1-9][0-9]? (year|month)s?")) {
-      known
-          .defects()
+      context
+          .frameworkErrors()
           .add(
               text.place(),
               Kind.BAD_VALUE,
@@ -171,6 +175,6 @@ final class ChairParser {
   }
 
   private String post(YamlNode.Text id) {
-    return known.names().check(SymbolKind.POST, id);
+    return context.names().check(SymbolKind.POST, id);
   }
 }

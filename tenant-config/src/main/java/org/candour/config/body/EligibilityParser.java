@@ -12,37 +12,37 @@ import org.candour.domain.rule.Rule;
 
 /** Parses the conditions of an appointment: exclusions, required declarations and who appoints. */
 public final class EligibilityParser {
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
 
-  public EligibilityParser(FrameworkParseContext known) {
-    this.known = known;
+  public EligibilityParser(FrameworkParseContext context) {
+    this.context = context;
   }
 
   public Eligibility eligibility(YamlSection section) {
     return new Eligibility(
         section.items("not if").stream()
-            .map(node -> YamlSection.read(node, known.defects(), this::exclusion))
+            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::exclusion))
             .toList(),
         section.texts("appointment asks").stream()
-            .map(id -> known.names().check(SymbolKind.APPOINTMENT_ASK, id))
+            .map(id -> context.names().check(SymbolKind.APPOINTMENT_ASK, id))
             .toList(),
         section.texts("appointed by").stream()
-            .map(id -> known.names().check(SymbolKind.POST, id))
+            .map(id -> context.names().check(SymbolKind.POST, id))
             .toList());
   }
 
   private Exclusion exclusion(YamlSection section) {
-    Optional<Rule> rule = known.rules().optionalRule(section);
+    Optional<Rule> rule = context.rules().optionalRule(section);
     boolean deputies = section.flag("deputies only", false);
     Optional<YamlNode.Text> tag = section.optionalText("works for");
     return tag.isPresent()
         ? new Exclusion.WorksForOne(
-            known.names().check(SymbolKind.TAG, tag.get()),
-            known.names().displayName(SymbolKind.TAG, tag.get().text()),
+            context.names().check(SymbolKind.TAG, tag.get()),
+            context.names().displayName(SymbolKind.TAG, tag.get().text()),
             rule,
             deputies)
         : new Exclusion.Declared(
-            new CriterionParser(known, SymbolKind.APPOINTMENT_ASK).parseInline(section),
+            new CriterionParser(context, SymbolKind.APPOINTMENT_ASK).parseInline(section),
             rule,
             deputies);
   }

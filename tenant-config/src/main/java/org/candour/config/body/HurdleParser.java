@@ -15,11 +15,11 @@ import org.candour.domain.quorum.vote.Hurdles;
 
 /** Parses weighted voting: the weight of each seat and the thresholds that a vote must reach. */
 final class HurdleParser {
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
   private final Set<String> seats;
 
-  HurdleParser(FrameworkParseContext known, Set<String> seats) {
-    this.known = known;
+  HurdleParser(FrameworkParseContext context, Set<String> seats) {
+    this.context = context;
     this.seats = seats;
   }
 
@@ -30,7 +30,7 @@ final class HurdleParser {
         .forEach((seat, text) -> text.ifPresent(t -> weights.put(seat(seat, t), weight(t))));
     List<Hurdle> hurdles =
         section.items("hurdles").stream()
-            .map(node -> YamlSection.read(node, known.defects(), this::hurdle))
+            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::hurdle))
             .toList();
     if (hurdles.isEmpty()) {
       section.reportError(Kind.NO_PARTS, "hurdles");
@@ -38,28 +38,30 @@ final class HurdleParser {
     return new Hurdles(
         voters,
         weights,
-        KeywordSet.AMONG.of(section.required("share is").flatMap(section::text), known.defects()),
+        KeywordSet.AMONG.of(
+            section.required("share is").flatMap(section::text), context.frameworkErrors()),
         hurdles);
   }
 
   private Hurdle hurdle(YamlSection section) {
     return new Hurdle(
-        new ThresholdParser(known).bar(section),
-        new SeatSelectorParser(known).seats(section),
-        KeywordSet.COUNTED.of(section.required("counts").flatMap(section::text), known.defects()));
+        new ThresholdParser(context).bar(section),
+        new SeatSelectorParser(context).seats(section),
+        KeywordSet.COUNTED.of(
+            section.required("counts").flatMap(section::text), context.frameworkErrors()));
   }
 
   private String seat(String id, YamlNode.Text at) {
     if (!seats.contains(id)) {
-      known.names().reportUnresolved("seat", new YamlNode.Text(at.place(), id), seats);
+      context.names().reportUnresolved("seat", new YamlNode.Text(at.place(), id), seats);
     }
     return id;
   }
 
   private int weight(YamlNode.Text text) {
     if (!text.text().matches("0|[1-9][0-9]{0,3}")) {
-      known
-          .defects()
+      context
+          .frameworkErrors()
           .add(text.place(), Kind.BAD_VALUE, text.text(), "a whole number from 0 to 9999");
       return 1;
     }

@@ -13,26 +13,27 @@ import org.candour.domain.rule.Rule;
 
 /** Parses how often a body meets, given as one rule or a list of rules. */
 final class MeetingsParser {
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
 
-  MeetingsParser(FrameworkParseContext known) {
-    this.known = known;
+  MeetingsParser(FrameworkParseContext context) {
+    this.context = context;
   }
 
   List<MeetingProgramme> meetings(YamlSection body) {
     return body.items("meetings").stream()
-        .flatMap(node -> YamlSection.read(node, known.defects(), this::programmes).stream())
+        .flatMap(
+            node -> YamlSection.read(node, context.frameworkErrors(), this::programmes).stream())
         .toList();
   }
 
   private List<MeetingProgramme> programmes(YamlSection section) {
-    Rule rule = known.rules().of(section);
-    FrequencyParser part = new FrequencyParser(known);
+    Rule rule = context.rules().of(section);
+    FrequencyParser part = new FrequencyParser(context);
     Optional<LocalDate> since = part.since(section);
     Optional<MeetingMode> mode =
         section
             .optionalText("held")
-            .map(text -> KeywordSet.HELD.of(Optional.of(text), known.defects()));
+            .map(text -> KeywordSet.HELD.of(Optional.of(text), context.frameworkErrors()));
     return part.frequencies(section).stream()
         .map(frequency -> new MeetingProgramme(rule, frequency, mode, since))
         .toList();

@@ -31,11 +31,11 @@ final class QuorumParser {
   /** The value of {@code of} that counts distinct agencies instead of people. */
   private static final String AGENCIES = "different agencies";
 
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
   private Optional<Rule> rule = Optional.empty();
 
-  QuorumParser(FrameworkParseContext known) {
-    this.known = known;
+  QuorumParser(FrameworkParseContext context) {
+    this.context = context;
   }
 
   /** Returns the rule of the parsed quorum; empty if none is set. */
@@ -53,28 +53,30 @@ final class QuorumParser {
     Optional<YamlNode> declared = body.node("quorum");
     if (declared.isPresent() && declared.get() instanceof YamlNode.Text text) {
       if (!text.text().equals("not set")) {
-        known.defects().add(text.place(), Kind.BAD_VALUE, text.text(), "a quorum, or “not set”");
+        context
+            .frameworkErrors()
+            .add(text.place(), Kind.BAD_VALUE, text.text(), "a quorum, or “not set”");
       }
       return recommended.map(this::recommendation).orElse(QuorumNotSet.silent());
     }
     if (declared.isEmpty()) {
       body.reportMissingKey(
-          "quorum", Kind.QUORUM_NOT_SAID, known.names().displayName(SymbolKind.BODY, body.id()));
+          "quorum", Kind.QUORUM_NOT_SAID, context.names().displayName(SymbolKind.BODY, body.id()));
     }
     return declared
-        .map(node -> YamlSection.read(node, known.defects(), this::quorumWithRule))
+        .map(node -> YamlSection.read(node, context.frameworkErrors(), this::quorumWithRule))
         .orElse(QuorumNotSet.silent());
   }
 
   private Quorum quorumWithRule(YamlSection section) {
-    rule = Optional.of(known.rules().of(section));
+    rule = Optional.of(context.rules().of(section));
     return quorumIn(section);
   }
 
   private QuorumNotSet recommendation(YamlNode node) {
     return YamlSection.read(
         node,
-        known.defects(),
+        context.frameworkErrors(),
         s -> {
           boolean adopted = s.flag("adopted", false);
           if (!s.has("adopted")) {
@@ -88,7 +90,7 @@ final class QuorumParser {
     RemoteAttendanceRule remote =
         section
             .optionalText("online")
-            .map(text -> KeywordSet.REMOTE.of(Optional.of(text), known.defects()))
+            .map(text -> KeywordSet.REMOTE.of(Optional.of(text), context.frameworkErrors()))
             .orElse(RemoteAttendanceRule.NOT_SAID);
     return parts(section, remote);
   }
@@ -107,7 +109,9 @@ final class QuorumParser {
         .items("all of")
         .forEach(
             node ->
-                parts.add(YamlSection.read(node, known.defects(), part -> parts(part, remote))));
+                parts.add(
+                    YamlSection.read(
+                        node, context.frameworkErrors(), part -> parts(part, remote))));
     if (parts.isEmpty()) {
       section.reportError(Kind.MISSING, "each of");
     }
@@ -122,7 +126,7 @@ final class QuorumParser {
             || section.optionalText("at least").map(ThresholdParser::isShare).orElse(false);
     if (share) {
       return new ShareOfFilled(
-          shareOf(section), new SeatSelectorParser(known).seats(section), remote);
+          shareOf(section), new SeatSelectorParser(context).seats(section), remote);
     }
     int count = section.optionalText("at least").map(this::number).orElse(1);
     if (section.optionalText("of").map(YamlNode.Text::text).equals(Optional.of(AGENCIES))) {
@@ -137,14 +141,14 @@ final class QuorumParser {
   }
 
   private Threshold shareOf(YamlSection section) {
-    Threshold bar = new ThresholdParser(known).bar(section);
+    Threshold bar = new ThresholdParser(context).bar(section);
     section
         .optionalText("more than")
         .filter(text -> bar.whole() == 0)
         .ifPresent(
             text ->
-                known
-                    .defects()
+                context
+                    .frameworkErrors()
                     .add(text.place(), Kind.BAD_VALUE, text.text(), "a share such as half or 2/3"));
     return bar;
   }
@@ -157,7 +161,7 @@ final class QuorumParser {
   }
 
   private QuorumParty seatParty(YamlNode.Text id) {
-    SeatSelectorParser seats = new SeatSelectorParser(known);
+    SeatSelectorParser seats = new SeatSelectorParser(context);
     return QuorumParty.seat(seats.tag(id), seats.displayName(id));
   }
 
@@ -178,7 +182,8 @@ final class QuorumParser {
         count,
         who,
         share,
-        KeywordSet.CAPS.of(section.required("share is").flatMap(section::text), known.defects()),
+        KeywordSet.CAPS.of(
+            section.required("share is").flatMap(section::text), context.frameworkErrors()),
         remote);
   }
 
@@ -187,14 +192,16 @@ final class QuorumParser {
     if (plain.matches("[1-9]/[1-9]") && plain.charAt(0) < plain.charAt(2)) {
       return Optional.of(new Share(plain.charAt(0) - '0', plain.charAt(2) - '0'));
     }
-    known.defects().add(text.place(), Kind.BAD_VALUE, text.text(), "a share such as half or 2/3");
+    context
+        .frameworkErrors()
+        .add(text.place(), Kind.BAD_VALUE, text.text(), "a share such as half or 2/3");
     return Optional.empty();
   }
 
   private int number(YamlNode.Text text) {
     if (!text.text().matches("[1-9][0-9]?")) {
-      known
-          .defects()
+      context
+          .frameworkErrors()
           .add(
               text.place(),
               Kind.BAD_VALUE,
@@ -206,8 +213,8 @@ final class QuorumParser {
   }
 
   private QuorumParty party(YamlNode.Text id) {
-    Optional<SymbolKind> kind = known.names().owner(id);
-    String label = kind.map(k -> known.names().displayName(k, id.text())).orElse(id.text());
+    Optional<SymbolKind> kind = context.names().owner(id);
+    String label = kind.map(k -> context.names().displayName(k, id.text())).orElse(id.text());
     if (kind.isPresent() && kind.get() == SymbolKind.AGENCY) {
       return QuorumParty.agency(id.text(), label);
     }

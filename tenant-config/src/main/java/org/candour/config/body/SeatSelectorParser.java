@@ -9,10 +9,10 @@ import org.candour.domain.quorum.SeatClass;
 
 /** Parses a selection of seats: those with a tag, those without it, or all. */
 final class SeatSelectorParser {
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
 
-  SeatSelectorParser(FrameworkParseContext known) {
-    this.known = known;
+  SeatSelectorParser(FrameworkParseContext context) {
+    this.context = context;
   }
 
   /** Parses {@code of seats} or {@code of other seats}. With neither, all seats are selected. */
@@ -26,10 +26,10 @@ final class SeatSelectorParser {
   }
 
   String tag(YamlNode.Text id) {
-    return known.names().check(SymbolKind.TAG, id);
+    return context.names().check(SymbolKind.TAG, id);
   }
 
   String displayName(YamlNode.Text id) {
-    return known.names().displayName(SymbolKind.TAG, id.text());
+    return context.names().displayName(SymbolKind.TAG, id.text());
   }
 }

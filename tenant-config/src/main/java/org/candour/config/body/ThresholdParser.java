@@ -12,10 +12,10 @@ import org.candour.domain.quorum.Threshold;
 /** Parses a threshold: {@code at least} or {@code more than} a number or a share. */
 final class ThresholdParser {
   private static final Pattern SHARE = Pattern.compile("([1-9][0-9]{0,2})/([1-9][0-9]{0,2})");
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
 
-  ThresholdParser(FrameworkParseContext known) {
-    this.known = known;
+  ThresholdParser(FrameworkParseContext context) {
+    this.context = context;
   }
 
   Threshold bar(YamlSection section) {
@@ -25,8 +25,8 @@ final class ThresholdParser {
             ? section.optionalText("at least")
             : section.required("at least").flatMap(section::text);
     if (more.isPresent() && least.isPresent()) {
-      known
-          .defects()
+      context
+          .frameworkErrors()
           .add(least.get().place(), Kind.BAD_VALUE, "at least", "needed with “more than”");
     }
     return more.or(() -> least)
@@ -47,8 +47,8 @@ final class ThresholdParser {
   private Optional<Threshold> of(YamlNode.Text text, boolean more) {
     Optional<Threshold> bar = share(text.text(), more).or(() -> number(text.text(), more));
     if (bar.isEmpty()) {
-      known
-          .defects()
+      context
+          .frameworkErrors()
           .add(
               text.place(),
               Kind.BAD_VALUE,

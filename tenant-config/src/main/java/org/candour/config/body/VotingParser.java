@@ -24,7 +24,7 @@ import org.candour.domain.rule.Sentence;
 final class VotingParser {
   private static final String AGREEMENT = "agreement of all present";
   private static final String VOTING = "majority of those voting";
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
   private final Set<String> seats;
   private final Map<String, String> business;
   private Optional<Rule> rule = Optional.empty();
@@ -35,8 +35,8 @@ final class VotingParser {
    * @param seats the ids of its seats
    * @param business the names of its kinds of business, by id
    */
-  VotingParser(FrameworkParseContext known, Set<String> seats, Map<String, String> business) {
-    this.known = known;
+  VotingParser(FrameworkParseContext context, Set<String> seats, Map<String, String> business) {
+    this.context = context;
     this.seats = seats;
     this.business = business;
   }
@@ -59,21 +59,21 @@ final class VotingParser {
             && text.text().equals("yes");
     Optional<YamlNode> declared = body.required("decides by");
     if (declared.isPresent() && declared.get() instanceof YamlNode.Keys) {
-      return YamlSection.read(declared.get(), known.defects(), this::votingWithRule);
+      return YamlSection.read(declared.get(), context.frameworkErrors(), this::votingWithRule);
     }
     declared
         .flatMap(body::text)
         .filter(text -> !text.text().equals("not set"))
         .ifPresent(
             t ->
-                known
-                    .defects()
+                context
+                    .frameworkErrors()
                     .add(t.place(), Kind.BAD_VALUE, t.text(), "a way of deciding, or “not set”"));
     return new VotingNotSet(recommended, adopted);
   }
 
   private Voting votingWithRule(YamlSection section) {
-    rule = Optional.of(known.rules().of(section));
+    rule = Optional.of(context.rules().of(section));
     return votingMethod(section);
   }
 
@@ -85,7 +85,7 @@ final class VotingParser {
   private Voting votingMethod(YamlSection section) {
     Electorate voters = voters(section);
     if (section.has("hurdles")) {
-      return new HurdleParser(known, seats).hurdles(section, voters);
+      return new HurdleParser(context, seats).hurdles(section, voters);
     }
     Optional<YamlNode.Text> way = section.required("way").flatMap(section::text);
     String words = way.map(YamlNode.Text::text).orElse(AGREEMENT);
@@ -107,7 +107,7 @@ final class VotingParser {
   }
 
   private Electorate voters(YamlSection section) {
-    SeatSelectorParser text = new SeatSelectorParser(known);
+    SeatSelectorParser text = new SeatSelectorParser(context);
     Electorate voters =
         section
             .optionalText("voters")
@@ -119,8 +119,8 @@ final class VotingParser {
   /** Parses a casting vote, which is valid only with a majority of those voting. */
   private Voting casting(YamlNode node, String way, Electorate voters) {
     if (!way.equals(VOTING)) {
-      known
-          .defects()
+      context
+          .frameworkErrors()
           .add(
               node.place(),
               Kind.BAD_VALUE,
@@ -129,14 +129,14 @@ final class VotingParser {
     }
     return YamlSection.read(
         node,
-        known.defects(),
+        context.frameworkErrors(),
         section ->
             new CastingVote(
                 voters,
                 KeywordSet.CASTING.of(
-                    section.required("by").flatMap(section::text), known.defects()),
+                    section.required("by").flatMap(section::text), context.frameworkErrors()),
                 except(section),
-                new CriterionParser(known).parseOptional(section, "when")));
+                new CriterionParser(context).parseOptional(section, "when")));
   }
 
   private Map<String, String> except(YamlSection section) {
@@ -144,7 +144,7 @@ final class VotingParser {
     for (YamlNode.Text id : section.texts("not on")) {
       String name = business.get(id.text());
       if (name == null) {
-        known.names().reportUnresolved("kind of business", id, business.keySet());
+        context.names().reportUnresolved("kind of business", id, business.keySet());
       }
       except.put(id.text(), Sentence.uncapitalise(name == null ? id.text() : name));
     }
@@ -152,8 +152,8 @@ final class VotingParser {
   }
 
   private void reportUnknownMethod(YamlNode.Text way) {
-    known
-        .defects()
+    context
+        .frameworkErrors()
         .add(
             way.place(),
             Kind.NOT_ONE_OF,

@@ -21,10 +21,10 @@ final class CharsetDetectingDecoder {
     this.bytes = saved;
   }
 
-  Optional<String> decode(ErrorCollector defects) {
+  Optional<String> decode(ErrorCollector errors) {
     Optional<NonTextFormat> other = NonTextFormatDetector.detect(bytes);
     if (other.isPresent()) {
-      defects.add(new SourceLocation("", 1, 1), Kind.OTHER_FILE, other.get().name());
+      errors.add(new SourceLocation("", 1, 1), Kind.OTHER_FILE, other.get().name());
       return Optional.empty();
     }
     Charset wide = detectUtf16();
@@ -40,13 +40,13 @@ final class CharsetDetectingDecoder {
     }
     SourceLocation bad = place(in.position());
     if (isWindows1252()) {
-      defects.add(bad, Kind.OLD_WINDOWS);
+      errors.add(bad, Kind.OLD_WINDOWS);
       return Optional.of(new String(bytes, WINDOWS));
     }
     if (hasControls()) {
-      defects.add(new SourceLocation("", 1, 1), Kind.OTHER_FILE, NonTextFormat.OTHER.name());
+      errors.add(new SourceLocation("", 1, 1), Kind.OTHER_FILE, NonTextFormat.OTHER.name());
     } else {
-      defects.add(bad, Kind.NOT_TEXT);
+      errors.add(bad, Kind.NOT_TEXT);
     }
     return Optional.empty();
   }

@@ -30,7 +30,7 @@ final class ColonRepair {
   }
 
   /** Quotes the value on the given line and adds a warning; empty if the value has no colon. */
-  static Optional<String> quoteValue(String text, int number, ErrorCollector defects) {
+  static Optional<String> quoteValue(String text, int number, ErrorCollector errors) {
     LineIndex lines = new LineIndex(text);
     String line = lines.line(number);
     Matcher matcher = KEY_AND_TEXT.matcher(line);
@@ -39,9 +39,9 @@ final class ColonRepair {
     }
     String value = matcher.group(2).stripTrailing();
     int from = lines.offset(new SourceLocation("", number, 1)) + matcher.start(2);
-    SourceLocation place =
+    SourceLocation location =
         new SourceLocation("", number, line.codePointCount(0, matcher.start(2)) + 1);
-    defects.add(place, Kind.COLON_TAKEN, value);
+    errors.add(location, Kind.COLON_TAKEN, value);
     String quoted = "'" + value.replace("'", "''") + "'";
     return Optional.of(text.substring(0, from) + quoted + text.substring(from + value.length()));
   }

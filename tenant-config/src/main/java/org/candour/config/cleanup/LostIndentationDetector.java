@@ -26,7 +26,7 @@ final class LostIndentationDetector {
   private LostIndentationDetector() {}
 
   /** Returns whether the whole text has lost its indentation, and reports an error if so. */
-  static boolean isLost(String text, ErrorCollector defects) {
+  static boolean isLost(String text, ErrorCollector errors) {
     LineIndex lines = new LineIndex(text);
     List<SourceLocation> lost = new ArrayList<>();
     Optional<String> first = Optional.empty();
@@ -44,7 +44,7 @@ final class LostIndentationDetector {
     if (lost.size() < MIN_EMPTY_KEYS) {
       return false;
     }
-    defects.add(
+    errors.add(
         lost.get(0), Kind.NOT_YAML, SyntaxErrorKind.LOST_INDENTATION.name(), first.orElse(""));
     return true;
   }

@@ -56,14 +56,14 @@ final class MailWrapRepair {
    * Turns wrapped lines into YAML continuation lines, preserving the line count; empty if there are
    * none.
    */
-  static Optional<String> repair(String text, ErrorCollector defects) {
+  static Optional<String> repair(String text, ErrorCollector errors) {
     MailWrapRepair all = new MailWrapRepair(text);
     return all.width < MIN_WRAP_WIDTH || all.width > MAX_WRAP_WIDTH
         ? Optional.empty()
-        : all.repair(defects);
+        : all.repair(errors);
   }
 
-  private Optional<String> repair(ErrorCollector defects) {
+  private Optional<String> repair(ErrorCollector errors) {
     int first = 0;
     for (int i = 1; i < lines.length; i++) {
       if (joinsKey(i)) {
@@ -83,7 +83,7 @@ final class MailWrapRepair {
     if (first == 0) {
       return Optional.empty();
     }
-    defects.add(new SourceLocation("", first, 1), Kind.BROKEN_LINES);
+    errors.add(new SourceLocation("", first, 1), Kind.BROKEN_LINES);
     return Optional.of(String.join("", lines));
   }
 

@@ -27,19 +27,19 @@ final class MojibakeRepair {
 
   private MojibakeRepair() {}
 
-  static String repair(String text, ErrorCollector defects) {
+  static String repair(String text, ErrorCollector errors) {
     String now = text;
     for (int times = 0; times < MAX_PASSES && MOJIBAKE.matcher(now).find(); times++) {
       now = MOJIBAKE.matcher(now).replaceAll(found -> Matcher.quoteReplacement(decode(found)));
     }
     if (!now.equals(text)) {
-      reportRepairs(new LineIndex(text), new LineIndex(now), defects);
+      reportRepairs(new LineIndex(text), new LineIndex(now), errors);
     }
     return now;
   }
 
   /** Warns about the first repaired word on each line. */
-  private static void reportRepairs(LineIndex before, LineIndex after, ErrorCollector defects) {
+  private static void reportRepairs(LineIndex before, LineIndex after, ErrorCollector errors) {
     for (int line = 1; line <= before.count(); line++) {
       String was = before.line(line);
       String is = after.line(line);
@@ -49,8 +49,8 @@ final class MojibakeRepair {
       }
       if (at < was.length()) {
         int from = was.lastIndexOf(' ', at) + 1;
-        SourceLocation place = new SourceLocation("", line, was.codePointCount(0, from) + 1);
-        defects.add(place, Kind.GARBLED, word(was, from), word(is, from));
+        SourceLocation location = new SourceLocation("", line, was.codePointCount(0, from) + 1);
+        errors.add(location, Kind.GARBLED, word(was, from), word(is, from));
       }
     }
   }

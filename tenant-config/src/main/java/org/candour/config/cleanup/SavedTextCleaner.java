@@ -21,12 +21,12 @@ public final class SavedTextCleaner {
   private SavedTextCleaner() {}
 
   /** Decodes and cleans the text. If it is not text, reports an error and returns empty. */
-  public static Optional<String> of(byte[] saved, ErrorCollector defects) {
+  public static Optional<String> of(byte[] saved, ErrorCollector errors) {
     return new CharsetDetectingDecoder(saved)
-        .decode(defects)
+        .decode(errors)
         .map(text -> FENCE.matcher(text).replaceAll(""))
         .map(text -> UNQUOTED.matcher(text).find() ? text : QUOTED.matcher(text).replaceAll(""))
-        .map(text -> MojibakeRepair.repair(text, defects))
+        .map(text -> MojibakeRepair.repair(text, errors))
         .map(StructuralCharacterNormaliser::normalise)
         .map(SmartQuoteNormaliser::straighten);
   }
@@ -37,23 +37,23 @@ public final class SavedTextCleaner {
   }
 
   /** Decodes the bytes in their detected encoding, without any repairs. */
-  public static Optional<String> decode(byte[] saved, ErrorCollector defects) {
-    return new CharsetDetectingDecoder(saved).decode(defects);
+  public static Optional<String> decode(byte[] saved, ErrorCollector errors) {
+    return new CharsetDetectingDecoder(saved).decode(errors);
   }
 
   /** Quotes the value on the given line, if an unquoted colon is the problem there. */
-  public static Optional<String> quoteValue(String text, int line, ErrorCollector defects) {
-    return ColonRepair.quoteValue(text, line, defects);
+  public static Optional<String> quoteValue(String text, int line, ErrorCollector errors) {
+    return ColonRepair.quoteValue(text, line, errors);
   }
 
   /** Rejoins lines wrapped by a mail client; empty if there are none. */
-  public static Optional<String> rejoinWrappedLines(String text, ErrorCollector defects) {
-    return MailWrapRepair.repair(text, defects);
+  public static Optional<String> rejoinWrappedLines(String text, ErrorCollector errors) {
+    return MailWrapRepair.repair(text, errors);
   }
 
   /** Returns whether the text has lost its indentation, and reports an error if so. */
-  public static boolean hasLostIndentation(String text, ErrorCollector defects) {
-    return LostIndentationDetector.isLost(text, defects);
+  public static boolean hasLostIndentation(String text, ErrorCollector errors) {
+    return LostIndentationDetector.isLost(text, errors);
   }
 
   /** Adds the missing space after each key's colon; empty if none is missing. */

@@ -115,13 +115,13 @@ record LocalPolicyCommands(PrintStream to) {
     }
     FrameworkReadResult beside =
         new FrameworkReader().examples(sound.get(), CliArguments.bytes(examples.get()));
-    beside.defects().forEach(defect -> print(examples.get(), "", defect));
+    beside.frameworkErrors().forEach(error -> print(examples.get(), "", error));
     return beside.framework();
   }
 
   private Optional<Framework> loadIfValid(Path file) {
     FrameworkReadResult read = new FrameworkReader().read(CliArguments.bytes(file));
-    read.defects().forEach(defect -> print(file, "", defect));
+    read.frameworkErrors().forEach(error -> print(file, "", error));
     return read.framework();
   }
 
@@ -148,21 +148,21 @@ record LocalPolicyCommands(PrintStream to) {
   }
 
   private void print(Path file, FrameworkReadResult read) {
-    read.defects().forEach(defect -> print(file, "", defect));
-    read.warnings().forEach(defect -> print(file, "warning: ", defect));
+    read.frameworkErrors().forEach(error -> print(file, "", error));
+    read.warnings().forEach(error -> print(file, "warning: ", error));
   }
 
-  private void print(Path file, String kind, FrameworkError defect) {
+  private void print(Path file, String kind, FrameworkError error) {
     to.println(
         file
             + ":"
-            + defect.place().line()
+            + error.place().line()
             + ":"
-            + defect.place().column()
+            + error.place().column()
             + ": "
             + kind
-            + defect.message()
+            + error.message()
             + " "
-            + defect.suggestedFix());
+            + error.suggestedFix());
   }
 }

@@ -18,11 +18,11 @@ public final class TextDistance {
    * @param made for each candidate, the derived text assuming that candidate was its base
    */
   public static int nearest(List<String> texts, List<String> made) {
-    TextDistance likeness = new TextDistance();
+    TextDistance textDistance = new TextDistance();
     int nearest = 0;
     int least = Integer.MAX_VALUE;
     for (int i = 0; i < texts.size(); i++) {
-      int distance = likeness.distance(texts.get(i), made.get(i));
+      int distance = textDistance.distance(texts.get(i), made.get(i));
       if (distance < least || distance == 0) {
         least = distance;
         nearest = i;

@@ -44,10 +44,10 @@ public final class YamlLayout {
    * Indexes a document; empty if it is invalid YAML or outside the subset that frameworks allow.
    */
   public static Optional<YamlLayout> of(String yaml) {
-    ErrorCollector defects = new ErrorCollector();
+    ErrorCollector errors = new ErrorCollector();
     boolean valid =
-        BoundedYamlParser.parse(yaml.getBytes(StandardCharsets.UTF_8), defects).isPresent()
-            && defects.hasNoErrors();
+        BoundedYamlParser.parse(yaml.getBytes(StandardCharsets.UTF_8), errors).isPresent()
+            && errors.hasNoErrors();
     return valid ? Optional.of(new YamlLayout(yaml)) : Optional.empty();
   }
 
@@ -56,9 +56,9 @@ public final class YamlLayout {
    * invalid.
    */
   static Optional<Object> valueOf(String yaml) {
-    ErrorCollector defects = new ErrorCollector();
-    return BoundedYamlParser.parse(yaml.getBytes(StandardCharsets.UTF_8), defects)
-        .filter(tree -> defects.hasNoErrors())
+    ErrorCollector errors = new ErrorCollector();
+    return BoundedYamlParser.parse(yaml.getBytes(StandardCharsets.UTF_8), errors)
+        .filter(tree -> errors.hasNoErrors())
         .map(tree -> value(tree.root()));
   }
 

@@ -25,11 +25,11 @@ public final class ErrorCollector {
 
   /** Notified, after a section has been parsed, of the keys that its parser looked up. */
   public interface KeyListener {
-    void keys(SourceLocation place, Set<String> keys);
+    void keys(SourceLocation location, Set<String> keys);
   }
 
   public ErrorCollector() {
-    this((place, keys) -> {});
+    this((location, keys) -> {});
   }
 
   public ErrorCollector(KeyListener asked) {
@@ -37,15 +37,15 @@ public final class ErrorCollector {
   }
 
   /** Notifies the listener that a section has been parsed and which keys were looked up. */
-  public void sectionParsed(SourceLocation place, Set<String> keys) {
-    keyListener.keys(place, keys);
+  public void sectionParsed(SourceLocation location, Set<String> keys) {
+    keyListener.keys(location, keys);
   }
 
-  public void add(SourceLocation place, Kind kind, String... arguments) {
-    FrameworkError defect = new FrameworkError(place, kind, List.of(arguments));
+  public void add(SourceLocation location, Kind kind, String... arguments) {
+    FrameworkError error = new FrameworkError(location, kind, List.of(arguments));
     Set<FrameworkError> frameworkErrors = kind.sort() == Category.WARNING ? warnings : found;
     if (frameworkErrors.size() < MOST) {
-      frameworkErrors.add(defect);
+      frameworkErrors.add(error);
     } else if (frameworkErrors == found) {
       truncated = true;
     }

@@ -39,9 +39,9 @@ public enum NonTextFormat {
     this.mend = mend;
   }
 
-  static NonTextFormat of(FrameworkError defect) {
+  static NonTextFormat of(FrameworkError error) {
     return Arrays.stream(values())
-        .filter(file -> file.name().equals(defect.argument(0)))
+        .filter(file -> file.name().equals(error.argument(0)))
         .findFirst()
         .orElse(OTHER);
   }

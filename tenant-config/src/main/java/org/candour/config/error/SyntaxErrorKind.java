@@ -70,19 +70,19 @@ public enum SyntaxErrorKind {
     this.mend = mend;
   }
 
-  static SyntaxErrorKind of(FrameworkError defect) {
-    return Arrays.stream(values()).filter(defect::is).findFirst().orElse(OTHER);
+  static SyntaxErrorKind of(FrameworkError error) {
+    return Arrays.stream(values()).filter(error::is).findFirst().orElse(OTHER);
   }
 
-  String message(FrameworkError defect) {
-    return interpolate(says, defect);
+  String message(FrameworkError error) {
+    return interpolate(says, error);
   }
 
-  String suggestedFix(FrameworkError defect) {
-    return interpolate(mend, defect);
+  String suggestedFix(FrameworkError error) {
+    return interpolate(mend, error);
   }
 
-  private static String interpolate(String words, FrameworkError defect) {
-    return words.replace("%1", defect.argument(1)).replace("%2", defect.argument(2)) + ".";
+  private static String interpolate(String words, FrameworkError error) {
+    return words.replace("%1", error.argument(1)).replace("%2", error.argument(2)) + ".";
   }
 }

@@ -17,13 +17,13 @@ record AccessActionRunner(ExampleCommand.Access act) {
    * Submits the event. Users make their own requests and declarations; the business unit responds
    * to them.
    */
-  EngineReply of(ExampleActionRunner runner, ExampleAction deed) {
+  EngineReply of(ExampleActionRunner runner, ExampleAction action) {
     boolean self =
         act.what().equals("asked")
             || act.what().equals("conflict")
             || act.what().equals("declared");
     return runner.submit(
-        deed, self ? act.person() : runner.run().businessUnitMember(), toEvent(runner));
+        action, self ? act.person() : runner.run().businessUnitMember(), toEvent(runner));
   }
 
   private JournalEvent toEvent(ExampleActionRunner runner) {

@@ -17,24 +17,25 @@ record DefaultAnswerGenerator(Facts facts, LocalDate today) {
 
   Map<String, Value> of(List<PathwayQuestion> asks, String option, ExampleCommand.Answers answers) {
     Map<String, Value> all = new HashMap<>(answers.given());
-    for (PathwayQuestion ask : asks) {
-      String id = ask.field().id();
-      if (ask.rule().isPresent()
-          && ask.applies(option, facts)
+    for (PathwayQuestion question : asks) {
+      String id = question.field().id();
+      if (question.rule().isPresent()
+          && question.applies(option, facts)
           && !all.containsKey(id)
           && !answers.without().contains(id)
-          && !ask.isExcusedBy(all)
-          && ask.unlessAnswered().filter(answers.without()::contains).isEmpty()) {
-        all.put(id, facts.said(id).orElseGet(() -> answer(ask)));
+          && !question.isExcusedBy(all)
+          && question.unlessAnswered().filter(answers.without()::contains).isEmpty()) {
+        all.put(id, facts.said(id).orElseGet(() -> answer(question)));
       }
     }
     return all;
   }
 
-  private Value answer(PathwayQuestion ask) {
-    return ask.entries(facts)
-        .<Value>map(number -> new Value.Rows(Collections.nCopies(number, entry(ask.field()))))
-        .orElseGet(() -> answer(ask.field(), ask.mustBe()));
+  private Value answer(PathwayQuestion question) {
+    return question
+        .entries(facts)
+        .<Value>map(number -> new Value.Rows(Collections.nCopies(number, entry(question.field()))))
+        .orElseGet(() -> answer(question.field(), question.mustBe()));
   }
 
   private Value answer(Field field, Set<String> mustBe) {

@@ -9,19 +9,19 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 
 /** Runs the actions that raise, escalate and settle a disagreement. */
-record DisagreementActionRunner(ExampleActionRunner runner, ExampleAction deed) {
+record DisagreementActionRunner(ExampleActionRunner runner, ExampleAction action) {
 
-  EngineReply run(ExampleCommand act) {
-    if (act instanceof ExampleCommand.Disagree disagree) {
+  EngineReply run(ExampleCommand command) {
+    if (command instanceof ExampleCommand.Disagree disagree) {
       return runner.submit(
-          deed,
+          action,
           runner.run().businessUnitMember(),
           new DecisionEvent.DisagreementRaised(
               review(), disagree.step(), Map.of(), Optional.empty()));
     }
-    return act instanceof ExampleCommand.Escalate escalate
+    return command instanceof ExampleCommand.Escalate escalate
         ? escalate(escalate)
-        : settle((ExampleCommand.Settle) act);
+        : settle((ExampleCommand.Settle) command);
   }
 
   /**
@@ -31,27 +31,27 @@ record DisagreementActionRunner(ExampleActionRunner runner, ExampleAction deed) 
   private EngineReply escalate(ExampleCommand.Escalate escalate) {
     ExampleRun run = runner.run();
     int next =
-        run.step(runner.type(deed), escalate.step())
-            .ladder()
-            .flatMap(at -> at.next(run.facts()))
+        run.step(runner.type(action), escalate.step())
+            .escalation()
+            .flatMap(position -> position.next(run.facts()))
             .map(EscalationPath.ReachedLevel::number)
             .orElse(2);
     int rung = escalate.rung().filter(r -> r.matches("[1-9]")).map(Integer::parseInt).orElse(next);
     return runner.atMeeting(
-        deed,
+        action,
         escalate.meeting(),
         new ExampleActionRunner.OwnedStep(
-            escalate.step(), resolver(runner.step(deed, escalate.step()))),
+            escalate.step(), resolver(runner.step(action, escalate.step()))),
         sitting ->
             new DecisionEvent.DisagreementEscalated(
                 review(), escalate.step(), rung, Map.of(), sitting));
   }
 
   private EngineReply settle(ExampleCommand.Settle settle) {
-    Step step = runner.step(deed, settle.step());
+    Step step = runner.step(action, settle.step());
     Map<String, Value> answers = runner.withDefaultAnswers(step, settle.option(), settle.answers());
     return runner.atMeeting(
-        deed,
+        action,
         settle.meeting(),
         new ExampleActionRunner.OwnedStep(settle.step(), resolver(step)),
         sitting ->
@@ -60,10 +60,10 @@ record DisagreementActionRunner(ExampleActionRunner runner, ExampleAction deed) 
   }
 
   private Optional<Owner> resolver(Step step) {
-    return runner.run().resolver(runner.type(deed), step);
+    return runner.run().resolver(runner.type(action), step);
   }
 
   private String review() {
-    return runner.review(deed);
+    return runner.review(action);
   }
 }

@@ -53,10 +53,10 @@ record EngineReply(
         List.of(), marks, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
-  static EngineReply of(AppointmentValidationResult ruling) {
+  static EngineReply of(AppointmentValidationResult result) {
     return new EngineReply(
-        ruling.refused(),
-        ruling.marks(),
+        result.refused(),
+        result.marks(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),

@@ -21,4 +21,4 @@ record ExampleAction(
     Optional<EventTime> happened,
     Optional<String> why,
     Optional<String> review,
-    ExampleCommand act) {}
+    ExampleCommand command) {}

@@ -187,13 +187,13 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
         .ifPresent(
             t ->
                 readers
-                    .defects()
+                    .frameworkErrors()
                     .add(
                         t.place(),
                         Kind.NOT_ONE_OF,
                         t.text(),
                         String.join(", ", new TreeSet<>(BALLOTS.keySet())),
-                        readers.defects().nearest(t.text(), BALLOTS.keySet())));
+                        readers.frameworkErrors().nearest(t.text(), BALLOTS.keySet())));
     return ballot;
   }
 
@@ -219,13 +219,13 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
       text.ifPresent(
           t ->
               readers
-                  .defects()
+                  .frameworkErrors()
                   .add(
                       t.place(),
                       Kind.NOT_ONE_OF,
                       t.text(),
                       String.join(", ", PARTS.keySet()),
-                      readers.defects().nearest(t.text(), PARTS.keySet())));
+                      readers.frameworkErrors().nearest(t.text(), PARTS.keySet())));
       return new ExampleCommand.Part(Optional.empty(), MeetingMode.IN_ROOM);
     }
     return part;

@@ -27,87 +27,88 @@ import org.candour.engine.validation.Ruling;
 record ExampleActionRunner(ExampleRun run, Example example) {
 
   /** Runs one action and returns the engine's response. */
-  EngineReply perform(ExampleAction deed) {
-    run.advanceTo(deed.at());
-    ExampleCommand act = deed.act();
-    if (act instanceof ExampleCommand.Refer refer) {
-      return refer(deed, refer);
+  EngineReply perform(ExampleAction action) {
+    run.advanceTo(action.at());
+    ExampleCommand command = action.command();
+    if (command instanceof ExampleCommand.Refer refer) {
+      return refer(action, refer);
     }
-    if (act instanceof ExampleCommand.Say say) {
-      return submit(deed, run.businessUnitMember(), new ReviewEvent.FactsRecorded(say.facts()));
+    if (command instanceof ExampleCommand.Say say) {
+      return submit(action, run.businessUnitMember(), new ReviewEvent.FactsRecorded(say.facts()));
     }
-    if (act instanceof ExampleCommand.Involve involve) {
+    if (command instanceof ExampleCommand.Involve involve) {
       return submit(
-          deed,
+          action,
           run.businessUnitMember(),
-          new AgencyEvent.AgenciesNamed(review(deed), involve.agencies()));
+          new AgencyEvent.AgenciesNamed(review(action), involve.agencies()));
     }
-    if (act instanceof ExampleCommand.Appoint appoint) {
-      return EngineReply.of(run.appoint(appoint.appointment(), appoint.declared(), deed.why()));
+    if (command instanceof ExampleCommand.Appoint appoint) {
+      return EngineReply.of(run.appoint(appoint.appointment(), appoint.declared(), action.why()));
     }
-    if (act instanceof ExampleCommand.Meet meet) {
+    if (command instanceof ExampleCommand.Meet meet) {
       return new ExampleMeetingRunner(run)
           .meet(meet, new org.candour.domain.criteria.Facts(example.facts()));
     }
-    if (act instanceof ExampleCommand.Hold hold) {
+    if (command instanceof ExampleCommand.Hold hold) {
       run.recordMeetings(hold.meetings());
       return EngineReply.empty();
     }
-    if (act instanceof ExampleCommand.Fulfil fulfil) {
+    if (command instanceof ExampleCommand.Fulfil fulfil) {
       run.fulfil(fulfil.done());
       return EngineReply.empty();
     }
-    if (act instanceof ExampleCommand.Occur occur) {
+    if (command instanceof ExampleCommand.Occur occur) {
       run.came(occur.occasion(), occur.on().orElseGet(run::today));
       return EngineReply.empty();
     }
-    if (act instanceof ExampleCommand.Access access) {
-      return new AccessActionRunner(access).of(this, deed);
+    if (command instanceof ExampleCommand.Access access) {
+      return new AccessActionRunner(access).of(this, action);
     }
-    return act instanceof ExampleCommand.Look ? EngineReply.empty() : onStep(deed, act);
+    return command instanceof ExampleCommand.Look ? EngineReply.empty() : onStep(action, command);
   }
 
-  private EngineReply onStep(ExampleAction deed, ExampleCommand act) {
-    if (act instanceof ExampleCommand.Do otherDo) {
-      return completeDuty(deed, otherDo);
+  private EngineReply onStep(ExampleAction action, ExampleCommand command) {
+    if (command instanceof ExampleCommand.Do otherDo) {
+      return completeDuty(action, otherDo);
     }
-    if (act instanceof ExampleCommand.Decide decide) {
-      return decide(deed, decide);
+    if (command instanceof ExampleCommand.Decide decide) {
+      return decide(action, decide);
     }
-    if (act instanceof ExampleCommand.Endorse endorse) {
-      Step step = step(deed, endorse.step());
+    if (command instanceof ExampleCommand.Endorse endorse) {
+      Step step = step(action, endorse.step());
       return submitAsOwner(
-          deed,
+          action,
           step.owner(),
           new DecisionEvent.EndorsementGiven(
-              review(deed),
+              review(action),
               endorse.step(),
               endorse.outcome(),
               withDefaultAnswers(step, endorse.outcome(), endorse.answers())));
     }
-    if (act instanceof ExampleCommand.Reach reach) {
-      new PrerequisiteRunner(this, deed, reach).reach();
+    if (command instanceof ExampleCommand.Reach reach) {
+      new PrerequisiteRunner(this, action, reach).reach();
       return EngineReply.empty();
     }
-    return others(deed, act);
+    return others(action, command);
   }
 
-  private EngineReply others(ExampleAction deed, ExampleCommand act) {
-    if (act instanceof ExampleCommand.Plan plan) {
-      return submit(deed, run.businessUnitMember(), plan(deed, plan));
+  private EngineReply others(ExampleAction action, ExampleCommand command) {
+    if (command instanceof ExampleCommand.Plan plan) {
+      return submit(action, run.businessUnitMember(), plan(action, plan));
     }
-    if (act instanceof ExampleCommand.Extend extend) {
-      Step step = step(deed, extend.step());
+    if (command instanceof ExampleCommand.Extend extend) {
+      Step step = step(action, extend.step());
       return extender(step, extend.rule())
-          .map(owner -> submitAsOwner(deed, owner, extended(deed, step, extend)))
-          .orElseGet(() -> submit(deed, run.businessUnitMember(), extended(deed, step, extend)));
+          .map(owner -> submitAsOwner(action, owner, extended(action, step, extend)))
+          .orElseGet(
+              () -> submit(action, run.businessUnitMember(), extended(action, step, extend)));
     }
-    return new DisagreementActionRunner(this, deed).run(act);
+    return new DisagreementActionRunner(this, action).run(command);
   }
 
-  private JournalEvent extended(ExampleAction deed, Step step, ExampleCommand.Extend extend) {
+  private JournalEvent extended(ExampleAction action, Step step, ExampleCommand.Extend extend) {
     return new ProgressEvent.Extended(
-        review(deed, step),
+        review(action, step),
         extend.step(),
         extend.rule(),
         extend.until(),
@@ -119,17 +120,17 @@ record ExampleActionRunner(ExampleRun run, Example example) {
    * cannot act for it, the business unit reports the event instead, unless the example names the
    * actor.
    */
-  private EngineReply submitAsOwner(ExampleAction deed, Owner owner, JournalEvent event) {
-    String actor = deed.by().orElseGet(() -> run.holderOf(owner));
-    Ruling ruling = run.submit(deed, actor, List.of(event));
+  private EngineReply submitAsOwner(ExampleAction action, Owner owner, JournalEvent event) {
+    String actor = action.by().orElseGet(() -> run.holderOf(owner));
+    Ruling ruling = run.submit(action, actor, List.of(event));
     boolean alone =
-        deed.by().isEmpty()
+        action.by().isEmpty()
             && owner instanceof Owner.OfBody
             && ruling instanceof Ruling.Refused refused
             && refused.reasons().stream()
                 .allMatch(reason -> reason.field().equals(Optional.of("attendance")));
     return alone
-        ? EngineReply.of(run.submitAsReport(deed, run.businessUnitMember(), event))
+        ? EngineReply.of(run.submitAsReport(action, run.businessUnitMember(), event))
         : EngineReply.of(ruling);
   }
 
@@ -141,38 +142,38 @@ record ExampleActionRunner(ExampleRun run, Example example) {
    * otherwise as a person who owns it.
    */
   EngineReply atMeeting(
-      ExampleAction deed,
+      ExampleAction action,
       Optional<ExampleCommand.Meeting> meeting,
       OwnedStep owed,
       Function<Optional<Sitting>, JournalEvent> what) {
     return meeting.isPresent() && owed.by().orElse(null) instanceof Owner.OfBody body
         ? new ExampleMeetingRunner(run)
             .hold(
-                deed,
-                new ExampleMeetingRunner.Item(review(deed), owed.step(), body.body()),
+                action,
+                new ExampleMeetingRunner.Item(review(action), owed.step(), body.body()),
                 meeting.get(),
                 sitting -> what.apply(Optional.of(sitting)))
         : submit(
-            deed,
+            action,
             owed.by().map(run::holderOf).orElseGet(run::businessUnitMember),
             what.apply(Optional.empty()));
   }
 
   /** Plans a body's decision for a meeting, and any other step for a date. */
-  private JournalEvent plan(ExampleAction deed, ExampleCommand.Plan plan) {
-    Step step = step(deed, plan.step());
+  private JournalEvent plan(ExampleAction action, ExampleCommand.Plan plan) {
+    Step step = step(action, plan.step());
     OnDate on = new OnDate(plan.on());
     Optional<Owner> decides =
         step instanceof Step.Decision
-            ? run.step(type(deed), plan.step()).takenBy(run.facts())
+            ? run.step(type(action), plan.step()).takenBy(run.facts())
             : Optional.empty();
     return decides.orElse(null) instanceof Owner.OfBody body
         ? new ProgressEvent.SittingPlanned(
-            review(deed), plan.step(), body.body(), "planned", "planned", on, Map.of())
-        : new ProgressEvent.DayPlanned(review(deed, step), plan.step(), on);
+            review(action), plan.step(), body.body(), "planned", "planned", on, Map.of())
+        : new ProgressEvent.DayPlanned(review(action, step), plan.step(), on);
   }
 
-  private EngineReply refer(ExampleAction deed, ExampleCommand.Refer refer) {
+  private EngineReply refer(ExampleAction action, ExampleCommand.Refer refer) {
     ReviewType type =
         Optional.ofNullable(run.framework().reviews().get(refer.type()))
             .orElseThrow(() -> new InvalidExampleException("There is no such review."));
@@ -181,7 +182,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
       what.add(new ReviewEvent.CaseOpened("EX-2026-0001"));
       what.add(new ReviewEvent.FactsRecorded(example.facts()));
     }
-    String by = deed.by().orElseGet(() -> referrer(type));
+    String by = action.by().orElseGet(() -> referrer(type));
     String agency =
         refer
             .agency()
@@ -196,7 +197,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
             agency,
             new DefaultAnswerGenerator(facts, run.today())
                 .of(type.referral().asks(), "", refer.answers())));
-    return submit(deed, by, what);
+    return submit(action, by, what);
   }
 
   private String referrer(ReviewType type) {
@@ -206,17 +207,17 @@ record ExampleActionRunner(ExampleRun run, Example example) {
         .orElse(run.businessUnitMember());
   }
 
-  private EngineReply completeDuty(ExampleAction deed, ExampleCommand.Do otherDo) {
-    Step step = step(deed, otherDo.step());
+  private EngineReply completeDuty(ExampleAction action, ExampleCommand.Do otherDo) {
+    Step step = step(action, otherDo.step());
     boolean each = step.owner() instanceof Owner.ByAgency;
     Optional<String> agency =
-        each && otherDo.agency().isEmpty() ? deed.by().flatMap(run::agencyOf) : otherDo.agency();
+        each && otherDo.agency().isEmpty() ? action.by().flatMap(run::agencyOf) : otherDo.agency();
     Optional<String> answer = otherDo.answer().or(() -> firstAnswer(step));
     return submit(
-        deed,
+        action,
         agency.orElseGet(() -> run.holderOf(step.owner())),
         new ProgressEvent.StepDone(
-            review(deed, step),
+            review(action, step),
             otherDo.step(),
             agency,
             answer,
@@ -237,16 +238,21 @@ record ExampleActionRunner(ExampleRun run, Example example) {
         : Optional.empty();
   }
 
-  private EngineReply decide(ExampleAction deed, ExampleCommand.Decide decide) {
-    Step step = step(deed, decide.step());
+  private EngineReply decide(ExampleAction action, ExampleCommand.Decide decide) {
+    Step step = step(action, decide.step());
     Map<String, Value> answers = withDefaultAnswers(step, decide.option(), decide.answers());
     return atMeeting(
-        deed,
+        action,
         decide.meeting(),
         new OwnedStep(decide.step(), Optional.of(step.owner())),
         sitting ->
             new DecisionEvent.DecisionMade(
-                review(deed), decide.step(), decide.option(), answers, sitting, Optional.empty()));
+                review(action),
+                decide.step(),
+                decide.option(),
+                answers,
+                sitting,
+                Optional.empty()));
   }
 
   private Optional<Owner> extender(Step step, String rule) {
@@ -259,30 +265,31 @@ record ExampleActionRunner(ExampleRun run, Example example) {
   }
 
   /** Looks up a step in the current framework, from which it may have been removed. */
-  Step step(ExampleAction deed, String id) {
+  Step step(ExampleAction action, String id) {
     return ofCase(id)
         .or(
             () ->
-                Optional.ofNullable(run.framework().reviews().get(type(deed)))
+                Optional.ofNullable(run.framework().reviews().get(type(action)))
                     .flatMap(type -> type.step(id)))
         .orElseThrow(() -> new InvalidExampleException("There is no step “" + id + "”."));
   }
 
-  String type(ExampleAction deed) {
-    return deed.review()
+  String type(ExampleAction action) {
+    return action
+        .review()
         .or(example::review)
         .orElseThrow(
             () ->
                 new InvalidExampleException("The example does not say which review it is about."));
   }
 
-  String review(ExampleAction deed) {
-    return run.review(type(deed));
+  String review(ExampleAction action) {
+    return run.review(type(action));
   }
 
   /** Returns the id of the step's review, or the case's own marker for a case duty. */
-  private String review(ExampleAction deed, Step step) {
-    return ofCase(step.id()).isPresent() ? ReviewType.OF_CASE : review(deed);
+  private String review(ExampleAction action, Step step) {
+    return ofCase(step.id()).isPresent() ? ReviewType.OF_CASE : review(action);
   }
 
   private Optional<Step> ofCase(String step) {
@@ -294,17 +301,17 @@ record ExampleActionRunner(ExampleRun run, Example example) {
     Map<String, Value> all =
         new DefaultAnswerGenerator(run.facts(), run.today()).of(asks, option, answers);
     Set<String> asked = new HashSet<>();
-    asks.forEach(ask -> asked.add(ask.field().id()));
+    asks.forEach(question -> asked.add(question.field().id()));
     all.keySet().retainAll(asked);
     return all;
   }
 
-  EngineReply submit(ExampleAction deed, String defaultActor, JournalEvent event) {
-    return submit(deed, defaultActor, List.of(event));
+  EngineReply submit(ExampleAction action, String defaultActor, JournalEvent event) {
+    return submit(action, defaultActor, List.of(event));
   }
 
-  private EngineReply submit(ExampleAction deed, String defaultActor, List<JournalEvent> what) {
-    Ruling ruling = run.submit(deed, deed.by().orElse(defaultActor), what);
+  private EngineReply submit(ExampleAction action, String defaultActor, List<JournalEvent> what) {
+    Ruling ruling = run.submit(action, action.by().orElse(defaultActor), what);
     return EngineReply.of(ruling);
   }
 }

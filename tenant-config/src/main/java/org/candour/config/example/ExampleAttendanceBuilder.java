@@ -43,11 +43,11 @@ record ExampleAttendanceBuilder(ExampleRun run) {
 
   List<Attendee> attendees(String who, ExampleCommand.Part part, Body body, Facts facts) {
     Set<String> posts = run.appointments().postsOf(ExamplePeople.person(who), run.today());
-    AttendanceClass as = part.as().orElseGet(() -> attendanceClass(who, body));
+    AttendanceClass attendanceClass = part.as().orElseGet(() -> attendanceClass(who, body));
     List<Attendee> seated =
-        as.seated()
+        attendanceClass.seated()
             ? offers(who, body, facts).stream()
-                .filter(offer -> offer.as() == as)
+                .filter(offer -> offer.as() == attendanceClass)
                 .map(o -> o.toAttendee(posts, part.mode(), who, run.framework().register()))
                 .toList()
             : List.of();
@@ -56,7 +56,7 @@ record ExampleAttendanceBuilder(ExampleRun run) {
             Attendee.guest(
                 ExamplePeople.person(who),
                 run.agencyOf(who),
-                as.seated() ? AttendanceClass.INVITEE : as,
+                attendanceClass.seated() ? AttendanceClass.INVITEE : attendanceClass,
                 part.mode(),
                 who))
         : seated;

@@ -43,7 +43,7 @@ record ExampleDeadlineFormatter(ExampleRun run, Example example) {
     Optional<String> closes =
         due.extendedFrom().isPresent()
             ? due.day().map(Object::toString)
-            : due.reckoning()
+            : due.calculation()
                 .map(ExampleDeadlineFormatter::format)
                 .or(() -> due.day().map(Object::toString));
     Optional<String> opens = due.opens().map(ExampleDeadlineFormatter::format);
@@ -54,11 +54,11 @@ record ExampleDeadlineFormatter(ExampleRun run, Example example) {
         () -> due.state() == StepDeadline.State.NOT_YET_RUNNING ? "not running" : "no date");
   }
 
-  private static String format(DeadlineCalculation reckoning) {
-    if (!reckoning.limit().endsAtExactTime()) {
-      return reckoning.day().toString();
+  private static String format(DeadlineCalculation calculation) {
+    if (!calculation.limit().endsAtExactTime()) {
+      return calculation.day().toString();
     }
-    return reckoning
+    return calculation
         .lastMoment()
         .atZone(LondonTime.LONDON)
         .toLocalDateTime()

@@ -41,7 +41,7 @@ record ExampleMeetingRunner(ExampleRun run) {
 
   /** Holds a meeting at which a body decides, settles or escalates one step. */
   EngineReply hold(
-      ExampleAction deed,
+      ExampleAction action,
       Item of,
       ExampleCommand.Meeting called,
       Function<Sitting, JournalEvent> does) {
@@ -52,7 +52,7 @@ record ExampleMeetingRunner(ExampleRun run) {
     List<JournalEvent> what = new ArrayList<>();
     what.add(
         new MeetingEvent.MeetingCalled(
-            id, deed.happened().orElse(new AtInstant(run.now())), MeetingMode.IN_ROOM));
+            id, action.happened().orElse(new AtInstant(run.now())), MeetingMode.IN_ROOM));
     what.add(new AgendaEvent.ItemListed(id, id + "-item", ExampleRun.CASE, of.review(), of.step()));
     meeting.present().forEach((who, part) -> what.add(arrival(id, who, part, constitution)));
     meeting
@@ -64,13 +64,13 @@ record ExampleMeetingRunner(ExampleRun run) {
         .forEach(who -> what.add(new AgendaEvent.InterestDeclared(id, id + "-item", person(who))));
     ExampleAction asTeam =
         new ExampleAction(
-            deed.place(),
+            action.place(),
             Optional.empty(),
             Optional.empty(),
-            deed.happened(),
+            action.happened(),
             Optional.empty(),
             Optional.empty(),
-            deed.act());
+            action.command());
     Ruling met = run.submitToBody(body, asTeam, run.businessUnitMember(), what);
     if (met instanceof Ruling.Refused) {
       return EngineReply.of(met);
@@ -80,7 +80,8 @@ record ExampleMeetingRunner(ExampleRun run) {
     Sitting sitting =
         item.sitting().voting(turnout().votes(meeting, item.sitting().present(), constitution));
     Ruling ruling =
-        run.submit(deed, deed.by().orElse(run.businessUnitMember()), List.of(does.apply(sitting)));
+        run.submit(
+            action, action.by().orElse(run.businessUnitMember()), List.of(does.apply(sitting)));
     return EngineReply.of(ruling)
         .withMeeting(
             constitution.on(meeting.business()),
@@ -151,7 +152,7 @@ record ExampleMeetingRunner(ExampleRun run) {
             (who, part) ->
                 present.addAll(turnout().attendees(who, part, constitution.body(), facts)));
     LocalDate day = run.today();
-    SeatOccupancy filled =
+    SeatOccupancy occupancy =
         SeatOccupancy.of(
             constitution.body().seatsFor(facts),
             turnout().seating(constitution.body()).filled(day, facts));
@@ -167,7 +168,7 @@ record ExampleMeetingRunner(ExampleRun run) {
                 .toList())
         .withMeeting(
             constitution,
-            Optional.of(constitution.quorum().evaluate(present, filled)),
+            Optional.of(constitution.quorum().evaluate(present, occupancy)),
             Optional.of(vote),
             Optional.of(chair));
   }

@@ -22,12 +22,13 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 
 /** The context and helpers shared by the example parsers. */
-record ExampleParseContext(Framework framework, ErrorCollector defects) {
+record ExampleParseContext(Framework framework, ErrorCollector frameworkErrors) {
 
   /** Returns the id's text, reporting an error if it is not among {@code ids}. */
   String checkReference(String what, YamlNode.Text id, Collection<String> ids) {
     if (!ids.contains(id.text())) {
-      defects.add(id.place(), Kind.DANGLING, what, id.text(), defects.nearest(id.text(), ids));
+      frameworkErrors.add(
+          id.place(), Kind.DANGLING, what, id.text(), frameworkErrors.nearest(id.text(), ids));
     }
     return id.text();
   }
@@ -103,7 +104,7 @@ record ExampleParseContext(Framework framework, ErrorCollector defects) {
     Optional<YamlNode.Text> text = section.optionalText(key);
     Optional<T> time = text.flatMap(t -> how.apply(t.text()));
     if (text.isPresent() && time.isEmpty()) {
-      defects.add(
+      frameworkErrors.add(
           text.get().place(),
           Kind.BAD_VALUE,
           text.get().text(),
@@ -133,7 +134,7 @@ record ExampleParseContext(Framework framework, ErrorCollector defects) {
 
   static Map<String, Field> fields(Collection<PathwayQuestion> asks) {
     Map<String, Field> fields = new LinkedHashMap<>();
-    asks.forEach(ask -> fields.put(ask.field().id(), ask.field()));
+    asks.forEach(question -> fields.put(question.field().id(), question.field()));
     return fields;
   }
 

@@ -25,7 +25,7 @@ record ExampleParser(ExampleParseContext readers, YamlNode.Keys examples) {
             section, "review", "review", readers.framework().reviews().keySet());
     Optional<String> from =
         readers.optionalReference(section, "from", "example", examples.entries().keySet());
-    ExampleActionParser deeds =
+    ExampleActionParser parser =
         new ExampleActionParser(readers, review.or(() -> from.flatMap(this::reviewOf)));
     Example example =
         new Example(
@@ -39,20 +39,23 @@ record ExampleParser(ExampleParseContext readers, YamlNode.Keys examples) {
             review,
             facts(section),
             section.items("given").stream()
-                .map(node -> YamlSection.read(node, readers.defects(), deeds::parse))
+                .map(node -> YamlSection.read(node, readers.frameworkErrors(), parser::parse))
                 .toList(),
-            section.subsection("when", deeds::parse).orElse(noAction(section)),
+            section.subsection("when", parser::parse).orElse(noAction(section)),
             section
                 .subsection("then", new ExampleExpectationsParser(readers)::parse)
                 .orElse(ExampleExpectationsParser.accepted()));
     List<Example> rows =
         section.items("rows").stream()
-            .map(node -> YamlSection.read(node, readers.defects(), row -> row(example, row, deeds)))
+            .map(
+                node ->
+                    YamlSection.read(
+                        node, readers.frameworkErrors(), row -> row(example, row, parser)))
             .toList();
     return rows.isEmpty() ? List.of(example) : rows;
   }
 
-  private Example row(Example of, YamlSection row, ExampleActionParser deeds) {
+  private Example row(Example of, YamlSection row, ExampleActionParser parser) {
     Map<String, Value> facts = new LinkedHashMap<>(of.facts());
     facts.putAll(facts(row));
     String path = row.place().path();
@@ -68,7 +71,7 @@ record ExampleParser(ExampleParseContext readers, YamlNode.Keys examples) {
         of.review(),
         facts,
         of.given(),
-        row.subsection("when", deeds::parse).orElse(of.when()),
+        row.subsection("when", parser::parse).orElse(of.when()),
         row.subsection("then", new ExampleExpectationsParser(readers)::parse).orElse(of.then()));
   }
 

@@ -99,7 +99,7 @@ final class ExampleRun {
     LocalDate first =
         LondonTime.dayOf(
             Stream.concat(example.given().stream(), Stream.of(example.when()))
-                .flatMap(deed -> deed.at().stream())
+                .flatMap(action -> action.at().stream())
                 .reduce((instant, other) -> instant.isBefore(other) ? instant : other)
                 .orElse(FIRST_MORNING));
     return framework.inForceFrom().isAfter(first)
@@ -195,19 +195,22 @@ final class ExampleRun {
    */
   Optional<Owner> resolver(String type, Step step) {
     Optional<EscalationPosition> at =
-        status().review(review(type)).flatMap(r -> r.step(step.id())).flatMap(StepStatus::ladder);
+        status()
+            .review(review(type))
+            .flatMap(r -> r.step(step.id()))
+            .flatMap(StepStatus::escalation);
     Optional<String> ladder =
-        step instanceof Step.Decision decision ? decision.ladder() : Optional.empty();
+        step instanceof Step.Decision decision ? decision.escalationPath() : Optional.empty();
     return at.isPresent()
         ? at.flatMap(escalationPosition -> escalationPosition.settles(facts()))
         : ladder
-            .map(framework.ladders()::get)
+            .map(framework.escalationPaths()::get)
             .flatMap((EscalationPath escalationPath) -> escalationPath.settles(facts()));
   }
 
   /** Submits events to the engine and appends them to the case journal if they are accepted. */
-  Ruling submit(ExampleAction deed, String by, List<JournalEvent> events) {
-    Ruling ruling = Engine.validate(caseFile(), proposal(deed, by, events));
+  Ruling submit(ExampleAction action, String by, List<JournalEvent> events) {
+    Ruling ruling = Engine.validate(caseFile(), proposal(action, by, events));
     if (ruling instanceof Ruling.Admitted admitted) {
       journal.addAll(admitted.entries());
       standing = Optional.empty();
@@ -216,22 +219,22 @@ final class ExampleRun {
   }
 
   /** Submits an event as a report rather than an act, dated now by default. */
-  Ruling submitAsReport(ExampleAction deed, String by, JournalEvent event) {
+  Ruling submitAsReport(ExampleAction action, String by, JournalEvent event) {
     ExampleAction report =
         new ExampleAction(
-            deed.place(),
-            deed.at(),
-            deed.by(),
-            deed.happened().or(() -> Optional.of(new AtInstant(now))),
-            deed.why(),
-            deed.review(),
-            deed.act());
+            action.place(),
+            action.at(),
+            action.by(),
+            action.happened().or(() -> Optional.of(new AtInstant(now))),
+            action.why(),
+            action.review(),
+            action.command());
     return submit(report, by, List.of(event));
   }
 
   /** Submits events to a body's journal. */
-  Ruling submitToBody(String body, ExampleAction deed, String by, List<JournalEvent> events) {
-    Ruling ruling = Engine.validate(bodyFile(body), proposal(deed, by, events));
+  Ruling submitToBody(String body, ExampleAction action, String by, List<JournalEvent> events) {
+    Ruling ruling = Engine.validate(bodyFile(body), proposal(action, by, events));
     if (ruling instanceof Ruling.Admitted admitted) {
       bodies.computeIfAbsent(body, b -> new ArrayList<>()).addAll(admitted.entries());
     }
@@ -248,17 +251,17 @@ final class ExampleRun {
             appointments.all().stream()
                 .filter(a -> named.contains(a) || !a.holding().equals(proposed.holding()))
                 .toList());
-    AppointmentValidationResult ruling =
+    AppointmentValidationResult result =
         Engine.validateAppointment(
             new Nomination(framework, others, proposed, new Facts(declared), why));
-    if (ruling.isAccepted()) {
+    if (result.isAccepted()) {
       List<Appointment> all = new ArrayList<>(others.all());
       all.add(proposed);
       appointments = new Appointments(all);
       standing = Optional.empty();
       named.add(proposed);
     }
-    return ruling;
+    return result;
   }
 
   BodyFile bodyFile(String body) {
@@ -302,16 +305,16 @@ final class ExampleRun {
     return bodies.values().stream().mapToInt(List::size).sum();
   }
 
-  private Proposal proposal(ExampleAction deed, String by, List<JournalEvent> events) {
-    EventTime happened = deed.happened().orElse(new AtInstant(now));
-    EntryBasis basis = deed.happened().isPresent() ? EntryBasis.REPORT : EntryBasis.ACT;
+  private Proposal proposal(ExampleAction action, String by, List<JournalEvent> events) {
+    EventTime happened = action.happened().orElse(new AtInstant(now));
+    EntryBasis basis = action.happened().isPresent() ? EntryBasis.REPORT : EntryBasis.ACT;
     Actor actor = new Actor(ExamplePeople.person(by), "somebody");
-    return new Proposal(events, happened, now, actor, basis, deed.why());
+    return new Proposal(events, happened, now, actor, basis, action.why());
   }
 
   /** Returns a member of the business unit, who records on behalf of others. */
   String businessUnitMember() {
-    return framework.running().stream().findFirst().orElse("nobody");
+    return framework.businessUnitPosts().stream().findFirst().orElse("nobody");
   }
 
   /**

@@ -37,12 +37,18 @@ public final class ExampleRunner {
       return new Checkpoint(run, engineReply, new ConcurrentHashMap<>());
     }
 
-    Checkpoint then(Example whole, ExampleAction deed) {
+    Checkpoint then(Example whole, ExampleAction action) {
       return next.computeIfAbsent(
-          List.of(deed.at(), deed.by(), deed.happened(), deed.why(), deed.review(), deed.act()),
+          List.of(
+              action.at(),
+              action.by(),
+              action.happened(),
+              action.why(),
+              action.review(),
+              action.command()),
           same -> {
             ExampleRun goesOn = run.copy();
-            EngineReply engineReply = new ExampleActionRunner(goesOn, whole).perform(deed);
+            EngineReply engineReply = new ExampleActionRunner(goesOn, whole).perform(action);
             goesOn.advanceTo(Optional.empty());
             return of(goesOn, engineReply);
           });
@@ -54,10 +60,10 @@ public final class ExampleRunner {
     try {
       Example whole = examples.withInheritedActions(example, new LinkedHashSet<>());
       Checkpoint given = begin(whole);
-      for (ExampleAction deed : whole.given()) {
-        given = given.then(whole, deed);
+      for (ExampleAction action : whole.given()) {
+        given = given.then(whole, action);
         if (!given.reply().refused().isEmpty()) {
-          return refused(example, given.reply(), deed);
+          return refused(example, given.reply(), action);
         }
       }
       ExampleRun run = given.run().copy();
@@ -88,9 +94,9 @@ public final class ExampleRunner {
         same -> Checkpoint.of(run, EngineReply.empty()));
   }
 
-  private static ExampleResult refused(Example example, EngineReply reply, ExampleAction deed) {
+  private static ExampleResult refused(Example example, EngineReply reply, ExampleAction action) {
     StringBuilder why =
-        new StringBuilder("The setup on line " + deed.place().line() + " was refused:");
+        new StringBuilder("The setup on line " + action.place().line() + " was refused:");
     reply.refused().stream().map(Reason::says).forEach(says -> why.append(' ').append(says));
     return new ExampleResult(
         example,
@@ -101,6 +107,6 @@ public final class ExampleRunner {
             .distinct()
             .sorted()
             .toList(),
-        Optional.of(deed.place().path()));
+        Optional.of(action.place().path()));
   }
 }

@@ -105,9 +105,9 @@ record ExampleStepFormatter(ExampleRun run, Example example) {
                 run.isCaseOpened()
                     ? run.resolver(type().id(), decision)
                     : decision
-                        .ladder()
-                        .map(run.framework().ladders()::get)
-                        .flatMap((EscalationPath ladder) -> ladder.settles(facts())))
+                        .escalationPath()
+                        .map(run.framework().escalationPaths()::get)
+                        .flatMap((EscalationPath path) -> path.settles(facts())))
         .map(Owner::code)
         .map(code -> code.substring(code.indexOf(':') + 1))
         .orElse("not set");

@@ -27,17 +27,16 @@ public final class ExampleSuite {
   }
 
   /** Parses the {@code examples} section, adding any validation errors to {@code defects}. */
-  public static ExampleSuite read(Framework framework, YamlNode.Keys root, ErrorCollector defects) {
+  public static ExampleSuite read(Framework framework, YamlNode.Keys root, ErrorCollector errors) {
     Map<String, Example> all = new LinkedHashMap<>();
     Optional<YamlNode> examples = root.at("examples");
     if (examples.isPresent() && !(examples.get() instanceof YamlNode.Keys)) {
-      defects.add(
-          examples.get().place(), Kind.WRONG_SHAPE, examples.get().shape(), "a set of keys");
+      errors.add(examples.get().place(), Kind.WRONG_SHAPE, examples.get().shape(), "a set of keys");
     }
     if (examples.orElse(null) instanceof YamlNode.Keys below) {
-      ExampleParser part = new ExampleParser(new ExampleParseContext(framework, defects), below);
+      ExampleParser part = new ExampleParser(new ExampleParseContext(framework, errors), below);
       below.entries().values().stream()
-          .map(entry -> YamlSection.read(entry.value(), defects, part::examples))
+          .map(entry -> YamlSection.read(entry.value(), errors, part::examples))
           .forEach(
               otherExamples -> otherExamples.forEach(example -> all.put(example.id(), example)));
     }
@@ -83,10 +82,10 @@ public final class ExampleSuite {
   /** Runs the examples within a time limit. Any not started in time are reported as not run. */
   public List<ExampleResult> run(
       Framework framework, WorkingCalendar calendar, Duration timeLimit) {
-    ExampleRunner play = runner(framework, calendar);
+    ExampleRunner runner = runner(framework, calendar);
     long end = System.nanoTime() + timeLimit.toNanos();
     return all().stream()
-        .map(example -> System.nanoTime() < end ? play.result(example) : notRun(example))
+        .map(example -> System.nanoTime() < end ? runner.result(example) : notRun(example))
         .toList();
   }
 

@@ -29,7 +29,7 @@ final class ExpectationComparison {
   private final ExampleRun run;
   private final Example example;
   private final EngineReply reply;
-  private final ExampleRecurrenceFormatter routine;
+  private final ExampleRecurrenceFormatter formatter;
   private final ExampleDeadlineFormatter dues;
   private final ExampleStepFormatter steps;
   private final List<String> differences = new ArrayList<>();
@@ -39,7 +39,7 @@ final class ExpectationComparison {
     this.run = run;
     this.example = example;
     this.reply = reply;
-    this.routine = new ExampleRecurrenceFormatter(run);
+    this.formatter = new ExampleRecurrenceFormatter(run);
     this.dues = new ExampleDeadlineFormatter(run, example);
     this.steps = new ExampleStepFormatter(run, example);
   }
@@ -130,16 +130,16 @@ final class ExpectationComparison {
         .forEach(
             (rule, how) ->
                 compareText(
-                    List.of("programme", rule), "Programme " + rule, how, routine.of(rule)));
+                    List.of("programme", rule), "Programme " + rule, how, formatter.of(rule)));
     then.duties()
         .forEach(
             (duty, how) ->
-                compareText(List.of("duties", duty), "Duty " + duty, how, routine.duty(duty)));
+                compareText(List.of("duties", duty), "Duty " + duty, how, formatter.duty(duty)));
     then.agenda()
         .forEach(
             (body, items) ->
                 compareSet(
-                    List.of("agenda", body), "Agenda of " + body, items, routine.agenda(body)));
+                    List.of("agenda", body), "Agenda of " + body, items, formatter.agenda(body)));
     ExamplePaperFormatter papers = new ExamplePaperFormatter(run, example);
     then.sees()
         .forEach(
@@ -215,8 +215,8 @@ final class ExpectationComparison {
 
   private Set<String> marked(String kind) {
     return reply.marks().stream()
-        .filter(mark -> label(mark.kind()).equals(kind))
-        .flatMap(mark -> mark.rule().stream())
+        .filter(flag -> label(flag.kind()).equals(kind))
+        .flatMap(flag -> flag.rule().stream())
         .collect(Collectors.toSet());
   }
 
@@ -284,7 +284,7 @@ final class ExpectationComparison {
                 reply.quorum().map(QuorumVerdict::says).orElse(""),
                 reply.vote().map(v -> v.says()).orElse(""),
                 reply.chair().map(Chair::says).orElse(""),
-                routine.messages(),
+                formatter.messages(),
                 dues.messages())
             .collect(Collectors.joining(" "));
     if (!FormerWording.contains(all, words)) {

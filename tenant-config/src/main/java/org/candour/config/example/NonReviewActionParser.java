@@ -53,13 +53,13 @@ record NonReviewActionParser(ExampleParseContext readers) {
   private String access(YamlNode.Text text) {
     if (!ACCESS.contains(text.text())) {
       readers
-          .defects()
+          .frameworkErrors()
           .add(
               text.place(),
               Kind.NOT_ONE_OF,
               text.text(),
               String.join(", ", new java.util.TreeSet<>(ACCESS)),
-              readers.defects().nearest(text.text(), ACCESS));
+              readers.frameworkErrors().nearest(text.text(), ACCESS));
     }
     return text.text();
   }
@@ -113,7 +113,7 @@ record NonReviewActionParser(ExampleParseContext readers) {
   private Optional<LocalDate> day(YamlNode.Text text, String day) {
     Optional<LocalDate> on = ExampleDateParser.day(day);
     if (on.isEmpty()) {
-      readers.defects().add(text.place(), Kind.NO_SUCH_DAY, text.text());
+      readers.frameworkErrors().add(text.place(), Kind.NO_SUCH_DAY, text.text());
     }
     return on;
   }

@@ -22,7 +22,7 @@ import org.candour.engine.assessment.StepStatus.State;
 
 /** Completes all the prerequisites of a step, so that an example can start at the step it tests. */
 record PrerequisiteRunner(
-    ExampleActionRunner runner, ExampleAction deed, ExampleCommand.Reach goal) {
+    ExampleActionRunner runner, ExampleAction action, ExampleCommand.Reach goal) {
   private static final int MAX_STEPS = 40;
 
   void reach() {
@@ -33,14 +33,14 @@ record PrerequisiteRunner(
     if (!visited.add(step) || visited.size() > MAX_STEPS) {
       return;
     }
-    StepStatus standing = status(step);
-    if (standing.state() == State.WAITS) {
-      if (standing.step() instanceof Step.Endorsement endorsement) {
+    StepStatus status = status(step);
+    if (status.state() == State.WAITS) {
+      if (status.step() instanceof Step.Endorsement endorsement) {
         satisfy(new After(endorsement.of(), Set.of()), visited);
       }
-      standing.step().guard().after().forEach(after -> satisfy(after, visited));
-      standing.step().guard().answered().forEach(after -> satisfy(after, visited));
-      standing.step().guard().either().stream()
+      status.step().guard().after().forEach(after -> satisfy(after, visited));
+      status.step().guard().answered().forEach(after -> satisfy(after, visited));
+      status.step().guard().either().stream()
           .filter(after -> status(after.step()).state() != State.NOT_ASKED)
           .filter(this::matchesChoices)
           .findFirst()
@@ -67,20 +67,21 @@ record PrerequisiteRunner(
   }
 
   private StepStatus status(String step) {
-    return runner.run().step(runner.type(deed), step);
+    return runner.run().step(runner.type(action), step);
   }
 
   private void perform(Step step, Set<String> wanted) {
-    ExampleCommand act;
+    ExampleCommand command;
     if (step instanceof Step.Obligation duty) {
-      act = duty(duty, wanted);
+      command = duty(duty, wanted);
     } else if (step instanceof Step.Decision decision) {
       String option = pick(step, wanted, allowed(decision));
       Optional<ExampleCommand.Meeting> meeting =
           decision.owner() instanceof Owner.OfBody body
               ? Optional.of(new ExampleMeetingRunner(runner.run()).fullAttendance(body.body()))
               : Optional.empty();
-      act = new ExampleCommand.Decide(step.id(), option, meeting, ExampleCommand.Answers.filled());
+      command =
+          new ExampleCommand.Decide(step.id(), option, meeting, ExampleCommand.Answers.filled());
     } else {
       List<String> passing =
           ((Step.Endorsement) step)
@@ -88,11 +89,11 @@ record PrerequisiteRunner(
                   .filter(o -> o.effect() == EndorsementOutcome.Effect.PASSES)
                   .map(EndorsementOutcome::id)
                   .toList();
-      act =
+      command =
           new ExampleCommand.Endorse(
               step.id(), pick(step, wanted, passing), ExampleCommand.Answers.filled());
     }
-    submit(act);
+    submit(command);
   }
 
   private List<String> allowed(Step.Decision decision) {
@@ -173,17 +174,17 @@ record PrerequisiteRunner(
         .orElseThrow(() -> new InvalidExampleException("“" + step.name() + "” has no outcome."));
   }
 
-  private void submit(ExampleCommand act) {
+  private void submit(ExampleCommand command) {
     EngineReply reply =
         runner.perform(
             new ExampleAction(
-                deed.place(),
+                action.place(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of("Invented."),
-                deed.review(),
-                act));
+                action.review(),
+                command));
     if (!reply.refused().isEmpty()) {
       String why = reply.refused().stream().map(Reason::says).collect(Collectors.joining(" "));
       throw new InvalidExampleException("An earlier step was refused: " + why);

@@ -46,37 +46,37 @@ public record ConditionForm(EditablePolicy text, String at, String how, List<Lin
   }
 
   /** Creates the form for the condition at a path, with no lines if there is none. */
-  public static ConditionForm of(EditablePolicy text, String at) {
-    Object value = text.layout().value(at).orElse(List.of());
+  public static ConditionForm of(EditablePolicy policy, String at) {
+    Object value = policy.layout().value(at).orElse(List.of());
     if (value instanceof Map<?, ?> map && map.size() == 1) {
       for (String way : OPERATORS) {
         if (map.get(way) instanceof List<?> tests) {
-          return new ConditionForm(text, at, way, lines(text, at + "." + way, tests));
+          return new ConditionForm(policy, at, way, lines(policy, at + "." + way, tests));
         }
       }
     }
     return value instanceof List<?> tests
-        ? new ConditionForm(text, at, OPERATORS.get(0), lines(text, at, tests))
-        : new ConditionForm(text, at, OPERATORS.get(0), List.of(line(text, at, value)));
+        ? new ConditionForm(policy, at, OPERATORS.get(0), lines(policy, at, tests))
+        : new ConditionForm(policy, at, OPERATORS.get(0), List.of(line(policy, at, value)));
   }
 
-  private static List<Line> lines(EditablePolicy text, String at, List<?> tests) {
+  private static List<Line> lines(EditablePolicy policy, String at, List<?> tests) {
     List<Line> lines = new ArrayList<>();
     for (Object test : tests) {
-      lines.add(line(text, at + "[" + lines.size() + "]", test));
+      lines.add(line(policy, at + "[" + lines.size() + "]", test));
     }
     return lines;
   }
 
-  private static Line line(EditablePolicy text, String at, Object test) {
+  private static Line line(EditablePolicy policy, String at, Object test) {
     if (test instanceof Map<?, ?> map
         && map.get(FACT) instanceof String fact
         && Stream.of("more than", "at least", "less than").noneMatch(map::containsKey)) {
-      Map<?, ?> field = (Map<?, ?>) text.layout().value("facts." + fact).orElse(Map.of());
+      Map<?, ?> field = (Map<?, ?>) policy.layout().value("facts." + fact).orElse(Map.of());
       List<String> is = answers(map);
       String words =
           ReferenceOptions.answersOf(field)
-              .filter(pick -> is.contains(pick.value()))
+              .filter(option -> is.contains(option.value()))
               .map(PolicyFormOption::label)
               .reduce((left, other) -> left + " or " + other)
               .orElse(String.join(" or ", is));
@@ -86,7 +86,7 @@ public record ConditionForm(EditablePolicy text, String at, String how, List<Lin
           "",
           test);
     }
-    return new Line("", summarise(text, test), at, test);
+    return new Line("", summarise(policy, test), at, test);
   }
 
   private static List<String> answers(Map<?, ?> test) {
@@ -97,21 +97,21 @@ public record ConditionForm(EditablePolicy text, String at, String how, List<Lin
   }
 
   /** Summarises a complex condition. */
-  private static String summarise(EditablePolicy text, Object test) {
+  private static String summarise(EditablePolicy policy, Object test) {
     if (test instanceof Map<?, ?> map) {
       return map.get("words") instanceof String words
           ? words
           : map.entrySet().stream()
-              .map(e -> e.getKey() + " " + summarise(text, e.getValue()))
+              .map(e -> e.getKey() + " " + summarise(policy, e.getValue()))
               .reduce((left, other) -> left + ", " + other)
               .orElse("");
     }
     return test instanceof List<?> several
         ? several.stream()
-            .map(item -> summarise(text, item))
+            .map(item -> summarise(policy, item))
             .reduce((left, other) -> left + "; " + other)
             .orElse("")
-        : text.lexicon().displayName(test.toString()).orElse(test.toString());
+        : policy.lexicon().displayName(test.toString()).orElse(test.toString());
   }
 
   /** Returns the options for a line: every answer of every fact that has coded answers. */
@@ -141,23 +141,23 @@ public record ConditionForm(EditablePolicy text, String at, String how, List<Lin
   }
 
   @Override
-  public List<PolicyFieldError> validate(PolicyFormSubmission sent) {
+  public List<PolicyFieldError> validate(PolicyFormSubmission submission) {
     Set<String> offered = new HashSet<>(Set.of(""));
-    options().forEach(pick -> offered.add(pick.value()));
+    options().forEach(option -> offered.add(option.value()));
     lines.forEach(line -> offered.add(line.at().isEmpty() ? line.value() : line.at()));
     return IntStream.range(0, lines.size() + MORE)
         .mapToObj(i -> LINE + i)
-        .filter(name -> !offered.contains(sent.text(name)))
+        .filter(name -> !offered.contains(submission.text(name)))
         .map(name -> new PolicyFieldError(name, FieldValidator.CHOOSE))
         .toList();
   }
 
   /** With no lines the condition is removed, so that every case matches. */
   @Override
-  public List<YamlEdit> edits(PolicyFormSubmission sent) {
+  public List<YamlEdit> edits(PolicyFormSubmission submission) {
     List<Object> tests = new ArrayList<>();
     for (int i = 0; i < lines.size() + MORE; i++) {
-      String submitted = sent.text(LINE + i);
+      String submitted = submission.text(LINE + i);
       Optional<Line> before = i < lines.size() ? Optional.of(lines.get(i)) : Optional.empty();
       if (!submitted.isEmpty()
           && before
@@ -168,7 +168,7 @@ public record ConditionForm(EditablePolicy text, String at, String how, List<Lin
         tests.add(test(submitted));
       }
     }
-    String way = OPERATORS.contains(sent.text(HOW)) ? sent.text(HOW) : how;
+    String way = OPERATORS.contains(submission.text(HOW)) ? submission.text(HOW) : how;
     boolean exists = text.layout().has(at);
     if (tests.isEmpty()) {
       return exists ? List.of(new YamlEdit.Remove(at)) : List.of();

@@ -78,8 +78,9 @@ record DisplayNameSubstitutor(Map<String, String> names, Map<String, String> rul
     Map<String, String> names = new HashMap<>();
     Map<String, String> rules = new HashMap<>();
     texts.forEach(
-        text -> text.lexicon().globalNames().forEach((id, name) -> names.putIfAbsent(id, name)));
-    texts.forEach(text -> gather(text.lexicon().root(), false, names, rules));
+        policy ->
+            policy.lexicon().globalNames().forEach((id, name) -> names.putIfAbsent(id, name)));
+    texts.forEach(policy -> gather(policy.lexicon().root(), false, names, rules));
     return new DisplayNameSubstitutor(Map.copyOf(names), Map.copyOf(rules));
   }
 

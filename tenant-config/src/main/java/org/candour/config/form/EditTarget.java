@@ -50,7 +50,7 @@ public record EditTarget(EditorKind look, String at, String part, String focus) 
    * Resolves the target for a sentence from its source path and rule. If several sections match,
    * the target is their list.
    */
-  public static EditTarget of(EditablePolicy text, String at, String rule) {
+  public static EditTarget of(EditablePolicy policy, String at, String rule) {
     if (InlineTimeLimit.isAt(at)) {
       return new EditTarget(
           EditorKind.FORM, EditablePolicy.parentPath(at), FormFieldFactory.LIMIT, "");
@@ -59,30 +59,30 @@ public record EditTarget(EditorKind look, String at, String part, String focus) 
     if (schema.isEmpty()) {
       return new EditTarget(EditorKind.TEXT_ONLY, at, "", "");
     }
-    KeySchema takes = KeySchema.of(SchemaNavigator.published(), schema.get());
-    if (takes.kind() == Kind.CASES) {
+    KeySchema keySchema = KeySchema.of(SchemaNavigator.published(), schema.get());
+    if (keySchema.kind() == Kind.CASES) {
       return new EditTarget(EditorKind.CASES, at, "", "");
     }
-    if (takes.kind() == Kind.PARTS) {
-      return inCollection(text, at, takes.part().orElseThrow(), rule);
+    if (keySchema.kind() == Kind.PARTS) {
+      return inCollection(policy, at, keySchema.part().orElseThrow(), rule);
     }
-    if (takes.kind() == Kind.PART) {
-      return new EditTarget(EditorKind.FORM, at, takes.part().orElseThrow(), "");
+    if (keySchema.kind() == Kind.PART) {
+      return new EditTarget(EditorKind.FORM, at, keySchema.part().orElseThrow(), "");
     }
-    return forKey(at, takes);
+    return forKey(at, keySchema);
   }
 
   /** A single key is edited on the form of its section. */
-  private static EditTarget forKey(String at, KeySchema takes) {
+  private static EditTarget forKey(String at, KeySchema schema) {
     String above = EditablePolicy.parentPath(at);
     Optional<String> part = above.isEmpty() ? Optional.of("framework") : partAt(above);
-    if (takes.kind() == Kind.TEXT_ONLY) {
+    if (schema.kind() == Kind.TEXT_ONLY) {
       return new EditTarget(EditorKind.TEXT_ONLY, at, "", "");
     }
     if (part.isEmpty()) {
       return new EditTarget(EditorKind.WORD, at, "", "");
     }
-    if (above.isEmpty() && takes.kind() == Kind.LABELS) {
+    if (above.isEmpty() && schema.kind() == Kind.LABELS) {
       return new EditTarget(EditorKind.LIST, at, "", "");
     }
     return new EditTarget(EditorKind.FORM, above, part.get(), EditablePolicy.lastSegment(at));
@@ -99,23 +99,24 @@ public record EditTarget(EditorKind look, String at, String part, String focus) 
    * Finds the sections that carry the rule. For {@code asks}, also looks under {@code must
    * contain}.
    */
-  private static List<String> carrying(EditablePolicy text, String at, String rule) {
-    List<String> paths = text.pathsWithRule(rule, at);
+  private static List<String> carrying(EditablePolicy policy, String at, String rule) {
+    List<String> paths = policy.pathsWithRule(rule, at);
     if (!paths.isEmpty()) {
       return paths;
     }
     String above = EditablePolicy.parentPath(at);
     if (above.isEmpty()) {
-      return text.ruleDefinitionPath(rule).stream().toList();
+      return policy.ruleDefinitionPath(rule).stream().toList();
     }
     return EditablePolicy.lastSegment(at).equals("asks")
-        ? text.pathsWithRule(rule, EditablePolicy.childPath(above, "must contain"))
+        ? policy.pathsWithRule(rule, EditablePolicy.childPath(above, "must contain"))
         : List.of();
   }
 
   /** Targets the only member of a collection that carries the rule, otherwise the list. */
-  private static EditTarget inCollection(EditablePolicy text, String at, String part, String rule) {
-    List<String> carrying = rule.isEmpty() ? List.of() : carrying(text, at, rule);
+  private static EditTarget inCollection(
+      EditablePolicy policy, String at, String part, String rule) {
+    List<String> carrying = rule.isEmpty() ? List.of() : carrying(policy, at, rule);
     if (carrying.size() == 1) {
       String path = carrying.get(0);
       return partAt(path)
@@ -125,8 +126,8 @@ public record EditTarget(EditorKind look, String at, String part, String focus) 
     String above = EditablePolicy.parentPath(at);
     boolean own =
         EditablePolicy.lastSegment(at).equals("limits")
-            && LIMITS.stream().anyMatch(text.keys(above)::containsKey)
-            && isInlineLimitOnly(text, at, rule);
+            && LIMITS.stream().anyMatch(policy.keys(above)::containsKey)
+            && isInlineLimitOnly(policy, at, rule);
     return own
         ? new EditTarget(EditorKind.FORM, above, FormFieldFactory.LIMIT, "")
         : new EditTarget(EditorKind.LIST, at, part, "");
@@ -136,12 +137,13 @@ public record EditTarget(EditorKind look, String at, String part, String focus) 
    * Returns whether only the inline limit can be meant, because there is no list of limits or each
    * listed limit has its own rule.
    */
-  private static boolean isInlineLimitOnly(EditablePolicy text, String limits, String rule) {
-    return text.layout()
+  private static boolean isInlineLimitOnly(EditablePolicy policy, String limits, String rule) {
+    return policy
+        .layout()
         .value(limits)
         .map(
             all ->
-                rule.equals(text.keys(EditablePolicy.parentPath(limits)).get("rule"))
+                rule.equals(policy.keys(EditablePolicy.parentPath(limits)).get("rule"))
                     && (all instanceof List<?> several ? several : List.of(all))
                         .stream()
                             .allMatch(
@@ -157,31 +159,35 @@ public record EditTarget(EditorKind look, String at, String part, String focus) 
    * list.
    */
   public static Optional<String> removablePath(
-      EditablePolicy text, PolicyClause clause, PolicyStatement policyStatement) {
+      EditablePolicy policy, PolicyClause clause, PolicyStatement policyStatement) {
     String rule = clause.rule().id().value();
-    EditTarget spot = of(text, policyStatement.at(), rule);
+    EditTarget target = of(policy, policyStatement.at(), rule);
     Optional<String> whole =
-        spot.part.equals(FormFieldFactory.LIMIT)
-            ? InlineTimeLimit.pathIn(text, spot.at) // Only the limit is removed; the step remains.
-                .filter(path -> rule.equals(text.keys(spot.at).get("rule")))
-            : Optional.of(spot.at)
-                .filter(path -> spot.look == EditorKind.FORM && spot.focus.isEmpty())
-                .filter(path -> !path.matches(COMPOSITE_SECTIONS) && text.isCollectionMember(path));
+        target.part.equals(FormFieldFactory.LIMIT)
+            ? InlineTimeLimit.pathIn(
+                    policy, target.at) // Only the limit is removed; the step remains.
+                .filter(path -> rule.equals(policy.keys(target.at).get("rule")))
+            : Optional.of(target.at)
+                .filter(path -> target.look == EditorKind.FORM && target.focus.isEmpty())
+                .filter(
+                    path -> !path.matches(COMPOSITE_SECTIONS) && policy.isCollectionMember(path));
     return whole.filter(
         at ->
             clause.statements().stream()
                 .filter(
                     otherPolicyStatement ->
                         otherPolicyStatement.at().equals(policyStatement.at())
-                            && mentions(text, at, otherPolicyStatement))
+                            && mentions(policy, at, otherPolicyStatement))
                 .findFirst() // Later sentences only add detail to the first.
                 .filter(policyStatement::equals)
                 .isPresent());
   }
 
   /** Returns whether the sentence mentions the section by name; true if it has no name. */
-  private static boolean mentions(EditablePolicy text, String at, PolicyStatement policyStatement) {
-    return text.layout()
+  private static boolean mentions(
+      EditablePolicy policy, String at, PolicyStatement policyStatement) {
+    return policy
+        .layout()
         .value(at)
         .flatMap(ReferenceOptions::title)
         .map(

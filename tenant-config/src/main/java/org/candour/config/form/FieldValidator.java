@@ -25,7 +25,7 @@ import org.candour.config.yaml.BoundedYamlParser;
  * @param field the name of the form field
  * @param typed whether the value was typed rather than selected
  */
-record FieldValidator(String field, boolean typed, FrameworkError defect) {
+record FieldValidator(String field, boolean typed, FrameworkError error) {
   /** The error message for a value that was not among the options. */
   static final String CHOOSE = "Select an answer";
 
@@ -52,54 +52,54 @@ record FieldValidator(String field, boolean typed, FrameworkError defect) {
           Kind.RULE_TWICE);
 
   private record ErrorKey(String path, Kind kind, List<String> arguments) {
-    static ErrorKey of(FrameworkError defect) {
-      return new ErrorKey(defect.place().path(), defect.kind(), defect.arguments());
+    static ErrorKey of(FrameworkError error) {
+      return new ErrorKey(error.place().path(), error.kind(), error.arguments());
     }
   }
 
   /** Returns the errors that the submission would introduce into the policy. */
-  static List<FieldValidator> all(PolicySectionForm form, PolicyFormSubmission sent) {
-    List<YamlEdit> edits = form.edits(sent);
+  static List<FieldValidator> all(PolicySectionForm form, PolicyFormSubmission submission) {
+    List<YamlEdit> edits = form.edits(submission);
     if (edits.isEmpty()) {
       return List.of();
     }
-    List<FrameworkError> after = defects(YamlEdits.apply(form.text().yaml(), edits));
+    List<FrameworkError> after = frameworkErrors(YamlEdits.apply(form.text().yaml(), edits));
     if (after.isEmpty()) {
       return List.of();
     }
     Set<ErrorKey> before = new HashSet<>();
-    defects(form.text().yaml()).forEach(defect -> before.add(ErrorKey.of(defect)));
+    frameworkErrors(form.text().yaml()).forEach(error -> before.add(ErrorKey.of(error)));
     List<FieldValidator> all = new ArrayList<>();
-    for (FrameworkError defect : after) {
-      if (!before.contains(ErrorKey.of(defect)) && !IGNORED_KINDS.contains(defect.kind())) {
-        at(form, sent, defect).ifPresent(all::add);
+    for (FrameworkError error : after) {
+      if (!before.contains(ErrorKey.of(error)) && !IGNORED_KINDS.contains(error.kind())) {
+        at(form, submission, error).ifPresent(all::add);
       }
     }
     return all;
   }
 
-  private static List<FrameworkError> defects(String yaml) {
+  private static List<FrameworkError> frameworkErrors(String yaml) {
     ErrorCollector unread = new ErrorCollector();
     return BoundedYamlParser.parse(yaml.getBytes(StandardCharsets.UTF_8), unread)
-        .map(tree -> new FrameworkReader().readUnvalidated(tree).defects())
+        .map(tree -> new FrameworkReader().readUnvalidated(tree).frameworkErrors())
         .orElseGet(unread::all);
   }
 
   /** Converts informal input, such as "six", to the policy's notation if that makes it valid. */
-  static PolicyFormSubmission normalise(PolicySectionForm form, PolicyFormSubmission sent) {
+  static PolicyFormSubmission normalise(PolicySectionForm form, PolicyFormSubmission submission) {
     Map<String, String> meant = new HashMap<>();
-    for (FieldValidator fieldValidator : all(form, sent)) {
-      String typed = sent.text(fieldValidator.field());
+    for (FieldValidator fieldValidator : all(form, submission)) {
+      String typed = submission.text(fieldValidator.field());
       String other = InformalInputNormaliser.normaliseCount(typed);
-      if (fieldValidator.defect().kind() == Kind.BAD_VALUE && !other.equals(typed)) {
+      if (fieldValidator.error().kind() == Kind.BAD_VALUE && !other.equals(typed)) {
         meant.put(fieldValidator.field(), other);
       }
     }
     if (meant.isEmpty()) {
-      return sent;
+      return submission;
     }
     PolicyFormSubmission other =
-        name -> meant.containsKey(name) ? List.of(meant.get(name)) : sent.all(name);
+        name -> meant.containsKey(name) ? List.of(meant.get(name)) : submission.all(name);
     all(form, other).forEach(still -> meant.remove(still.field()));
     return other;
   }
@@ -107,73 +107,73 @@ record FieldValidator(String field, boolean typed, FrameworkError defect) {
   /**
    * Returns the field errors. Invalid combinations are reported only if there are no other errors.
    */
-  static List<PolicyFieldError> wrong(PolicySectionForm form, PolicyFormSubmission sent) {
-    List<FieldValidator> all = all(form, sent);
+  static List<PolicyFieldError> errors(PolicySectionForm form, PolicyFormSubmission submission) {
+    List<FieldValidator> all = all(form, submission);
     List<FieldValidator> own =
         all.stream()
-            .filter(fieldValidator -> fieldValidator.defect().kind() != Kind.NOT_TOGETHER)
+            .filter(fieldValidator -> fieldValidator.error().kind() != Kind.NOT_TOGETHER)
             .toList();
-    FormErrorFormatter plain = FormErrorFormatter.of(form.text());
+    FormErrorFormatter formatter = FormErrorFormatter.of(form.text());
     return (own.isEmpty() ? all : own)
-        .stream().map(fieldValidator -> fieldValidator.wrong(plain)).distinct().toList();
+        .stream().map(fieldValidator -> fieldValidator.errors(formatter)).distinct().toList();
   }
 
-  private PolicyFieldError wrong(FormErrorFormatter plain) {
+  private PolicyFieldError errors(FormErrorFormatter formatter) {
     return new PolicyFieldError(
         field,
-        switch (defect.kind()) {
-          case BAD_VALUE -> "Enter " + defect.arguments().get(1);
+        switch (error.kind()) {
+          case BAD_VALUE -> "Enter " + error.arguments().get(1);
           case NOT_ONE_OF, WRONG_SHAPE, DANGLING, NOT_AN_ANSWER ->
-              typed ? plain.message(defect) + " Enter another" : CHOOSE;
-          default -> plain.message(defect);
+              typed ? formatter.message(error) + " Enter another" : CHOOSE;
+          default -> formatter.message(error);
         });
   }
 
   /** Maps a validation error to the form field for its location. */
   private static Optional<FieldValidator> at(
-      PolicySectionForm form, PolicyFormSubmission sent, FrameworkError defect) {
-    String path = defect.place().path();
+      PolicySectionForm form, PolicyFormSubmission submission, FrameworkError error) {
+    String path = error.place().path();
     String last = EditablePolicy.lastSegment(path.replaceFirst("(\\[\\d+])+$", ""));
     if (RULE_FIELDS.containsKey(last)) {
-      return Optional.of(new FieldValidator(RULE_FIELDS.get(last), false, defect));
+      return Optional.of(new FieldValidator(RULE_FIELDS.get(last), false, error));
     }
     return path.startsWith(form.at())
-        ? fieldFor(form, form.blanks(), sent, key(form, path, defect))
-            .map(formField -> new FieldValidator(formField.name(), isTyped(formField), defect))
+        ? fieldFor(form, form.blanks(), submission, key(form, path, error))
+            .map(formField -> new FieldValidator(formField.name(), isTyped(formField), error))
         : Optional.empty();
   }
 
-  private static boolean isTyped(FormField blank) {
-    return blank.kind() == FormField.Kind.TEXT || blank.kind() == FormField.Kind.LINES;
+  private static boolean isTyped(FormField field) {
+    return field.kind() == FormField.Kind.TEXT || field.kind() == FormField.Kind.LINES;
   }
 
   /**
    * Returns the section key that an error concerns. An invalid combination names the key in its
    * arguments.
    */
-  private static String key(PolicySectionForm form, String path, FrameworkError defect) {
+  private static String key(PolicySectionForm form, String path, FrameworkError error) {
     return SchemaNavigator.segments(path.substring(form.at().length())).stream()
         .filter(step -> !step.isEmpty())
         .skip(form.adding() ? 1 : 0)
         .findFirst()
         .orElseGet(
             () ->
-                defect.kind() == Kind.NOT_TOGETHER
-                    ? defect.arguments().get(0).replaceFirst(":.*", "")
+                error.kind() == Kind.NOT_TOGETHER
+                    ? error.arguments().get(0).replaceFirst(":.*", "")
                     : form.shorthandKey());
   }
 
   private static Optional<FormField> fieldFor(
-      PolicySectionForm form, List<FormField> blanks, PolicyFormSubmission sent, String key) {
+      PolicySectionForm form, List<FormField> blanks, PolicyFormSubmission submission, String key) {
     return blanks.stream()
         .flatMap(
-            blank ->
-                blank.kind() == FormField.Kind.WHICH
+            field ->
+                field.kind() == FormField.Kind.WHICH
                     ? form
-                        .selectedBranch(blank, sent)
-                        .flatMap(branch -> fieldFor(form, branch.blanks(), sent, key))
+                        .selectedBranch(field, submission)
+                        .flatMap(branch -> fieldFor(form, branch.blanks(), submission, key))
                         .stream()
-                    : Stream.of(blank).filter(formField -> formField.key().equals(key)))
+                    : Stream.of(field).filter(formField -> formField.key().equals(key)))
         .filter(formField -> !formField.kind().isOnSeparatePage())
         .findFirst();
   }

@@ -21,8 +21,8 @@ final class FieldValueMapper {
   private FieldValueMapper() {}
 
   /** Returns the form values for a document value. */
-  static List<String> toFormValues(FormField blank, Object value) {
-    return switch (blank.kind()) {
+  static List<String> toFormValues(FormField field, Object value) {
+    return switch (field.kind()) {
       case AMOUNT -> amount((String) value);
       case LABELS -> ((Map<?, ?>) value).entrySet().stream().map(ReferenceOptions::name).toList();
       case STEPS -> steps(value).toList();
@@ -32,13 +32,13 @@ final class FieldValueMapper {
   }
 
   /** Returns the form values by input name. */
-  static Map<String, List<String>> fields(FormField blank, Object value) {
-    List<String> shown = toFormValues(blank, value);
-    return switch (blank.kind()) {
+  static Map<String, List<String>> fields(FormField field, Object value) {
+    List<String> shown = toFormValues(field, value);
+    return switch (field.kind()) {
       case AMOUNT ->
-          Map.of(blank.name(), List.of(shown.get(0)), blank.name() + UNIT, List.of(shown.get(1)));
-      case LINES, LABELS -> Map.of(blank.name(), List.of(String.join("\n", shown)));
-      default -> Map.of(blank.name(), shown);
+          Map.of(field.name(), List.of(shown.get(0)), field.name() + UNIT, List.of(shown.get(1)));
+      case LINES, LABELS -> Map.of(field.name(), List.of(String.join("\n", shown)));
+      default -> Map.of(field.name(), shown);
     };
   }
 
@@ -88,16 +88,16 @@ final class FieldValueMapper {
    * field keeps its previous value exactly.
    */
   static Optional<Object> read(
-      FormField blank, PolicyFormSubmission sent, Optional<Object> before) {
-    List<String> submitted = submittedValues(blank, sent);
-    if (before.isPresent() && toFormValues(blank, before.get()).equals(submitted)) {
+      FormField field, PolicyFormSubmission submission, Optional<Object> before) {
+    List<String> submitted = submittedValues(field, submission);
+    if (before.isPresent() && toFormValues(field, before.get()).equals(submitted)) {
       return before;
     }
     if (submitted.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
-        switch (blank.kind()) {
+        switch (field.kind()) {
           case AMOUNT -> formatAmount(submitted.get(0), submitted.get(1));
           case LABELS -> labels(submitted, before);
           case STEPS -> outcomes(submitted);
@@ -109,22 +109,23 @@ final class FieldValueMapper {
         });
   }
 
-  private static List<String> submittedValues(FormField blank, PolicyFormSubmission sent) {
-    return switch (blank.kind()) {
+  private static List<String> submittedValues(FormField field, PolicyFormSubmission submission) {
+    return switch (field.kind()) {
       case LINES, LABELS ->
-          sent.text(blank.name())
+          submission
+              .text(field.name())
               .lines()
               .map(TextInput::strip)
               .filter(l -> !l.isEmpty())
               .distinct()
               .toList();
       case NAMES, WORDS, STEPS ->
-          sent.all(blank.name()).stream().filter(value -> !value.isBlank()).toList();
+          submission.all(field.name()).stream().filter(value -> !value.isBlank()).toList();
       case AMOUNT ->
-          sent.text(blank.name()).isEmpty()
+          submission.text(field.name()).isEmpty()
               ? List.of()
-              : List.of(sent.text(blank.name()), sent.text(blank.name() + UNIT));
-      default -> Stream.of(sent.text(blank.name())).filter(text -> !text.isEmpty()).toList();
+              : List.of(submission.text(field.name()), submission.text(field.name() + UNIT));
+      default -> Stream.of(submission.text(field.name())).filter(text -> !text.isEmpty()).toList();
     };
   }
 

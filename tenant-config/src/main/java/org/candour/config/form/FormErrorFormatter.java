@@ -54,8 +54,8 @@ public final class FormErrorFormatter {
             Stream.of(texts).flatMap(text -> EditablePolicy.of(text).stream()).toList()));
   }
 
-  public static FormErrorFormatter of(EditablePolicy text) {
-    return new FormErrorFormatter(DisplayNameSubstitutor.of(List.of(text)));
+  public static FormErrorFormatter of(EditablePolicy policy) {
+    return new FormErrorFormatter(DisplayNameSubstitutor.of(List.of(policy)));
   }
 
   /**
@@ -70,34 +70,34 @@ public final class FormErrorFormatter {
   }
 
   /** Returns the error message. */
-  public String message(FrameworkError defect) {
-    return switch (defect.kind()) {
+  public String message(FrameworkError error) {
+    return switch (error.kind()) {
       case DANGLING ->
-          "This refers to “" + formatArgument(defect, 1) + "”, which is not in your policy.";
-      case MISSING, NO_PARTS -> "“" + fieldLabel(defect) + "” has not been completed.";
+          "This refers to “" + formatArgument(error, 1) + "”, which is not in your policy.";
+      case MISSING, NO_PARTS -> "“" + fieldLabel(error) + "” has not been completed.";
       case RULE_TWICE ->
           "“"
-              + formatArgument(defect, 0)
+              + formatArgument(error, 0)
               + "” has the same number as a rule with different wording.";
       case NAMED_BY_WORDS ->
-          "“" + defect.arguments().get(0) + "” has been typed in rather than selected.";
-      default -> Sentence.capitalise(names.substitute(defect.message()));
+          "“" + error.arguments().get(0) + "” has been typed in rather than selected.";
+      default -> Sentence.capitalise(names.substitute(error.message()));
     };
   }
 
   /** Returns the suggested fix. */
-  public String suggestedFix(FrameworkError defect) {
-    return switch (defect.kind()) {
+  public String suggestedFix(FrameworkError error) {
+    return switch (error.kind()) {
       case MISSING, NO_PARTS -> "Complete it in the form.";
       default ->
-          Optional.ofNullable(FORM_FIXES.get(defect.kind()))
-              .orElseGet(() -> names.substitute(defect.suggestedFix()));
+          Optional.ofNullable(FORM_FIXES.get(error.kind()))
+              .orElseGet(() -> names.substitute(error.suggestedFix()));
     };
   }
 
   /** Returns the message and the fix on one line. */
-  public String line(FrameworkError defect) {
-    return message(defect) + " " + suggestedFix(defect);
+  public String line(FrameworkError error) {
+    return message(error) + " " + suggestedFix(error);
   }
 
   /** Replaces ids with display names in any message, such as an example's result. */
@@ -114,19 +114,19 @@ public final class FormErrorFormatter {
   }
 
   /** Describes a location as the forms label it, such as "Panel: One from each of". */
-  public static String describeLocation(EditablePolicy text, String at) {
-    String trail = text.breadcrumb(at);
-    return text.layout().value(at).flatMap(ReferenceOptions::title).isPresent()
+  public static String describeLocation(EditablePolicy policy, String at) {
+    String trail = policy.breadcrumb(at);
+    return policy.layout().value(at).flatMap(ReferenceOptions::title).isPresent()
         ? trail
         : (trail.isEmpty() ? "" : trail + ": ") + fieldLabel(at);
   }
 
-  private String formatArgument(FrameworkError defect, int argument) {
-    return value(defect.arguments().get(argument));
+  private String formatArgument(FrameworkError error, int argument) {
+    return value(error.arguments().get(argument));
   }
 
-  private static String fieldLabel(FrameworkError defect) {
-    return fieldLabel(EditablePolicy.childPath(defect.place().path(), defect.arguments().get(0)));
+  private static String fieldLabel(FrameworkError error) {
+    return fieldLabel(EditablePolicy.childPath(error.place().path(), error.arguments().get(0)));
   }
 
   /** Returns the form label of the key at a path. */

@@ -41,24 +41,24 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
   /** Returns the document keys that the fields can set, across all variants. */
   static Set<String> keys(List<FormField> formFields) {
     Set<String> keys = new LinkedHashSet<>();
-    for (FormField blank : formFields) {
-      if (blank.kind() == Kind.WHICH) {
-        blank.branches().forEach(branch -> keys.addAll(keys(branch.blanks())));
+    for (FormField field : formFields) {
+      if (field.kind() == Kind.WHICH) {
+        field.branches().forEach(branch -> keys.addAll(keys(branch.blanks())));
       } else {
-        keys.add(blank.key());
+        keys.add(field.key());
       }
     }
     return keys;
   }
 
-  private record SchemaWalker(SchemaNavigator grammar, Set<String> needed, Set<String> seen) {
-    SchemaWalker(SchemaNavigator grammar) {
-      this(grammar, new HashSet<>(), new HashSet<>());
+  private record SchemaWalker(SchemaNavigator navigator, Set<String> needed, Set<String> seen) {
+    SchemaWalker(SchemaNavigator navigator) {
+      this(navigator, new HashSet<>(), new HashSet<>());
     }
 
     FormFieldFactory fieldsOf(String part) {
       Map<String, FormField> blanks = new LinkedHashMap<>();
-      read(grammar.definition(part), "", blanks);
+      read(navigator.definition(part), "", blanks);
       return new FormFieldFactory(
           List.copyOf(blanks.values()), seen.contains(RULE), needed.contains("rule"));
     }
@@ -78,7 +78,7 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
       Optional<String> ref = SchemaNavigator.ref(schema);
       ref.ifPresent(seen::add);
       ref.filter(name -> !name.equals(RULE))
-          .ifPresent(name -> read(grammar.definition(name), prefix, into));
+          .ifPresent(name -> read(navigator.definition(name), prefix, into));
       SchemaNavigator.items(schema, "allOf").forEach(subschema -> read(subschema, prefix, into));
       if (schema.containsKey("if")) {
         chain(schema, prefix, into);
@@ -167,13 +167,13 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
 
     private Map<?, ?> resolveRef(Map<?, ?> schema) {
       return schema.size() == 1 && schema.containsKey("$ref")
-          ? grammar.definition(SchemaNavigator.ref(schema).orElseThrow())
+          ? navigator.definition(SchemaNavigator.ref(schema).orElseThrow())
           : schema;
     }
 
     private Optional<Branch> branch(String key, Map<?, ?> schema, String prefix) {
       Map<String, FormField> blanks = new LinkedHashMap<>();
-      SchemaWalker own = new SchemaWalker(grammar);
+      SchemaWalker own = new SchemaWalker(navigator);
       own.read(schema, name(prefix, key.isEmpty() ? "else" : key), blanks);
       seen.addAll(own.seen);
       List<FormField> all =
@@ -203,7 +203,7 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
       return own.isPresent()
           ? own
           : Stream.of(
-                  SchemaNavigator.ref(schema).map(grammar::definition).stream(),
+                  SchemaNavigator.ref(schema).map(navigator::definition).stream(),
                   Stream.of("then", "else").flatMap(k -> SchemaNavigator.keys(schema, k).stream()),
                   SchemaNavigator.items(schema, "allOf").stream())
               .flatMap(below -> below)
@@ -221,8 +221,8 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
     }
 
     private FormField field(String key, Map<?, ?> schema, String prefix) {
-      KeySchema takes = KeySchema.of(grammar, schema);
-      Kind kind = schema.containsKey("title") ? takes.kind() : Kind.TEXT_ONLY;
+      KeySchema keySchema = KeySchema.of(navigator, schema);
+      Kind kind = schema.containsKey("title") ? keySchema.kind() : Kind.TEXT_ONLY;
       return new FormField(
           name(prefix, key),
           key,
@@ -232,7 +232,7 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
           needed.contains(key),
           schema.containsKey("x-first"),
           SchemaNavigator.texts(schema, "x-names"),
-          takes.words(),
+          keySchema.words(),
           List.of());
     }
 

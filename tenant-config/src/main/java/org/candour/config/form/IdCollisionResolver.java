@@ -103,12 +103,12 @@ public record IdCollisionResolver(String policy, Map<String, String> given) {
    * Renames an item and all references to it. Returns the text unchanged if that would add errors.
    */
   private static String rename(String yaml, String path, String id) {
-    EditablePolicy text = EditablePolicy.of(yaml).orElseThrow();
+    EditablePolicy policy = EditablePolicy.of(yaml).orElseThrow();
     String was = EditablePolicy.lastSegment(path);
     List<YamlEdit> naming =
-        text.layout().paths().stream()
+        policy.layout().paths().stream()
             .filter(IdCollisionResolver::isReference)
-            .flatMap(at -> rewriteReference(text, at, was, id).stream())
+            .flatMap(at -> rewriteReference(policy, at, was, id).stream())
             .toList();
     String renamed =
         EditablePolicy.of(YamlEdits.apply(yaml, naming))
@@ -128,8 +128,9 @@ public record IdCollisionResolver(String policy, Map<String, String> given) {
 
   /** Rewrites a reference, either bare ("hospital") or in a phrase ("chair of hospital"). */
   private static Optional<YamlEdit> rewriteReference(
-      EditablePolicy text, String at, String was, String id) {
-    return text.layout()
+      EditablePolicy policy, String at, String was, String id) {
+    return policy
+        .layout()
         .value(at)
         .filter(String.class::isInstance)
         .map(String.class::cast)
@@ -141,6 +142,6 @@ public record IdCollisionResolver(String policy, Map<String, String> given) {
   }
 
   private static int errorCount(String yaml) {
-    return ParsedDraft.of(yaml, UploadContext.unknown()).defects().size();
+    return ParsedDraft.of(yaml, UploadContext.unknown()).frameworkErrors().size();
   }
 }

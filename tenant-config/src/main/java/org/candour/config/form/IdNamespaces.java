@@ -46,13 +46,13 @@ final class IdNamespaces {
   }
 
   /** Returns the ids that a new item in this collection cannot use. */
-  static Set<String> taken(EditablePolicy text, String at) {
-    Set<String> taken = new LinkedHashSet<>(text.keys(at).keySet());
-    text.layout().paths().stream()
+  static Set<String> taken(EditablePolicy policy, String at) {
+    Set<String> taken = new LinkedHashSet<>(policy.keys(at).keySet());
+    policy.layout().paths().stream()
         .map(EditablePolicy::parentPath)
         .distinct()
         .filter(otherPath -> mustDiffer(at, otherPath))
-        .forEach(otherPath -> taken.addAll(text.keys(otherPath).keySet()));
+        .forEach(otherPath -> taken.addAll(policy.keys(otherPath).keySet()));
     return taken;
   }
 }

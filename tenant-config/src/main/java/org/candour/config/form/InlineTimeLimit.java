@@ -21,17 +21,17 @@ final class InlineTimeLimit {
   }
 
   /** Returns the path that addresses a step's inline limit; empty if it has none. */
-  static Optional<String> pathIn(EditablePolicy text, String step) {
-    return isStep(step) ? keys(text, step).stream().findFirst() : Optional.empty();
+  static Optional<String> pathIn(EditablePolicy policy, String step) {
+    return isStep(step) ? keys(policy, step).stream().findFirst() : Optional.empty();
   }
 
   /** Expands a key of an inline limit to all of its keys. Any other path is returned alone. */
-  static List<String> paths(EditablePolicy text, String at) {
-    return isAt(at) ? keys(text, EditablePolicy.parentPath(at)) : List.of(at);
+  static List<String> paths(EditablePolicy policy, String at) {
+    return isAt(at) ? keys(policy, EditablePolicy.parentPath(at)) : List.of(at);
   }
 
-  private static List<String> keys(EditablePolicy text, String step) {
-    return text.keys(step).keySet().stream()
+  private static List<String> keys(EditablePolicy policy, String step) {
+    return policy.keys(step).keySet().stream()
         .filter(KEYS::contains)
         .map(key -> EditablePolicy.childPath(step, key))
         .toList();

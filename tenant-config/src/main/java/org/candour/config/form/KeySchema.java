@@ -18,8 +18,8 @@ record KeySchema(Kind kind, Optional<String> part, List<String> plain, List<Stri
   private static final String ANY = "*";
   private static final String EVENTS = "several events";
 
-  static KeySchema of(SchemaNavigator grammar, Map<?, ?> schema) {
-    SchemaWalker reading = new SchemaWalker(grammar);
+  static KeySchema of(SchemaNavigator schemaNavigator, Map<?, ?> schema) {
+    SchemaWalker reading = new SchemaWalker(schemaNavigator);
     reading.read(schema);
     return reading.takes(
         SchemaNavigator.texts(schema, "x-names").stream()
@@ -32,15 +32,15 @@ record KeySchema(Kind kind, Optional<String> part, List<String> plain, List<Stri
   }
 
   private static final class SchemaWalker {
-    private final SchemaNavigator grammar;
+    private final SchemaNavigator navigator;
     private final List<String> refs = new ArrayList<>();
     private final List<String> consts = new ArrayList<>();
     private final List<String> words = new ArrayList<>();
     private boolean several;
     private boolean named;
 
-    SchemaWalker(SchemaNavigator grammar) {
-      this.grammar = grammar;
+    SchemaWalker(SchemaNavigator navigator) {
+      this.navigator = navigator;
     }
 
     void read(Map<?, ?> schema) {
@@ -68,13 +68,13 @@ record KeySchema(Kind kind, Optional<String> part, List<String> plain, List<Stri
     }
 
     private void ref(String name) {
-      if (grammar.isClosed(name) || AMOUNTS.contains(name) || name.equals("test of facts")) {
+      if (navigator.isClosed(name) || AMOUNTS.contains(name) || name.equals("test of facts")) {
         refs.add(name);
       } else if (name.equals("yes or no") || name.equals("day")) {
         refs.add(name);
       } else {
-        read(grammar.definition(name));
-        if (grammar.definition(name).containsKey("pattern")) {
+        read(navigator.definition(name));
+        if (navigator.definition(name).containsKey("pattern")) {
           refs.add("text");
         }
       }

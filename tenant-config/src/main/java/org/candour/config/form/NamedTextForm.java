@@ -41,24 +41,24 @@ public record NamedTextForm(EditablePolicy text, String at, boolean adding)
   }
 
   @Override
-  public List<PolicyFieldError> validate(PolicyFormSubmission sent) {
+  public List<PolicyFieldError> validate(PolicyFormSubmission submission) {
     List<PolicyFieldError> wrong = new ArrayList<>();
-    if (sent.text(WORD).isEmpty()) {
+    if (submission.text(WORD).isEmpty()) {
       wrong.add(new PolicyFieldError(WORD, "Enter some text"));
-    } else if (SectionFormValidator.isInvalidName(sent.text(WORD))) {
+    } else if (SectionFormValidator.isInvalidName(submission.text(WORD))) {
       wrong.add(new PolicyFieldError(WORD, SectionFormValidator.NO_NAME));
     }
-    if (asksForKey() && sent.text(KEY).isEmpty()) {
+    if (asksForKey() && submission.text(KEY).isEmpty()) {
       wrong.add(new PolicyFieldError(KEY, "Enter what it means"));
-    } else if (asksForKey() && text.keys(at).containsKey(sent.text(KEY))) {
+    } else if (asksForKey() && text.keys(at).containsKey(submission.text(KEY))) {
       wrong.add(new PolicyFieldError(KEY, "This already exists"));
     }
     return wrong;
   }
 
   @Override
-  public List<YamlEdit> edits(PolicyFormSubmission sent) {
-    String word = sent.text(WORD);
+  public List<YamlEdit> edits(PolicyFormSubmission submission) {
+    String word = submission.text(WORD);
     if (!adding) {
       return text.layout().value(at).equals(Optional.of(word))
           ? List.of()
@@ -71,7 +71,9 @@ public record NamedTextForm(EditablePolicy text, String at, boolean adding)
                       word));
     }
     String key =
-        asksForKey() ? sent.text(KEY) : PolicyIdGenerator.of(word, IdNamespaces.taken(text, at));
+        asksForKey()
+            ? submission.text(KEY)
+            : PolicyIdGenerator.of(word, IdNamespaces.taken(text, at));
     return List.of(
         text.layout().has(at)
             ? new YamlEdit.Add(at, Optional.of(key), word)

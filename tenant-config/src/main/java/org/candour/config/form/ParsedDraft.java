@@ -27,22 +27,22 @@ public record ParsedDraft(
     Optional<Framework> framework,
     ExampleSuite examples,
     Optional<PlainPolicy> policy,
-    List<FrameworkError> defects,
+    List<FrameworkError> frameworkErrors,
     List<FrameworkError> warnings) {
   public ParsedDraft {
-    defects = List.copyOf(defects);
+    frameworkErrors = List.copyOf(frameworkErrors);
     warnings = List.copyOf(warnings);
   }
 
-  public static ParsedDraft of(String yaml, UploadContext posted) {
+  public static ParsedDraft of(String yaml, UploadContext upload) {
     byte[] bytes = yaml.getBytes(StandardCharsets.UTF_8);
-    FrameworkReadResult read = new FrameworkReader().read(bytes, posted);
+    FrameworkReadResult read = new FrameworkReader().read(bytes, upload);
     return new ParsedDraft(
         new LazyDraftText(yaml),
         read.framework(),
         read.examples(),
         toPlainPolicy(read, bytes),
-        read.defects(),
+        read.frameworkErrors(),
         read.warnings());
   }
 
@@ -52,9 +52,9 @@ public record ParsedDraft(
   }
 
   /** Renders a text as sentences, for callers that need nothing else. */
-  public static Optional<PlainPolicy> policy(String yaml, UploadContext posted) {
+  public static Optional<PlainPolicy> policy(String yaml, UploadContext upload) {
     byte[] bytes = yaml.getBytes(StandardCharsets.UTF_8);
-    return toPlainPolicy(new FrameworkReader().read(bytes, posted), bytes);
+    return toPlainPolicy(new FrameworkReader().read(bytes, upload), bytes);
   }
 
   private static Optional<PlainPolicy> toPlainPolicy(FrameworkReadResult read, byte[] yaml) {
@@ -65,7 +65,7 @@ public record ParsedDraft(
             .flatMap(
                 bare ->
                     toPlainPolicy(bare.framework())
-                        .map(policy -> InvalidSectionMask.of(policy, bare.defects())));
+                        .map(policy -> InvalidSectionMask.of(policy, bare.frameworkErrors())));
   }
 
   /** A badly malformed framework cannot be rendered, so only its errors are shown. */

@@ -10,25 +10,25 @@ public sealed interface PolicyEditForm permits PolicySectionForm, ConditionForm,
   Map<String, List<String>> currentValues();
 
   /** Converts informal input, such as "six", to the policy's notation. */
-  default PolicyFormSubmission normalise(PolicyFormSubmission sent) {
-    return sent;
+  default PolicyFormSubmission normalise(PolicyFormSubmission submission) {
+    return submission;
   }
 
   /** Validates a submission and returns the field errors. */
-  List<PolicyFieldError> validate(PolicyFormSubmission sent);
+  List<PolicyFieldError> validate(PolicyFormSubmission submission);
 
   /** Returns the edits that apply a submission; empty if nothing changed. */
-  List<YamlEdit> edits(PolicyFormSubmission sent);
+  List<YamlEdit> edits(PolicyFormSubmission submission);
 
   /** Returns the form for an edit target. */
-  static PolicyEditForm of(EditablePolicy text, EditTarget spot, boolean adding) {
-    return switch (spot.look()) {
-      case CASES -> ConditionForm.of(text, spot.at());
+  static PolicyEditForm of(EditablePolicy policy, EditTarget target, boolean adding) {
+    return switch (target.look()) {
+      case CASES -> ConditionForm.of(policy, target.at());
       case FORM ->
           adding
-              ? PolicySectionForm.adding(text, spot.at(), spot.part())
-              : PolicySectionForm.of(text, spot.at(), spot.part());
-      default -> new NamedTextForm(text, spot.at(), adding);
+              ? PolicySectionForm.adding(policy, target.at(), target.part())
+              : PolicySectionForm.of(policy, target.at(), target.part());
+      default -> new NamedTextForm(policy, target.at(), adding);
     };
   }
 }

@@ -23,7 +23,7 @@ public record PolicySectionActions(String what, boolean removable, List<Add> add
   }
 
   /** Describes the section at a path, whether or not it exists yet. */
-  public static PolicySectionActions of(EditablePolicy text, String at) {
+  public static PolicySectionActions of(EditablePolicy policy, String at) {
     Optional<Map<?, ?>> schema =
         at.isEmpty() ? Optional.empty() : SchemaNavigator.published().at(at);
     Optional<KeySchema> takes =
@@ -37,16 +37,17 @@ public record PolicySectionActions(String what, boolean removable, List<Add> add
       adds.add(new Add(nameWithArticle(part.get()), at));
       return new PolicySectionActions("", false, adds);
     }
-    for (FormField blank : FormFieldFactory.of(part.get()).all()) {
-      if (blank.kind() == Kind.PARTS && blank.first()) {
-        String below = EditablePolicy.childPath(at, blank.key());
+    for (FormField field : FormFieldFactory.of(part.get()).all()) {
+      if (field.kind() == Kind.PARTS && field.first()) {
+        String below = EditablePolicy.childPath(at, field.key());
         SchemaNavigator.published()
             .at(below)
             .flatMap(definition -> KeySchema.of(SchemaNavigator.published(), definition).part())
             .ifPresent(definitionName -> adds.add(new Add(nameWithArticle(definitionName), below)));
       }
     }
-    return new PolicySectionActions(nameWithArticle(part.get()), text.isCollectionMember(at), adds);
+    return new PolicySectionActions(
+        nameWithArticle(part.get()), policy.isCollectionMember(at), adds);
   }
 
   /**

@@ -35,30 +35,30 @@ public record PolicySectionForm(
   private static final Set<String> UNSET_KEYWORDS = Set.of("not set", "none");
 
   /** Creates the form for editing the section at a path. */
-  public static PolicySectionForm of(EditablePolicy text, String at, String part) {
-    return form(text, at, part, false, named(text, at, part));
+  public static PolicySectionForm of(EditablePolicy policy, String at, String part) {
+    return form(policy, at, part, false, named(policy, at, part));
   }
 
   /** Creates the form for adding a section to the collection at a path. */
-  public static PolicySectionForm adding(EditablePolicy text, String at, String part) {
-    return form(text, at, part, true, Map.of());
+  public static PolicySectionForm adding(EditablePolicy policy, String at, String part) {
+    return form(policy, at, part, true, Map.of());
   }
 
   private static PolicySectionForm form(
-      EditablePolicy text, String at, String part, boolean adding, Map<String, Object> value) {
-    FormFieldFactory blanks = FormFieldFactory.of(part);
+      EditablePolicy policy, String at, String part, boolean adding, Map<String, Object> value) {
+    FormFieldFactory fieldFactory = FormFieldFactory.of(part);
     boolean fact = part.equals("question") && !adding && !value.containsKey("name");
     List<String> ofQuestion =
         fact
             ? FormFieldFactory.of("field keys").all().stream().map(FormField::name).toList()
             : List.of();
     return new PolicySectionForm(
-        text,
+        policy,
         at,
         part,
         adding,
         value,
-        blanks.all().stream()
+        fieldFactory.all().stream()
             .filter(formField -> !ofQuestion.contains(formField.name()))
             .filter(
                 formField ->
@@ -68,22 +68,22 @@ public record PolicySectionForm(
             .toList(),
         Optional.of(
                 RuleForm.of(
-                    text,
+                    policy,
                     adding ? "" : at,
-                    blanks.needsRule() && !SHORTHAND_KEYS.containsKey(part)))
-            .filter(ruleForm -> blanks.ruled() || part.equals(FormFieldFactory.LIMIT)));
+                    fieldFactory.needsRule() && !SHORTHAND_KEYS.containsKey(part)))
+            .filter(ruleForm -> fieldFactory.ruled() || part.equals(FormFieldFactory.LIMIT)));
   }
 
   /** Returns the section's entries, expanding the single-text shorthand. */
-  private static Map<String, Object> named(EditablePolicy text, String at, String part) {
-    Object value = text.layout().value(at).orElse("");
+  private static Map<String, Object> named(EditablePolicy policy, String at, String part) {
+    Object value = policy.layout().value(at).orElse("");
     boolean isPlain =
         value instanceof String shorthand
             && !shorthand.isEmpty()
             && !UNSET_KEYWORDS.contains(shorthand);
     return isPlain && SHORTHAND_KEYS.containsKey(part)
         ? Map.of(SHORTHAND_KEYS.get(part), value)
-        : text.keys(at);
+        : policy.keys(at);
   }
 
   @Override
@@ -95,20 +95,20 @@ public record PolicySectionForm(
   }
 
   private void currentValues(List<FormField> formFields, Map<String, List<String>> shown) {
-    for (FormField blank : formFields) {
-      if (blank.kind() == Kind.WHICH) {
-        currentBranch(blank, value)
-            .ifPresent(branch -> shown.put(blank.name(), List.of(branch.key())));
-        blank.branches().forEach(branch -> currentValues(branch.blanks(), shown));
-      } else if (!blank.kind().isOnSeparatePage() && value.containsKey(blank.key())) {
-        shown.putAll(FieldValueMapper.fields(blank, value.get(blank.key())));
+    for (FormField field : formFields) {
+      if (field.kind() == Kind.WHICH) {
+        currentBranch(field, value)
+            .ifPresent(branch -> shown.put(field.name(), List.of(branch.key())));
+        field.branches().forEach(branch -> currentValues(branch.blanks(), shown));
+      } else if (!field.kind().isOnSeparatePage() && value.containsKey(field.key())) {
+        shown.putAll(FieldValueMapper.fields(field, value.get(field.key())));
       }
     }
   }
 
   @Override
-  public List<PolicyFieldError> validate(PolicyFormSubmission sent) {
-    PolicyFormSubmission policyFormSubmission = QuorumInputMapper.toPolicyValues(this, sent);
+  public List<PolicyFieldError> validate(PolicyFormSubmission submission) {
+    PolicyFormSubmission policyFormSubmission = QuorumInputMapper.toPolicyValues(this, submission);
     List<PolicyFieldError> wrong =
         new ArrayList<>(new SectionFormValidator(this, policyFormSubmission).validate());
     wrong.addAll(QuorumInputMapper.validate(this, policyFormSubmission));
@@ -116,8 +116,8 @@ public record PolicySectionForm(
   }
 
   @Override
-  public PolicyFormSubmission normalise(PolicyFormSubmission sent) {
-    PolicyFormSubmission policyFormSubmission = QuorumInputMapper.toPolicyValues(this, sent);
+  public PolicyFormSubmission normalise(PolicyFormSubmission submission) {
+    PolicyFormSubmission policyFormSubmission = QuorumInputMapper.toPolicyValues(this, submission);
     return validate(policyFormSubmission).isEmpty()
         ? policyFormSubmission
         : FieldValidator.normalise(this, policyFormSubmission);
@@ -139,8 +139,8 @@ public record PolicySectionForm(
   }
 
   /** Returns the variant selected in the submission. */
-  Optional<Branch> selectedBranch(FormField which, PolicyFormSubmission sent) {
-    String submitted = sent.text(which.name());
+  Optional<Branch> selectedBranch(FormField which, PolicyFormSubmission submission) {
+    String submitted = submission.text(which.name());
     return which.branches().stream().filter(branch -> branch.key().equals(submitted)).findFirst();
   }
 
@@ -154,13 +154,14 @@ public record PolicySectionForm(
 
   @Override
   public List<YamlEdit> edits(PolicyFormSubmission typed) {
-    PolicyFormSubmission sent = QuorumInputMapper.toPolicyValues(this, typed);
+    PolicyFormSubmission submission = QuorumInputMapper.toPolicyValues(this, typed);
     Map<String, Object> now = new LinkedHashMap<>(value);
-    fill(blanks, sent, now);
+    fill(blanks, submission, now);
     List<YamlEdit> edits = new ArrayList<>();
-    NewSourceDocument own = new NewSourceDocument(text, sent);
+    NewSourceDocument own = new NewSourceDocument(text, submission);
     rule.ifPresent(
-        ruleForm -> applyRule(ruleForm.withSubmitted(own.withDocumentKey()), sent, now, edits));
+        ruleForm ->
+            applyRule(ruleForm.withSubmitted(own.withDocumentKey()), submission, now, edits));
     if (adding) {
       edits.add(added(now));
     } else {
@@ -195,31 +196,34 @@ public record PolicySectionForm(
   }
 
   private void fill(
-      List<FormField> formFields, PolicyFormSubmission sent, Map<String, Object> now) {
-    for (FormField blank : formFields) {
-      if (blank.kind() == Kind.WHICH) {
-        selectedBranch(blank, sent).ifPresent(branch -> fill(blank, branch, sent, now));
-      } else if (!blank.kind().isOnSeparatePage()) {
-        FieldValueMapper.read(blank, sent, Optional.ofNullable(value.get(blank.key())))
-            .ifPresentOrElse(answer -> now.put(blank.key(), answer), () -> now.remove(blank.key()));
+      List<FormField> formFields, PolicyFormSubmission submission, Map<String, Object> now) {
+    for (FormField field : formFields) {
+      if (field.kind() == Kind.WHICH) {
+        selectedBranch(field, submission).ifPresent(branch -> fill(field, branch, submission, now));
+      } else if (!field.kind().isOnSeparatePage()) {
+        FieldValueMapper.read(field, submission, Optional.ofNullable(value.get(field.key())))
+            .ifPresentOrElse(answer -> now.put(field.key(), answer), () -> now.remove(field.key()));
       }
     }
   }
 
   /** Applies the selected variant and removes the keys of the others. */
   private void fill(
-      FormField which, Branch branch, PolicyFormSubmission sent, Map<String, Object> now) {
+      FormField which, Branch branch, PolicyFormSubmission submission, Map<String, Object> now) {
     Set<String> selectedKeys = FormFieldFactory.keys(branch.blanks());
     which.branches().stream()
         .flatMap(other -> FormFieldFactory.keys(other.blanks()).stream())
         .filter(key -> !selectedKeys.contains(key))
         .forEach(now::remove);
-    fill(branch.blanks(), sent, now);
+    fill(branch.blanks(), submission, now);
   }
 
   private void applyRule(
-      RuleForm ruleForm, PolicyFormSubmission sent, Map<String, Object> now, List<YamlEdit> edits) {
-    String same = sent.text(RuleForm.SAME);
+      RuleForm ruleForm,
+      PolicyFormSubmission submission,
+      Map<String, Object> now,
+      List<YamlEdit> edits) {
+    String same = submission.text(RuleForm.SAME);
     if (!same.isEmpty()) {
       now.put("rule", same);
     } else if (ruleForm.id().isEmpty() && ruleForm.hasText()) {
@@ -229,7 +233,7 @@ public record PolicySectionForm(
       Map<String, Object> keys = ruleForm.keys(now);
       now.clear();
       now.putAll(keys);
-      if (!ruleForm.twin().isEmpty() && !sent.text(RuleForm.NUMBER).isEmpty()) {
+      if (!ruleForm.twin().isEmpty() && !submission.text(RuleForm.NUMBER).isEmpty()) {
         now.put("rule", PolicyIdGenerator.rule(ruleForm.id(), text.rules()));
       }
     } else {

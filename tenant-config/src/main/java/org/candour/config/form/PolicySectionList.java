@@ -30,59 +30,59 @@ public record PolicySectionList(String title, List<Line> lines, String what) {
   }
 
   /** Lists the sections at a path, or the policy's top-level sections for the root. */
-  public static PolicySectionList of(EditablePolicy text, String at) {
+  public static PolicySectionList of(EditablePolicy policy, String at) {
     if (at.isEmpty()) {
       return topLevel();
     }
-    SchemaNavigator grammar = SchemaNavigator.published();
-    Map<?, ?> schema = grammar.at(at).orElse(Map.of());
-    KeySchema takes = KeySchema.of(grammar, schema);
+    SchemaNavigator navigator = SchemaNavigator.published();
+    Map<?, ?> schema = navigator.at(at).orElse(Map.of());
+    KeySchema keySchema = KeySchema.of(navigator, schema);
     String title =
         SchemaNavigator.text(schema, "title")
             .orElse(ReferenceOptions.humanise(EditablePolicy.lastSegment(at)));
-    String what = takes.part().map(PolicySectionActions::nameWithArticle).orElse("one more");
-    Object value = text.layout().value(at).orElse(List.of());
+    String what = keySchema.part().map(PolicySectionActions::nameWithArticle).orElse("one more");
+    Object value = policy.layout().value(at).orElse(List.of());
     List<Line> lines = new ArrayList<>();
     if (EditablePolicy.lastSegment(at).equals("limits")) {
       String step = EditablePolicy.parentPath(at);
-      InlineTimeLimit.pathIn(text, step)
-          .ifPresent(own -> lines.add(line(text, own, limit(text, own), "", false)));
+      InlineTimeLimit.pathIn(policy, step)
+          .ifPresent(own -> lines.add(line(policy, own, limit(policy, own), "", false)));
     }
     if (value instanceof List<?> items) {
       for (int i = 0; i < items.size(); i++) {
-        lines.add(line(text, at + "[" + i + "]", items.get(i), "", false));
+        lines.add(line(policy, at + "[" + i + "]", items.get(i), "", false));
       }
     } else if (value instanceof Map<?, ?> map && schema.containsKey("additionalProperties")) {
       map.forEach(
-          (key, member) -> lines.add(line(text, at + "." + key, member, (String) key, false)));
+          (key, member) -> lines.add(line(policy, at + "." + key, member, (String) key, false)));
     } else if (value instanceof Map<?, ?> soleMember) {
-      lines.add(line(text, at, soleMember, "", true));
+      lines.add(line(policy, at, soleMember, "", true));
     }
     return new PolicySectionList(title, lines, what);
   }
 
   /** Returns the entries of a step's inline time limit. */
-  private static Map<String, Object> limit(EditablePolicy text, String own) {
-    Map<String, Object> keys = new LinkedHashMap<>(text.keys(EditablePolicy.parentPath(own)));
+  private static Map<String, Object> limit(EditablePolicy policy, String own) {
+    Map<String, Object> keys = new LinkedHashMap<>(policy.keys(EditablePolicy.parentPath(own)));
     keys.keySet()
         .retainAll(
-            InlineTimeLimit.paths(text, own).stream().map(EditablePolicy::lastSegment).toList());
+            InlineTimeLimit.paths(policy, own).stream().map(EditablePolicy::lastSegment).toList());
     return keys;
   }
 
   private static PolicySectionList topLevel() {
     List<Line> lines =
         FormFieldFactory.of("framework").all().stream()
-            .filter(blank -> blank.first() && blank.kind() != Kind.TEXT_ONLY)
-            .map(blank -> new Line(blank.key(), blank.label(), "", false, false))
+            .filter(field -> field.first() && field.kind() != Kind.TEXT_ONLY)
+            .map(field -> new Line(field.key(), field.label(), "", false, false))
             .toList();
     return new PolicySectionList("Names and lists", lines, "");
   }
 
   private static Line line(
-      EditablePolicy text, String at, Object section, String key, boolean alone) {
+      EditablePolicy policy, String at, Object section, String key, boolean alone) {
     Optional<String> name = ReferenceOptions.name(section);
-    String summary = summarise(text, section);
+    String summary = summarise(policy, section);
     return new Line(
         at,
         name.orElse(key.isEmpty() ? summary : ReferenceOptions.humanise(key)),
@@ -92,7 +92,7 @@ public record PolicySectionList(String title, List<Line> lines, String what) {
   }
 
   /** Summarises a section, with display names in place of ids. */
-  private static String summarise(EditablePolicy text, Object section) {
+  private static String summarise(EditablePolicy policy, Object section) {
     if (!(section instanceof Map<?, ?> map)) {
       return "";
     }
@@ -103,7 +103,8 @@ public record PolicySectionList(String title, List<Line> lines, String what) {
                 e ->
                     e.getKey()
                         + " "
-                        + text.lexicon()
+                        + policy
+                            .lexicon()
                             .displayName((String) e.getValue())
                             .orElse((String) e.getValue()))
             .collect(Collectors.joining(", "));

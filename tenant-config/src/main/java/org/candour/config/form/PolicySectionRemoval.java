@@ -35,14 +35,14 @@ public record PolicySectionRemoval(
   }
 
   /** Computes the removal of the section at a path. */
-  public static PolicySectionRemoval of(EditablePolicy text, String at) {
-    List<String> removedPaths = InlineTimeLimit.paths(text, at);
+  public static PolicySectionRemoval of(EditablePolicy policy, String at) {
+    List<String> removedPaths = InlineTimeLimit.paths(policy, at);
     List<Map<String, Object>> orphans = new ArrayList<>();
-    for (String path : text.layout().paths()) {
-      if (within(path, removedPaths) && text.keys(path).get("rule") instanceof String rule) {
-        Map<String, Object> keys = text.keys(path);
+    for (String path : policy.layout().paths()) {
+      if (within(path, removedPaths) && policy.keys(path).get("rule") instanceof String rule) {
+        Map<String, Object> keys = policy.keys(path);
         boolean elsewhere =
-            text.pathsWithRule(rule, "").stream()
+            policy.pathsWithRule(rule, "").stream()
                 .anyMatch(userPath -> !within(userPath, removedPaths));
         if (keys.containsKey("says") && elsewhere) {
           keys.keySet().retainAll(RULE_DEFINITION_KEYS);
@@ -53,22 +53,23 @@ public record PolicySectionRemoval(
     List<YamlEdit> edits = new ArrayList<>();
     removedPaths.forEach(path -> edits.add(new YamlEdit.Remove(path)));
     if (!orphans.isEmpty()) {
-      edits.addAll(0, addToRules(text, orphans));
+      edits.addAll(0, addToRules(policy, orphans));
     }
-    String without = YamlEdits.apply(text.yaml(), edits);
-    List<FrameworkError> before = ParsedDraft.of(text.yaml(), UploadContext.unknown()).defects();
+    String without = YamlEdits.apply(policy.yaml(), edits);
+    List<FrameworkError> before =
+        ParsedDraft.of(policy.yaml(), UploadContext.unknown()).frameworkErrors();
     return new PolicySectionRemoval(
         without,
         edits,
         orphans.stream().map(ruleKeys -> String.valueOf(ruleKeys.get("says"))).toList(),
-        ParsedDraft.of(without, UploadContext.unknown()).defects().stream()
+        ParsedDraft.of(without, UploadContext.unknown()).frameworkErrors().stream()
             .filter(frameworkError -> before.stream().noneMatch(old -> same(old, frameworkError)))
             .toList(),
-        removedPaths.stream().flatMap(path -> notes(text, path).stream()).toList());
+        removedPaths.stream().flatMap(path -> notes(policy, path).stream()).toList());
   }
 
-  private static List<YamlEdit> addToRules(EditablePolicy text, List<Map<String, Object>> rules) {
-    Optional<Object> existing = text.layout().value("rules");
+  private static List<YamlEdit> addToRules(EditablePolicy policy, List<Map<String, Object>> rules) {
+    Optional<Object> existing = policy.layout().value("rules");
     if (existing.isEmpty()) {
       return List.of(new YamlEdit.Add("", Optional.of("rules"), rules));
     }
@@ -92,8 +93,9 @@ public record PolicySectionRemoval(
         .anyMatch(at -> path.equals(at) || path.startsWith(at + ".") || path.startsWith(at + "["));
   }
 
-  private static List<String> notes(EditablePolicy text, String at) {
-    return text.layout()
+  private static List<String> notes(EditablePolicy policy, String at) {
+    return policy
+        .layout()
         .text(at)
         .map(
             lines ->

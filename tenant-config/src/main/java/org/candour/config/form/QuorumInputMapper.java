@@ -44,26 +44,29 @@ final class QuorumInputMapper {
   }
 
   /** Converts the submitted values to the policy's keys. */
-  static PolicyFormSubmission toPolicyValues(PolicySectionForm form, PolicyFormSubmission sent) {
+  static PolicyFormSubmission toPolicyValues(
+      PolicySectionForm form, PolicyFormSubmission submission) {
     if (!QUORUMS.contains(form.part())) {
-      return sent;
+      return submission;
     }
     Map<String, List<String>> meant = new HashMap<>();
-    if (MAJORITY.matcher(sent.text(LEAST).toLowerCase(Locale.UK)).matches()
-        && Set.of("", HALF).contains(sent.text(MORE))) {
+    if (MAJORITY.matcher(submission.text(LEAST).toLowerCase(Locale.UK)).matches()
+        && Set.of("", HALF).contains(submission.text(MORE))) {
       meant.put(LEAST, List.of());
       meant.put(MORE, List.of(HALF));
     }
-    if (isShare(sent) && sent.text(OF_SEATS).isEmpty() && isOfSeats(form, sent.text(OF))) {
+    if (isShare(submission)
+        && submission.text(OF_SEATS).isEmpty()
+        && isOfSeats(form, submission.text(OF))) {
       meant.put(OF, List.of());
-      meant.put(OF_SEATS, List.of(sent.text(OF)));
+      meant.put(OF_SEATS, List.of(submission.text(OF)));
     }
-    return name -> meant.containsKey(name) ? meant.get(name) : sent.all(name);
+    return name -> meant.containsKey(name) ? meant.get(name) : submission.all(name);
   }
 
   /** Rejects a share of a group whose size cannot be determined. */
-  static List<PolicyFieldError> validate(PolicySectionForm form, PolicyFormSubmission sent) {
-    return QUORUMS.contains(form.part()) && isShare(sent) && !sent.text(OF).isEmpty()
+  static List<PolicyFieldError> validate(PolicySectionForm form, PolicyFormSubmission submission) {
+    return QUORUMS.contains(form.part()) && isShare(submission) && !submission.text(OF).isEmpty()
         ? List.of(
             new PolicyFieldError(
                 OF,
@@ -72,17 +75,17 @@ final class QuorumInputMapper {
         : List.of();
   }
 
-  private static boolean isShare(PolicyFormSubmission sent) {
-    return !sent.text(MORE).isEmpty()
-        || MAJORITY.matcher(sent.text(LEAST).toLowerCase(Locale.UK)).matches()
-        || SHARE.matcher(InformalInputNormaliser.normaliseCount(sent.text(LEAST))).matches();
+  private static boolean isShare(PolicyFormSubmission submission) {
+    return !submission.text(MORE).isEmpty()
+        || MAJORITY.matcher(submission.text(LEAST).toLowerCase(Locale.UK)).matches()
+        || SHARE.matcher(InformalInputNormaliser.normaliseCount(submission.text(LEAST))).matches();
   }
 
   private static boolean isOfSeats(PolicySectionForm form, String of) {
     return form.blanks().stream()
-        .filter(blank -> blank.name().equals(OF_SEATS))
+        .filter(field -> field.name().equals(OF_SEATS))
         .flatMap(
-            blank -> form.text().lexicon().options(blank.names(), form.at(), form.value()).stream())
-        .anyMatch(pick -> pick.value().equals(of));
+            field -> form.text().lexicon().options(field.names(), form.at(), form.value()).stream())
+        .anyMatch(option -> option.value().equals(of));
   }
 }

@@ -14,12 +14,12 @@ public final class ReviewCopy {
    * Returns the edit that adds a copy under a new name. The copy refers to the original's rules
    * instead of defining them again.
    */
-  public static YamlEdit.Add of(EditablePolicy text, String review, String name) {
+  public static YamlEdit.Add of(EditablePolicy policy, String review, String name) {
     Map<String, Object> copy =
-        new LinkedHashMap<>(withRuleReferences(text.keys("reviews." + review)));
+        new LinkedHashMap<>(withRuleReferences(policy.keys("reviews." + review)));
     copy.put("name", name);
     return new YamlEdit.Add(
-        "reviews", Optional.of(PolicyIdGenerator.of(name, text.keys("reviews").keySet())), copy);
+        "reviews", Optional.of(PolicyIdGenerator.of(name, policy.keys("reviews").keySet())), copy);
   }
 
   private static Map<String, Object> withRuleReferences(Map<?, ?> part) {

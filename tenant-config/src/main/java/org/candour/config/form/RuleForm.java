@@ -48,18 +48,19 @@ public record RuleForm(
   }
 
   /** Loads the current rule of a section. */
-  static RuleForm of(EditablePolicy text, String at, boolean needed) {
-    String id = text.keys(at).get(RULE) instanceof String ruleId ? ruleId : "";
-    Map<String, Object> own = text.keys(at);
+  static RuleForm of(EditablePolicy policy, String at, boolean needed) {
+    String id = policy.keys(at).get(RULE) instanceof String ruleId ? ruleId : "";
+    Map<String, Object> own = policy.keys(at);
     Map<String, Object> stated =
         own.containsKey("says") && !id.isEmpty()
             ? own
-            : text.ruleDefinitionPath(id)
+            : policy
+                .ruleDefinitionPath(id)
                 .filter(where -> !id.isEmpty())
-                .map(text::keys)
+                .map(policy::keys)
                 .orElse(Map.of());
     List<Map<String, Object>> carrying =
-        id.isEmpty() ? List.of() : text.pathsWithRule(id, "").stream().map(text::keys).toList();
+        id.isEmpty() ? List.of() : policy.pathsWithRule(id, "").stream().map(policy::keys).toList();
     List<Map<String, Object>> twins =
         carrying.stream()
             .filter(
@@ -120,23 +121,23 @@ public record RuleForm(
   }
 
   /** Returns this form with the submitted values. */
-  RuleForm withSubmitted(PolicyFormSubmission sent) {
+  RuleForm withSubmitted(PolicyFormSubmission submission) {
     return new RuleForm(
         id,
-        sent.text(SAYS),
-        sent.text(DOCUMENT),
-        sent.text(SECTION),
-        sent.text(LEVEL),
-        sent.text(ASSUMED),
-        sent.all(ASIDE).stream().filter(post -> !post.isBlank()).toList(),
+        submission.text(SAYS),
+        submission.text(DOCUMENT),
+        submission.text(SECTION),
+        submission.text(LEVEL),
+        submission.text(ASSUMED),
+        submission.all(ASIDE).stream().filter(post -> !post.isBlank()).toList(),
         needed,
         others,
         twin);
   }
 
   /** Validates the required fields. */
-  List<PolicyFieldError> validate(PolicyFormSubmission sent) {
-    if (!sent.text(SAME).isEmpty() || (!needed && says.isEmpty() && id.isEmpty())) {
+  List<PolicyFieldError> validate(PolicyFormSubmission submission) {
+    if (!submission.text(SAME).isEmpty() || (!needed && says.isEmpty() && id.isEmpty())) {
       return List.of();
     }
     List<PolicyFieldError> wrong = new ArrayList<>();
@@ -181,10 +182,11 @@ public record RuleForm(
   }
 
   /** Returns the edits to the rule's definition, if that is in another section. */
-  List<YamlEdit> editsToDefinition(EditablePolicy text, String at) {
-    return text.ruleDefinitionPath(id)
+  List<YamlEdit> editsToDefinition(EditablePolicy policy, String at) {
+    return policy
+        .ruleDefinitionPath(id)
         .filter(where -> !where.equals(at) && hasText())
-        .map(where -> YamlEdits.between(where, text.keys(where), keys(text.keys(where))))
+        .map(where -> YamlEdits.between(where, policy.keys(where), keys(policy.keys(where))))
         .orElse(List.of());
   }
 }

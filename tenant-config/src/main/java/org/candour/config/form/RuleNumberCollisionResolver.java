@@ -53,7 +53,7 @@ public record RuleNumberCollisionResolver(Map<String, String> given) {
               && Stream.concat(Stream.of(newest), published.stream())
                   .filter(text -> !text.equals(mine) && rules(text).contains(rule))
                   .flatMap(text -> EditablePolicy.of(text).stream())
-                  .anyMatch(text -> isAnother(own.get(), at.get(), text, rule));
+                  .anyMatch(policy -> isAnother(own.get(), at.get(), policy, rule));
       if (isTaken) {
         String number =
             existingNumber(own.get(), at.get(), newest)
@@ -79,9 +79,10 @@ public record RuleNumberCollisionResolver(Map<String, String> given) {
    * is the same rule, even if reworded.
    */
   private static boolean isAnother(
-      EditablePolicy editablePolicy, String at, EditablePolicy text, String rule) {
-    return text.ruleDefinitionPath(rule)
-        .filter(where -> !isSame(editablePolicy, at, text, where))
+      EditablePolicy editablePolicy, String at, EditablePolicy policy, String rule) {
+    return policy
+        .ruleDefinitionPath(rule)
+        .filter(where -> !isSame(editablePolicy, at, policy, where))
         .isPresent();
   }
 
@@ -90,21 +91,22 @@ public record RuleNumberCollisionResolver(Map<String, String> given) {
    * same index.
    */
   private static boolean isSame(
-      EditablePolicy editablePolicy, String at, EditablePolicy text, String where) {
+      EditablePolicy editablePolicy, String at, EditablePolicy policy, String where) {
     return at.equals(where)
-        && (!at.contains("[") || ruleText(editablePolicy, at).equals(ruleText(text, at)));
+        && (!at.contains("[") || ruleText(editablePolicy, at).equals(ruleText(policy, at)));
   }
 
-  private static Optional<Object> ruleText(EditablePolicy text, String at) {
-    return text.layout().value(EditablePolicy.childPath(at, "says"));
+  private static Optional<Object> ruleText(EditablePolicy policy, String at) {
+    return policy.layout().value(EditablePolicy.childPath(at, "says"));
   }
 
   /** Returns the number that the same section already has in the newest text, if any. */
   private static Optional<String> existingNumber(
       EditablePolicy editablePolicy, String at, String newest) {
     return EditablePolicy.of(newest)
-        .filter(text -> ruleText(text, at).isPresent() && isSame(editablePolicy, at, text, at))
-        .flatMap(text -> text.layout().value(EditablePolicy.childPath(at, "rule")))
+        .filter(
+            policy -> ruleText(policy, at).isPresent() && isSame(editablePolicy, at, policy, at))
+        .flatMap(policy -> policy.layout().value(EditablePolicy.childPath(at, "rule")))
         .map(String::valueOf);
   }
 
@@ -114,12 +116,12 @@ public record RuleNumberCollisionResolver(Map<String, String> given) {
         ? yaml
         : EditablePolicy.of(yaml)
             .map(
-                text ->
+                policy ->
                     YamlEdits.apply(
                         yaml,
-                        text.layout().paths().stream()
+                        policy.layout().paths().stream()
                             .filter(path -> RULE_REFERENCE_KEYS.contains(keyOf(path)))
-                            .flatMap(path -> put(text, path).stream())
+                            .flatMap(path -> put(policy, path).stream())
                             .toList()))
             .orElse(yaml);
   }
@@ -128,8 +130,9 @@ public record RuleNumberCollisionResolver(Map<String, String> given) {
     return EditablePolicy.lastSegment(path.replaceFirst("\\[\\d+]$", ""));
   }
 
-  private Optional<YamlEdit> put(EditablePolicy text, String path) {
-    return text.layout()
+  private Optional<YamlEdit> put(EditablePolicy policy, String path) {
+    return policy
+        .layout()
         .value(path)
         .map(String::valueOf)
         .filter(given::containsKey)

@@ -30,7 +30,7 @@ record SectionFormValidator(PolicySectionForm form, PolicyFormSubmission sent) {
     if (own.isEmpty()) { // The edited policy cannot be built without a valid source document.
       Set<String> known = wrong.stream().map(PolicyFieldError::name).collect(Collectors.toSet());
       boolean unruled = known.stream().anyMatch(SectionFormValidator::isRuleField);
-      FieldValidator.wrong(form, sent).stream()
+      FieldValidator.errors(form, sent).stream()
           .filter(
               policyFieldError ->
                   !known.contains(policyFieldError.name())
@@ -45,26 +45,26 @@ record SectionFormValidator(PolicySectionForm form, PolicyFormSubmission sent) {
   }
 
   private void validate(List<FormField> formFields, List<PolicyFieldError> wrong) {
-    for (FormField blank : formFields) {
-      if (blank.kind() == Kind.WHICH) {
-        form.selectedBranch(blank, sent)
+    for (FormField field : formFields) {
+      if (field.kind() == Kind.WHICH) {
+        form.selectedBranch(field, sent)
             .ifPresentOrElse(
                 branch -> validate(branch.blanks(), wrong),
                 () -> {
-                  if (blank.first()
-                      || blank.needed()) { // The other choices are collapsed under "More" and are
+                  if (field.first()
+                      || field.needed()) { // The other choices are collapsed under "More" and are
                     // optional.
-                    wrong.add(new PolicyFieldError(blank.name(), "Select one: " + blank.label()));
+                    wrong.add(new PolicyFieldError(field.name(), "Select one: " + field.label()));
                   }
                 });
-      } else if (blank.needed()
-          && !blank.kind().isOnSeparatePage()
-          && FieldValueMapper.read(blank, sent, Optional.empty()).isEmpty()) {
-        wrong.add(new PolicyFieldError(blank.name(), "Answer this question: " + blank.label()));
-      } else if (blank.key().equals("name") && isInvalidName(sent.text(blank.name()))) {
-        wrong.add(new PolicyFieldError(blank.name(), NO_NAME));
-      } else if (hasUnknownReference(blank)) {
-        wrong.add(new PolicyFieldError(blank.name(), FieldValidator.CHOOSE));
+      } else if (field.needed()
+          && !field.kind().isOnSeparatePage()
+          && FieldValueMapper.read(field, sent, Optional.empty()).isEmpty()) {
+        wrong.add(new PolicyFieldError(field.name(), "Answer this question: " + field.label()));
+      } else if (field.key().equals("name") && isInvalidName(sent.text(field.name()))) {
+        wrong.add(new PolicyFieldError(field.name(), NO_NAME));
+      } else if (hasUnknownReference(field)) {
+        wrong.add(new PolicyFieldError(field.name(), FieldValidator.CHOOSE));
       }
     }
   }
@@ -75,18 +75,18 @@ record SectionFormValidator(PolicySectionForm form, PolicyFormSubmission sent) {
   }
 
   /** Returns whether a submitted reference is neither an offered option nor the current value. */
-  private boolean hasUnknownReference(FormField blank) {
-    if (blank.kind() != Kind.NAME && blank.kind() != Kind.NAMES) {
+  private boolean hasUnknownReference(FormField field) {
+    if (field.kind() != Kind.NAME && field.kind() != Kind.NAMES) {
       return false;
     }
     List<String> known =
         Stream.concat(
-                form.text().lexicon().options(blank.names(), form.at(), form.value()).stream()
+                form.text().lexicon().options(field.names(), form.at(), form.value()).stream()
                     .map(PolicyFormOption::value),
-                Optional.ofNullable(form.value().get(blank.key())).stream()
-                    .flatMap(current -> FieldValueMapper.toFormValues(blank, current).stream()))
+                Optional.ofNullable(form.value().get(field.key())).stream()
+                    .flatMap(current -> FieldValueMapper.toFormValues(field, current).stream()))
             .toList();
-    return sent.all(blank.name()).stream()
+    return sent.all(field.name()).stream()
         .anyMatch(submitted -> !submitted.isBlank() && !known.contains(submitted));
   }
 }

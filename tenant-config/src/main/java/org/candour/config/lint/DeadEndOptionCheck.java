@@ -42,7 +42,7 @@ final class DeadEndOptionCheck implements SemanticChecks.Check {
             .filter(
                 o ->
                     o.concepts().isEmpty()
-                        && o.sequel().equals(OutcomeEffect.none())
+                        && o.effect().equals(OutcomeEffect.none())
                         && !followed.contains(o.id()))
             .toList();
     return withoutEffect.size() == decision.options().size()

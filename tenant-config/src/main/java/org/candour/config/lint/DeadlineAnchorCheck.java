@@ -88,8 +88,8 @@ final class DeadlineAnchorCheck implements SemanticChecks.Check {
                 Stream.concat(
                     Stream.of(step.owner()),
                     step instanceof Step.Decision decision
-                        ? decision.ladder().map(framework.ladders()::get).stream()
-                            .flatMap(ladder -> ladder.rungs().stream())
+                        ? decision.escalationPath().map(framework.escalationPaths()::get).stream()
+                            .flatMap(path -> path.levels().stream())
                             .flatMap(rung -> rung.routes().stream())
                             .map(EscalationPath.Route::owner)
                         : Stream.empty()))

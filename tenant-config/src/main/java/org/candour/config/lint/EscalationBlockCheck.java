@@ -19,35 +19,36 @@ import org.candour.domain.pathway.StepMatcher;
 final class EscalationBlockCheck implements SemanticChecks.Check {
   @Override
   public Stream<Violation> of(Framework framework) {
-    return framework.ladders().values().stream()
+    return framework.escalationPaths().values().stream()
         .flatMap(
-            ladder ->
-                IntStream.range(0, ladder.blocks().size())
+            path ->
+                IntStream.range(0, path.blocks().size())
                     .boxed()
-                    .flatMap(i -> of(framework, ladder, i)));
+                    .flatMap(i -> of(framework, path, i)));
   }
 
-  private static Stream<Violation> of(Framework framework, EscalationPath ladder, int number) {
-    EscalationPath.Block block = ladder.blocks().get(number);
-    String path = "ladders." + ladder.id() + ".blocks";
+  private static Stream<Violation> of(
+      Framework framework, EscalationPath escalationPath, int number) {
+    EscalationPath.Block block = escalationPath.blocks().get(number);
+    String path = "ladders." + escalationPath.id() + ".blocks";
     Stream<Violation> steps =
         block.moves().stream()
             .flatMap(
-                move ->
+                matcher ->
                     Stream.concat(
-                        reviewsUsing(framework, ladder)
-                                .noneMatch(review -> StepTraversal.has(review, move))
+                        reviewsUsing(framework, escalationPath)
+                                .noneMatch(review -> StepTraversal.has(review, matcher))
                             ? Stream.of(
                                 found(
                                     path,
                                     number,
                                     "steps",
                                     Kind.DANGLING,
-                                    danglingStepArguments(move)))
+                                    danglingStepArguments(matcher)))
                             : Stream.empty(),
-                        reviewsUsing(framework, ladder)
-                                .flatMap(review -> review.step(move.step()).stream())
-                                .anyMatch(step -> escalatesTo(step, ladder))
+                        reviewsUsing(framework, escalationPath)
+                                .flatMap(review -> review.step(matcher.step()).stream())
+                                .anyMatch(step -> escalatesTo(step, escalationPath))
                             ? Stream.of(
                                 found(
                                     path,
@@ -55,12 +56,12 @@ final class EscalationBlockCheck implements SemanticChecks.Check {
                                     "steps",
                                     Kind.NOT_TOGETHER,
                                     List.of(
-                                        "blocks: " + move.step(),
-                                        "if they disagree: " + ladder.id())))
+                                        "blocks: " + matcher.step(),
+                                        "if they disagree: " + escalationPath.id())))
                             : Stream.empty()));
     Stream<Violation> unknownOpeners =
         block.openedBy().stream()
-            .filter(by -> !isOnAnyLevel(ladder, by.code()))
+            .filter(by -> !isOnAnyLevel(escalationPath, by.code()))
             .map(
                 by ->
                     found(
@@ -72,26 +73,26 @@ final class EscalationBlockCheck implements SemanticChecks.Check {
     return Stream.concat(steps, unknownOpeners);
   }
 
-  private static List<String> danglingStepArguments(StepMatcher move) {
+  private static List<String> danglingStepArguments(StepMatcher matcher) {
     return List.of(
         "step in a review that uses this escalation route",
-        move.outcomes().isEmpty()
-            ? move.step()
-            : move.step() + ": " + String.join(", ", move.outcomes()));
+        matcher.outcomes().isEmpty()
+            ? matcher.step()
+            : matcher.step() + ": " + String.join(", ", matcher.outcomes()));
   }
 
-  private static Stream<ReviewType> reviewsUsing(Framework framework, EscalationPath ladder) {
+  private static Stream<ReviewType> reviewsUsing(Framework framework, EscalationPath path) {
     return framework.reviews().values().stream()
-        .filter(review -> review.steps().stream().anyMatch(step -> escalatesTo(step, ladder)));
+        .filter(review -> review.steps().stream().anyMatch(step -> escalatesTo(step, path)));
   }
 
-  private static boolean escalatesTo(Step step, EscalationPath ladder) {
+  private static boolean escalatesTo(Step step, EscalationPath path) {
     return step instanceof Step.Decision decision
-        && decision.ladder().map(ladder.id()::equals).orElse(false);
+        && decision.escalationPath().map(path.id()::equals).orElse(false);
   }
 
-  private static boolean isOnAnyLevel(EscalationPath ladder, String code) {
-    return ladder.rungs().stream()
+  private static boolean isOnAnyLevel(EscalationPath path, String code) {
+    return path.levels().stream()
         .flatMap(rung -> rung.routes().stream())
         .anyMatch(route -> route.owner().code().equals(code));
   }

@@ -18,45 +18,47 @@ import org.candour.domain.pathway.EscalationPath;
 final class EscalationLevelsCheck implements SemanticChecks.Check {
   @Override
   public Stream<Violation> of(Framework framework) {
-    return framework.ladders().values().stream()
-        .flatMap(ladder -> Stream.concat(openEnded(ladder), repeatedLevels(ladder)));
+    return framework.escalationPaths().values().stream()
+        .flatMap(path -> Stream.concat(openEnded(path), repeatedLevels(path)));
   }
 
-  private static Stream<Violation> openEnded(EscalationPath ladder) {
-    List<EscalationPath.EscalationLevel> rungs = ladder.rungs();
+  private static Stream<Violation> openEnded(EscalationPath path) {
+    List<EscalationPath.EscalationLevel> rungs = path.levels();
     if (rungs.isEmpty()) {
-      return Stream.of(found(ladder, "", Kind.LADDER_ENDS_OPEN, "it has no stages"));
+      return Stream.of(found(path, "", Kind.LADDER_ENDS_OPEN, "it has no stages"));
     }
     int last = rungs.size() - 1;
     return rungs.get(last).routes().stream().anyMatch(route -> route.onlyWhen().isEmpty())
         ? Stream.empty()
         : Stream.of(
             found(
-                ladder,
+                path,
                 "[" + last + "]",
                 Kind.LADDER_ENDS_OPEN,
                 "its last stage only applies to some cases"));
   }
 
-  private static Stream<Violation> repeatedLevels(EscalationPath ladder) {
+  private static Stream<Violation> repeatedLevels(EscalationPath path) {
     Set<List<EscalationPath.Route>> seen = new HashSet<>();
-    return IntStream.range(0, ladder.rungs().size())
-        .filter(i -> !seen.add(ladder.rungs().get(i).routes()))
+    return IntStream.range(0, path.levels().size())
+        .filter(i -> !seen.add(path.levels().get(i).routes()))
         .mapToObj(
             i ->
                 found(
-                    ladder,
+                    path,
                     "[" + i + "]",
                     Kind.RUNG_REPEATS,
-                    "“" + ownerNames(ladder.rungs().get(i)) + "”"));
+                    "“" + ownerNames(path.levels().get(i)) + "”"));
   }
 
   private static String ownerNames(EscalationPath.EscalationLevel rung) {
     return rung.routes().stream().map(r -> r.owner().name()).collect(Collectors.joining(" or "));
   }
 
-  private static Violation found(EscalationPath ladder, String rung, Kind kind, String why) {
-    String path = "ladders." + ladder.id();
-    return new Violation(List.of(path + ".rungs" + rung, path), kind, List.of(ladder.name(), why));
+  private static Violation found(
+      EscalationPath escalationPath, String rung, Kind kind, String why) {
+    String path = "ladders." + escalationPath.id();
+    return new Violation(
+        List.of(path + ".rungs" + rung, path), kind, List.of(escalationPath.name(), why));
   }
 }

@@ -23,19 +23,19 @@ final class ReminderRecipientCheck implements SemanticChecks.Check {
             (review, step) ->
                 review.mails(step.id()).reminders().stream()
                     .flatMap(
-                        ladder ->
+                        schedule ->
                             in(
                                 framework,
-                                ladder,
+                                schedule,
                                 StepTraversal.path(review, step) + ".reminders"))));
   }
 
-  private static Stream<Violation> in(Framework framework, ReminderSchedule ladder, String path) {
-    return IntStream.range(0, ladder.reminders().size())
+  private static Stream<Violation> in(Framework framework, ReminderSchedule schedule, String path) {
+    return IntStream.range(0, schedule.reminders().size())
         .boxed()
         .flatMap(
             i ->
-                ladder.reminders().get(i).tells().stream()
+                schedule.reminders().get(i).tells().stream()
                     .flatMap(who -> findProblem(framework, who).stream())
                     .map(
                         why ->

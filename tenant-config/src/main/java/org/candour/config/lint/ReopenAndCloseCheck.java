@@ -30,7 +30,7 @@ final class ReopenAndCloseCheck implements SemanticChecks.Check {
     return StepTraversal.outcomes(step)
         .flatMap(
             outcome ->
-                step.sequel(outcome).reopens().stream()
+                step.effect(outcome).reopens().stream()
                     .filter(later::contains)
                     .map(
                         again ->
@@ -48,7 +48,7 @@ final class ReopenAndCloseCheck implements SemanticChecks.Check {
   private static Stream<Violation> silent(ReviewType review, Step step) {
     return step instanceof Step.Endorsement endorsement
         ? endorsement.silent().stream()
-            .filter(outcome -> !outcome.sequel().reopens().isEmpty())
+            .filter(outcome -> !outcome.outcomeEffect().reopens().isEmpty())
             .map(
                 outcome ->
                     found(
@@ -99,7 +99,7 @@ final class ReopenAndCloseCheck implements SemanticChecks.Check {
         && review
             .step(after.step())
             .map(
-                step -> after.outcomes().stream().map(step::sequel).allMatch(OutcomeEffect::closes))
+                step -> after.outcomes().stream().map(step::effect).allMatch(OutcomeEffect::closes))
             .orElse(false);
   }
 }

@@ -19,7 +19,8 @@ final class SeparationOfDutiesCheck implements SemanticChecks.Check {
   public Stream<Violation> of(Framework framework) {
     return StepTraversal.each(
         framework,
-        (review, step) -> step.guard().apart().stream().flatMap(apart -> of(review, step, apart)));
+        (review, step) ->
+            step.guard().separations().stream().flatMap(apart -> of(review, step, apart)));
   }
 
   private static Stream<Violation> of(ReviewType review, Step step, StepGuard.Separation apart) {

@@ -56,10 +56,10 @@ final class StepTraversal {
   /**
    * Returns whether the review has the step that {@code move} names, with all the named outcomes.
    */
-  static boolean has(ReviewType review, StepMatcher move) {
+  static boolean has(ReviewType review, StepMatcher matcher) {
     return review
-        .step(move.step())
-        .map(step -> outcomes(step).toList().containsAll(move.outcomes()))
+        .step(matcher.step())
+        .map(step -> outcomes(step).toList().containsAll(matcher.outcomes()))
         .orElse(false);
   }
 

@@ -52,7 +52,7 @@ final class UnaskedFactCheck implements SemanticChecks.Check {
                     .forEach(
                         fact -> never.putIfAbsent(fact, "“" + constitution.body().name() + "”")));
     framework
-        .ladders()
+        .escalationPaths()
         .values()
         .forEach(
             escalationPath ->
@@ -73,8 +73,10 @@ final class UnaskedFactCheck implements SemanticChecks.Check {
 
   private static Set<String> factsAsked(ReviewType review) {
     Set<String> asked = new HashSet<>(review.referral().facts());
-    review.referral().asks().forEach(ask -> asked.add(ask.field().id()));
-    review.steps().forEach(step -> step.asks().forEach(ask -> asked.add(ask.field().id())));
+    review.referral().asks().forEach(question -> asked.add(question.field().id()));
+    review
+        .steps()
+        .forEach(step -> step.asks().forEach(question -> asked.add(question.field().id())));
     return asked;
   }
 
@@ -113,7 +115,7 @@ final class UnaskedFactCheck implements SemanticChecks.Check {
 
   private static Stream<String> factsRead(EscalationPath escalationPath) {
     return Stream.concat(
-            escalationPath.rungs().stream()
+            escalationPath.levels().stream()
                 .flatMap(rung -> rung.routes().stream())
                 .flatMap(route -> route.onlyWhen().stream()),
             escalationPath.blocks().stream().flatMap(block -> block.unless().stream()))

@@ -29,7 +29,7 @@ final class UnfillableOwnerCheck implements SemanticChecks.Check {
     return Stream.of(
             StepTraversal.each(framework, (review, step) -> of(framework, review, step)),
             framework.reviews().values().stream().flatMap(review -> referrers(framework, review)),
-            framework.ladders().values().stream().flatMap(ladder -> rungs(framework, ladder)),
+            framework.escalationPaths().values().stream().flatMap(path -> rungs(framework, path)),
             framework.duties().values().stream().flatMap(duty -> standingDuty(framework, duty)),
             framework.papers().values().stream().flatMap(paper -> paperReaders(framework, paper)),
             accessRequestOwners(framework))
@@ -74,13 +74,13 @@ final class UnfillableOwnerCheck implements SemanticChecks.Check {
         .map(why -> found(path + ".by", path, why));
   }
 
-  private static Stream<Violation> rungs(Framework framework, EscalationPath ladder) {
-    String path = "ladders." + ladder.id() + ".rungs";
-    return IntStream.range(0, ladder.rungs().size())
+  private static Stream<Violation> rungs(Framework framework, EscalationPath escalationPath) {
+    String path = "ladders." + escalationPath.id() + ".rungs";
+    return IntStream.range(0, escalationPath.levels().size())
         .boxed()
         .flatMap(
             i ->
-                ladder.rungs().get(i).routes().stream()
+                escalationPath.levels().get(i).routes().stream()
                     .flatMap(route -> unfillableReason(framework, route.owner()).stream())
                     .map(why -> found(path + "[" + i + "].who", path + "[" + i + "]", why)));
   }

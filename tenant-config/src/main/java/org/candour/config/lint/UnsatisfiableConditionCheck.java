@@ -21,9 +21,9 @@ import org.candour.domain.pathway.StepGuard;
 final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
   @Override
   public Stream<Violation> of(Framework framework) {
-    SatisfiabilityChecker possible = new SatisfiabilityChecker(framework.facts());
+    SatisfiabilityChecker checker = new SatisfiabilityChecker(framework.facts());
     return Stream.of(
-            framework.pathways().stream().flatMap(review -> of(possible, review)),
+            framework.pathways().stream().flatMap(review -> of(checker, review)),
             framework.bodies().values().stream()
                 .flatMap(
                     constitution ->
@@ -31,7 +31,7 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
                             .flatMap(
                                 seat ->
                                     checkCondition(
-                                        possible,
+                                        checker,
                                         seat.onlyWhen(),
                                         "bodies."
                                             + constitution.body().id()
@@ -39,87 +39,86 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
                                             + seat.id(),
                                         "the membership of “" + seat.name() + "”"))),
             framework.bodies().values().stream()
-                .flatMap(constitution -> casting(possible, constitution)),
-            framework.ladders().values().stream().flatMap(ladder -> of(possible, ladder)))
+                .flatMap(constitution -> casting(checker, constitution)),
+            framework.escalationPaths().values().stream().flatMap(path -> of(checker, path)))
         .flatMap(found -> found);
   }
 
   private static Stream<Violation> casting(
-      SatisfiabilityChecker possible, Constitution constitution) {
+      SatisfiabilityChecker checker, Constitution constitution) {
     return ConditionalCastingVotes.of(constitution)
         .flatMap(
             condition ->
                 checkCondition(
-                    possible,
+                    checker,
                     Optional.of(condition.when()),
                     condition.path(),
                     "the casting vote of “" + constitution.body().name() + "”"));
   }
 
-  private static Stream<Violation> of(SatisfiabilityChecker possible, EscalationPath ladder) {
-    String path = "ladders." + ladder.id();
+  private static Stream<Violation> of(
+      SatisfiabilityChecker checker, EscalationPath escalationPath) {
+    String path = "ladders." + escalationPath.id();
     Stream<Violation> rungs =
-        IntStream.range(0, ladder.rungs().size())
+        IntStream.range(0, escalationPath.levels().size())
             .boxed()
             .flatMap(
                 i ->
-                    ladder.rungs().get(i).routes().stream()
+                    escalationPath.levels().get(i).routes().stream()
                         .flatMap(
                             route ->
                                 checkCondition(
-                                    possible,
+                                    checker,
                                     route.onlyWhen(),
                                     path + ".rungs[" + i + "]",
-                                    "a stage of “" + ladder.name() + "”")));
+                                    "a stage of “" + escalationPath.name() + "”")));
     return Stream.concat(
         rungs,
-        ladder.blocks().stream()
-            .filter(block -> block.unless().map(c -> !possible.isSatisfiable(c)).orElse(false))
+        escalationPath.blocks().stream()
+            .filter(block -> block.unless().map(c -> !checker.isSatisfiable(c)).orElse(false))
             .map(
                 block ->
                     found(
                         path + ".blocks",
                         path,
-                        "the exception to “" + ladder.name() + "” never applies")));
+                        "the exception to “" + escalationPath.name() + "” never applies")));
   }
 
-  private static Stream<Violation> of(SatisfiabilityChecker possible, ReviewType review) {
+  private static Stream<Violation> of(SatisfiabilityChecker checker, ReviewType review) {
     String path = "reviews." + review.id();
     Stream<Violation> tests =
         review.tests().stream()
-            .filter(t -> !possible.isSatisfiable(t.criterion()))
+            .filter(t -> !checker.isSatisfiable(t.criterion()))
             .map(
                 t ->
                     found(
                         path + ".tests",
                         path,
                         "the criterion “" + t.name() + "” contradicts itself"));
-    return review.onlyWhen().map(c -> !possible.isSatisfiable(c)).orElse(false)
+    return review.onlyWhen().map(c -> !checker.isSatisfiable(c)).orElse(false)
         ? Stream.of(found(path + ".for", path, "the review “" + review.name() + "” never applies"))
         : Stream.of(
                 tests,
-                prohibited(possible, review, path),
-                review.steps().stream().flatMap(s -> of(possible, review, s)))
+                prohibited(checker, review, path),
+                review.steps().stream().flatMap(s -> of(checker, review, s)))
             .flatMap(found -> found);
   }
 
   private static Stream<Violation> prohibited(
-      SatisfiabilityChecker possible, ReviewType review, String path) {
+      SatisfiabilityChecker checker, ReviewType review, String path) {
     return review.prohibits().stream()
         .filter(
-            prohibition ->
-                prohibition.onlyWhen().map(c -> !possible.isSatisfiable(c)).orElse(false))
+            prohibition -> prohibition.onlyWhen().map(c -> !checker.isSatisfiable(c)).orElse(false))
         .map(
             prohibition ->
                 found(
                     path + ".prohibits", path, "“" + prohibition.name() + "” is never restricted"));
   }
 
-  private static Stream<Violation> of(
-      SatisfiabilityChecker possible, ReviewType review, Step step) {
+  private static Stream<Violation> of(SatisfiabilityChecker checker, ReviewType review, Step step) {
     String path = StepTraversal.path(review, step);
     Criterion whole = SatisfiabilityChecker.allOf(preconditions(review, step));
-    if (!possible.isSatisfiable(whole)) {
+    if (!checker.isSatisfiable(whole)) {
       return Stream.of(
           new Violation(
               List.of(path + ".when", path + ".after", path),
@@ -129,33 +128,36 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
     Stream<Violation> asks =
         step.asks().stream()
             .filter(
-                ask ->
-                    ask.onlyWhen().map(c -> !isSatisfiableWith(possible, whole, c)).orElse(false))
+                question ->
+                    question
+                        .onlyWhen()
+                        .map(c -> !isSatisfiableWith(checker, whole, c))
+                        .orElse(false))
             .map(
-                ask ->
+                question ->
                     found(
-                        path + ".asks." + ask.field().id() + ".when",
+                        path + ".asks." + question.field().id() + ".when",
                         path,
-                        "“" + ask.field().label() + "” is never asked"));
+                        "“" + question.field().label() + "” is never asked"));
     Stream<Violation> parts =
-        Stream.of(asks, limits(possible, review, step, whole), reasons(possible, step, path, whole))
+        Stream.of(asks, limits(checker, review, step, whole), reasons(checker, step, path, whole))
             .flatMap(found -> found);
     return step instanceof Step.Decision decision
         ? Stream.of(
                 parts,
-                options(possible, decision, path, whole),
-                business(possible, decision, path, whole))
+                options(checker, decision, path, whole),
+                business(checker, decision, path, whole))
             .flatMap(found -> found)
         : parts;
   }
 
   private static Stream<Violation> limits(
-      SatisfiabilityChecker possible, ReviewType review, Step step, Criterion whole) {
+      SatisfiabilityChecker checker, ReviewType review, Step step, Criterion whole) {
     String path = StepTraversal.path(review, step);
     return StepTraversal.limits(
         step,
         (number, limit) ->
-            limit.onlyWhen().filter(c -> !isSatisfiableWith(possible, whole, c)).stream()
+            limit.onlyWhen().filter(c -> !isSatisfiableWith(checker, whole, c)).stream()
                 .map(
                     c ->
                         new Violation(
@@ -168,11 +170,11 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
   }
 
   private static Stream<Violation> reasons(
-      SatisfiabilityChecker possible, Step step, String path, Criterion whole) {
+      SatisfiabilityChecker checker, Step step, String path, Criterion whole) {
     return step.guard().reasons().stream()
         .filter(
             reason ->
-                reason.onlyWhen().filter(c -> !isSatisfiableWith(possible, whole, c)).isPresent())
+                reason.onlyWhen().filter(c -> !isSatisfiableWith(checker, whole, c)).isPresent())
         .map(
             reason ->
                 found(
@@ -180,8 +182,8 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
   }
 
   private static Stream<Violation> business(
-      SatisfiabilityChecker possible, Step.Decision decision, String path, Criterion whole) {
-    return decision.businessWhen().filter(c -> !isSatisfiableWith(possible, whole, c)).stream()
+      SatisfiabilityChecker checker, Step.Decision decision, String path, Criterion whole) {
+    return decision.businessWhen().filter(c -> !isSatisfiableWith(checker, whole, c)).stream()
         .map(
             c ->
                 found(
@@ -191,9 +193,9 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
   }
 
   private static Stream<Violation> options(
-      SatisfiabilityChecker possible, Step.Decision decision, String path, Criterion whole) {
+      SatisfiabilityChecker checker, Step.Decision decision, String path, Criterion whole) {
     return decision.options().stream()
-        .filter(o -> o.onlyWhen().map(c -> !isSatisfiableWith(possible, whole, c)).orElse(false))
+        .filter(o -> o.onlyWhen().map(c -> !isSatisfiableWith(checker, whole, c)).orElse(false))
         .map(
             o ->
                 found(
@@ -225,14 +227,14 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
   }
 
   private static boolean isSatisfiableWith(
-      SatisfiabilityChecker possible, Criterion whole, Criterion more) {
-    return possible.isSatisfiable(SatisfiabilityChecker.allOf(Stream.of(whole, more)));
+      SatisfiabilityChecker checker, Criterion whole, Criterion more) {
+    return checker.isSatisfiable(SatisfiabilityChecker.allOf(Stream.of(whole, more)));
   }
 
   private static Stream<Violation> checkCondition(
-      SatisfiabilityChecker possible, Optional<Criterion> when, String path, String what) {
+      SatisfiabilityChecker checker, Optional<Criterion> when, String path, String what) {
     return when
-        .filter(c -> !possible.isSatisfiable(c))
+        .filter(c -> !checker.isSatisfiable(c))
         .map(c -> found(path + ".when", path, what + " never applies"))
         .stream();
   }

@@ -44,10 +44,10 @@ final class MutantParser {
     for (int i = 0; i < MAX_REPAIRS; i++) {
       FrameworkReader.UnvalidatedFramework bare =
           new FrameworkReader().readUnvalidated(new YamlTree(root));
-      if (bare.defects().isEmpty()) {
+      if (bare.frameworkErrors().isEmpty()) {
         return Optional.of(bare.framework());
       }
-      FrameworkError first = bare.defects().get(0);
+      FrameworkError first = bare.frameworkErrors().get(0);
       if (first.kind() != Kind.NO_PARTS && first.kind() != Kind.DANGLING) {
         return Optional.empty();
       }
@@ -56,9 +56,9 @@ final class MutantParser {
     return Optional.empty();
   }
 
-  private static YamlNode.Keys repair(YamlNode.Keys root, FrameworkError defect) {
-    String path = defect.place().path();
-    boolean empty = defect.kind() == Kind.NO_PARTS && !path.endsWith(".of");
+  private static YamlNode.Keys repair(YamlNode.Keys root, FrameworkError error) {
+    String path = error.place().path();
+    boolean empty = error.kind() == Kind.NO_PARTS && !path.endsWith(".of");
     return (YamlNode.Keys)
         YamlTreeTransforms.transform(
                 root, node -> empty ? removeIfAt(node, path) : without(node, path))

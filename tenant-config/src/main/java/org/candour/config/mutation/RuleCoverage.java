@@ -87,7 +87,7 @@ public final class RuleCoverage {
     }
     return MutantParser.read(RuleRemover.of(document, rule))
             .map(mutant -> examples.runner(mutant, calendar))
-            .filter(play -> otherExamples.stream().anyMatch(e -> detects(e, play)))
+            .filter(runner -> otherExamples.stream().anyMatch(e -> detects(e, runner)))
             .isPresent()
         ? Coverage.YES
         : Coverage.NOT_NOTICED;
@@ -135,8 +135,8 @@ public final class RuleCoverage {
     return MutantParser.read(mutation.root())
         .map(mutant -> examples.runner(mutant, calendar))
         .map(
-            play ->
-                inOrder(mutation).stream().anyMatch(e -> detects(e, play))
+            runner ->
+                inOrder(mutation).stream().anyMatch(e -> detects(e, runner))
                     ? ""
                     : mutation.describe());
   }

@@ -13,36 +13,36 @@ import org.candour.domain.time.Limit;
  * declare before seeing its papers.
  */
 public final class AccessPolicyParser {
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
 
-  public AccessPolicyParser(FrameworkParseContext known) {
-    this.known = known;
+  public AccessPolicyParser(FrameworkParseContext context) {
+    this.context = context;
   }
 
   public CaseAccessRules access(YamlSection root) {
     return root.node("access")
-        .map(node -> YamlSection.read(node, known.defects(), this::read))
+        .map(node -> YamlSection.read(node, context.frameworkErrors(), this::read))
         .orElse(CaseAccessRules.notSet());
   }
 
   private CaseAccessRules read(YamlSection section) {
     boolean answers = section.peek("answered by") || section.peek("for at most");
     Optional<Limit> atMost =
-        section.optionalText("for at most").map(text -> new TimeAmountParser(known).amount(text));
+        section.optionalText("for at most").map(text -> new TimeAmountParser(context).amount(text));
     Optional<Rule> rule =
-        answers ? Optional.of(known.rules().of(section)) : known.rules().optionalRule(section);
+        answers ? Optional.of(context.rules().of(section)) : context.rules().optionalRule(section);
     Map<String, CaseAccessRules.Declaration> declarations =
         section.subsections("declare first", this::declaration);
     return new CaseAccessRules(
-        new OwnerParser(known).all(section, "answered by"), atMost, rule, declarations);
+        new OwnerParser(context).all(section, "answered by"), atMost, rule, declarations);
   }
 
   private CaseAccessRules.Declaration declaration(YamlSection section) {
-    known.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
     return new CaseAccessRules.Declaration(
         section.id(),
         section.text("name"),
-        known.rules().of(section),
+        context.rules().of(section),
         section.flag("or dealt with", false));
   }
 }

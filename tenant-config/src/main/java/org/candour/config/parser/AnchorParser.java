@@ -22,11 +22,11 @@ final class AnchorParser {
   private static final Pattern MEETING =
       Pattern.compile("next meeting (of|in the calendar of) (\\S+)(?: after (\\S+))?");
 
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
   private final StepSymbolTable steps;
 
-  AnchorParser(FrameworkParseContext known, StepSymbolTable steps) {
-    this.known = known;
+  AnchorParser(FrameworkParseContext context, StepSymbolTable steps) {
+    this.context = context;
     this.steps = steps;
   }
 
@@ -51,7 +51,7 @@ final class AnchorParser {
 
   private DeadlineAnchor anchor(YamlNode node, YamlSection section) {
     return node instanceof YamlNode.Keys
-        ? YamlSection.read(node, known.defects(), this::several)
+        ? YamlSection.read(node, context.frameworkErrors(), this::several)
         : section.text(node).map(this::anchor).orElseGet(this::referral);
   }
 
@@ -104,7 +104,7 @@ final class AnchorParser {
 
   private DeadlineAnchor meeting(YamlNode.Text of, Matcher meeting) {
     String body =
-        known.names().check(SymbolKind.BODY, new YamlNode.Text(of.place(), meeting.group(2)));
+        context.names().check(SymbolKind.BODY, new YamlNode.Text(of.place(), meeting.group(2)));
     DeadlineAnchor after =
         Optional.ofNullable(meeting.group(3))
             .map(id -> anchor(new YamlNode.Text(of.place(), id)))
@@ -112,7 +112,7 @@ final class AnchorParser {
     boolean anyOfIts = !meeting.group(1).equals("of");
     String name =
         (anyOfIts ? "the next meeting in the calendar of the " : "the next meeting of the ")
-            + known.names().displayName(SymbolKind.BODY, body)
+            + context.names().displayName(SymbolKind.BODY, body)
             + " set for after: "
             + after.name();
     return new DeadlineAnchor.NextMeeting(body, after, name, anyOfIts);
@@ -120,17 +120,17 @@ final class AnchorParser {
 
   private DeadlineAnchor event(YamlNode.Text of) {
     String id = of.text();
-    boolean fact = known.names().has(SymbolKind.FACT, id);
+    boolean fact = context.names().has(SymbolKind.FACT, id);
     if (fact && steps.has(id)) {
-      known.defects().add(of.place(), Kind.NAME_TWICE, id, "a fact", "a step");
+      context.frameworkErrors().add(of.place(), Kind.NAME_TWICE, id, "a fact", "a step");
     } else if (!fact && !steps.has(id)) {
       List<String> all = new ArrayList<>(steps.ids());
-      all.addAll(known.factIds());
+      all.addAll(context.factIds());
       all.add(REFERRAL);
-      known.names().reportUnresolved("date fact or step", of, Set.copyOf(all));
+      context.names().reportUnresolved("date fact or step", of, Set.copyOf(all));
     }
     return fact
-        ? new DeadlineAnchor.FactDate(id, known.event(id))
+        ? new DeadlineAnchor.FactDate(id, context.event(id))
         : new DeadlineAnchor.StepMet(id, steps.event(id));
   }
 }

@@ -14,17 +14,17 @@ import org.candour.domain.pathway.Step;
 public final class CaseDutiesParser {
   static final String KEY = "case duties";
 
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
   private final StepSymbolTable duties;
 
-  public CaseDutiesParser(FrameworkParseContext known, StepSymbolTable duties) {
-    this.known = known;
+  public CaseDutiesParser(FrameworkParseContext context, StepSymbolTable duties) {
+    this.context = context;
     this.duties = duties;
   }
 
   /** Returns the duties as a pathway; empty if there are none. */
   public Optional<ReviewType> read(YamlSection root) {
-    StepParser step = new StepParser(known, duties, StepLabelParser.ofCase(known));
+    StepParser step = new StepParser(context, duties, StepLabelParser.ofCase(context));
     List<Step> all = List.copyOf(root.subsections(KEY, section -> duty(section, step)).values());
     return all.isEmpty() ? Optional.empty() : Optional.of(ReviewType.ofCase(all, step.mails()));
   }
@@ -34,12 +34,12 @@ public final class CaseDutiesParser {
    * both in the same way.
    */
   private Step duty(YamlSection section, StepParser step) {
-    known
+    context
         .stepOfReview(section.id())
         .ifPresent(
             review ->
-                known
-                    .defects()
+                context
+                    .frameworkErrors()
                     .add(
                         section.place(),
                         Kind.NAME_TWICE,

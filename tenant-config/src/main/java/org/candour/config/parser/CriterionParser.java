@@ -35,32 +35,32 @@ public final class CriterionParser {
 
   private static final Pattern PERIOD = Pattern.compile("([1-9]\\d{0,2}) (day|week|month|year)s?");
 
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
   private final SymbolKind vocabulary;
 
   /** The steps whose outcomes may be tested; empty if none may. */
   private final Optional<StepSymbolTable> steps;
 
   /** Creates a parser for conditions on the facts of a case. */
-  public CriterionParser(FrameworkParseContext known) {
-    this(known, SymbolKind.FACT);
+  public CriterionParser(FrameworkParseContext frameworkParseContext) {
+    this(frameworkParseContext, SymbolKind.FACT);
   }
 
   /** Creates a parser for conditions on another vocabulary, such as an appointee's declarations. */
-  public CriterionParser(FrameworkParseContext known, SymbolKind vocabulary) {
-    this(known, vocabulary, Optional.empty());
+  public CriterionParser(FrameworkParseContext frameworkParseContext, SymbolKind vocabulary) {
+    this(frameworkParseContext, vocabulary, Optional.empty());
   }
 
   /**
    * Creates a parser for conditions on the facts of a case and the outcomes of one review's steps.
    */
-  CriterionParser(FrameworkParseContext known, StepSymbolTable steps) {
-    this(known, SymbolKind.FACT, Optional.of(steps));
+  CriterionParser(FrameworkParseContext frameworkParseContext, StepSymbolTable steps) {
+    this(frameworkParseContext, SymbolKind.FACT, Optional.of(steps));
   }
 
   private CriterionParser(
-      FrameworkParseContext known, SymbolKind vocabulary, Optional<StepSymbolTable> steps) {
-    this.known = known;
+      FrameworkParseContext context, SymbolKind vocabulary, Optional<StepSymbolTable> steps) {
+    this.context = context;
     this.vocabulary = vocabulary;
     this.steps = steps;
   }
@@ -75,7 +75,7 @@ public final class CriterionParser {
         ? new Criterion.All(items.items().stream().map(this::criterion).toList())
         : YamlSection.read(
             node,
-            known.defects(),
+            context.frameworkErrors(),
             section ->
                 section.peek("step") && !section.peek("fact")
                     ? presumed(section, stepOutcome(section))
@@ -122,7 +122,9 @@ public final class CriterionParser {
     if (steps.isEmpty()) {
       step.ifPresent(
           text ->
-              known.names().reportUnresolved("step that can be referred to here", text, Set.of()));
+              context
+                  .names()
+                  .reportUnresolved("step that can be referred to here", text, Set.of()));
     }
     steps.ifPresent(stepSymbolTable -> step.ifPresent(stepSymbolTable::check));
     Set<String> oneOf = new LinkedHashSet<>();
@@ -162,8 +164,8 @@ public final class CriterionParser {
           .optionalText("within")
           .ifPresent(
               text ->
-                  known
-                      .defects()
+                  context
+                      .frameworkErrors()
                       .add(
                           text.place(),
                           Kind.BAD_VALUE,
@@ -243,7 +245,7 @@ public final class CriterionParser {
     Set<String> oneOf = new LinkedHashSet<>();
     for (YamlNode.Text answer : section.texts("is")) {
       oneOf.add(answer.text());
-      field.ifPresent(f -> new FieldParser(known).checkAnswer(f, answer));
+      field.ifPresent(f -> new FieldParser(context).checkAnswer(f, answer));
     }
     if (oneOf.isEmpty()) {
       oneOf.add("yes");
@@ -281,14 +283,16 @@ public final class CriterionParser {
 
   private Optional<Field> fact(YamlSection section, String key) {
     Optional<YamlNode.Text> id = section.required(key).flatMap(section::text);
-    id.ifPresent(text -> known.names().check(vocabulary, text));
-    return id.flatMap(text -> known.field(vocabulary, text.text()));
+    id.ifPresent(text -> context.names().check(vocabulary, text));
+    return id.flatMap(text -> context.field(vocabulary, text.text()));
   }
 
   private int number(YamlSection section, String key) {
     Optional<YamlNode.Text> text = section.required(key).flatMap(section::text);
     if (text.isPresent() && !text.get().text().matches("[0-9]{1,3}")) {
-      known.defects().add(text.get().place(), Kind.BAD_VALUE, text.get().text(), "a whole number");
+      context
+          .frameworkErrors()
+          .add(text.get().place(), Kind.BAD_VALUE, text.get().text(), "a whole number");
       return 1;
     }
     return text.map(t -> Integer.parseInt(t.text())).orElse(1);

@@ -13,14 +13,14 @@ import org.candour.domain.rule.Rule;
 public final class EscalationPathParser {
   private static final String ONE_OF = "one of";
 
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
 
-  public EscalationPathParser(FrameworkParseContext known) {
-    this.known = known;
+  public EscalationPathParser(FrameworkParseContext context) {
+    this.context = context;
   }
 
   public EscalationPath ladder(YamlSection section) {
-    Rule rule = known.rules().of(section);
+    Rule rule = context.rules().of(section);
     return new EscalationPath(
         section.id(),
         section.text("name"),
@@ -30,7 +30,7 @@ public final class EscalationPathParser {
   }
 
   private EscalationPath.Block block(YamlNode node, Rule ofLadder) {
-    return YamlSection.read(node, known.defects(), s -> block(s, ofLadder));
+    return YamlSection.read(node, context.frameworkErrors(), s -> block(s, ofLadder));
   }
 
   /** Parses what is blocked during an escalation. It must name steps or reviews. */
@@ -39,24 +39,24 @@ public final class EscalationPathParser {
       section.reportError(Kind.MISSING, "steps");
     }
     return new EscalationPath.Block(
-        known.rules().optionalRule(section).orElse(ofLadder),
+        context.rules().optionalRule(section).orElse(ofLadder),
         new StepOutcomeParser(Optional.empty()).moves(section, "steps"),
         section.texts("reviews").stream()
-            .map(id -> known.names().check(SymbolKind.REVIEW, id))
+            .map(id -> context.names().check(SymbolKind.REVIEW, id))
             .collect(Collectors.toSet()),
-        new OwnerParser(known).all(section, "opened by"),
-        new CriterionParser(known).parseOptional(section, "unless"));
+        new OwnerParser(context).all(section, "opened by"),
+        new CriterionParser(context).parseOptional(section, "unless"));
   }
 
   private EscalationPath.EscalationLevel rung(YamlNode node) {
     return YamlSection.read(
         node,
-        known.defects(),
+        context.frameworkErrors(),
         s ->
             new EscalationPath.EscalationLevel(
                 routes(s),
-                s.optionalText("within").map(new TimeAmountParser(known)::amount),
-                known.rules().optionalRule(s)));
+                s.optionalText("within").map(new TimeAmountParser(context)::amount),
+                context.rules().optionalRule(s)));
   }
 
   /** Parses a level's owner, or its alternative owners by kind of case. */
@@ -66,7 +66,7 @@ public final class EscalationPathParser {
     }
     List<EscalationPath.Route> routes =
         rung.items(ONE_OF).stream()
-            .map(node -> YamlSection.read(node, known.defects(), this::route))
+            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::route))
             .toList();
     if (routes.isEmpty()) {
       rung.reportError(Kind.NO_PARTS, ONE_OF);
@@ -76,7 +76,7 @@ public final class EscalationPathParser {
 
   private EscalationPath.Route route(YamlSection section) {
     return new EscalationPath.Route(
-        new CriterionParser(known).parseOptional(section, "when"),
-        new OwnerParser(known).who(section));
+        new CriterionParser(context).parseOptional(section, "when"),
+        new OwnerParser(context).who(section));
   }
 }

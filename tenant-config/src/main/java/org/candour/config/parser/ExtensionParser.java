@@ -16,17 +16,17 @@ import org.candour.domain.time.TimeWindow;
  * it cannot be extended, which is also the default.
  */
 final class ExtensionParser {
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
   private final TimeAmountParser amounts;
 
-  ExtensionParser(FrameworkParseContext known) {
-    this.known = known;
-    this.amounts = new TimeAmountParser(known);
+  ExtensionParser(FrameworkParseContext context) {
+    this.context = context;
+    this.amounts = new TimeAmountParser(context);
   }
 
   Optional<Extension> extension(YamlSection limit, Rule rule) {
     if (limit.has("day set by")) {
-      return Optional.of(new Extension(rule, new OwnerParser(known).all(limit, "day set by")));
+      return Optional.of(new Extension(rule, new OwnerParser(context).all(limit, "day set by")));
     }
     Optional<YamlNode> node = limit.node("extension");
     if (node.isEmpty()
@@ -45,11 +45,11 @@ final class ExtensionParser {
   }
 
   private Extension parseLevel(YamlNode node, YamlSection limit) {
-    return YamlSection.read(node, known.defects(), section -> parseLevel(section, limit));
+    return YamlSection.read(node, context.frameworkErrors(), section -> parseLevel(section, limit));
   }
 
   private Extension parseLevel(YamlSection section, YamlSection limit) {
-    Rule rule = known.rules().of(section);
+    Rule rule = context.rules().of(section);
     Optional<Limit> upTo = section.optionalText("up to").map(amounts::amount);
     section.required("by");
     if (upTo.isPresent() && limit.peek("set by case")) {
@@ -57,12 +57,12 @@ final class ExtensionParser {
     }
     return new Extension(
         rule,
-        new OwnerParser(known).all(section, "by"),
+        new OwnerParser(context).all(section, "by"),
         upTo,
         Optional.empty(),
         section
             .optionalText("times")
-            .map(text -> KeywordSet.TIMES.of(Optional.of(text), known.defects())));
+            .map(text -> KeywordSet.TIMES.of(Optional.of(text), context.frameworkErrors())));
   }
 
   /**
@@ -74,7 +74,7 @@ final class ExtensionParser {
       Extension turn = turns.get(i);
       boolean usedUp = turns.get(i - 1).times().isPresent();
       if (!usedUp && !grantsMore(turns.get(i - 1).upTo(), turn.upTo())) {
-        known.defects().add(items.items().get(i).place(), Kind.NEVER_NEEDED, turn.who());
+        context.frameworkErrors().add(items.items().get(i).place(), Kind.NEVER_NEEDED, turn.who());
       }
     }
   }

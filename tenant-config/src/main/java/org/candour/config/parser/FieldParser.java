@@ -29,10 +29,10 @@ final class FieldParser {
           "personal",
           "columns");
 
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
 
-  FieldParser(FrameworkParseContext known) {
-    this.known = known;
+  FieldParser(FrameworkParseContext context) {
+    this.context = context;
   }
 
   Field field(String id, YamlSection section) {
@@ -84,8 +84,8 @@ final class FieldParser {
             .map(Integer::parseInt)
             .filter(number -> number <= Field.MOST_EVER);
     if (declared.isPresent() && most.isEmpty()) {
-      known
-          .defects()
+      context
+          .frameworkErrors()
           .add(
               declared.get().place(),
               Kind.BAD_VALUE,
@@ -96,7 +96,7 @@ final class FieldParser {
   }
 
   private GroupSubfield part(YamlSection section) {
-    known.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
     Field field = single(section.id(), section, KeywordSet.KINDS);
     return new GroupSubfield(field, !section.flag("may be left out", false));
   }
@@ -151,7 +151,7 @@ final class FieldParser {
   }
 
   private FieldKind kind(YamlSection section, KeywordSet<FieldKind> kinds) {
-    return kinds.of(section.required("takes").flatMap(section::text), known.defects());
+    return kinds.of(section.required("takes").flatMap(section::text), context.frameworkErrors());
   }
 
   /** Parses a coded list of ids and labels. */
@@ -163,7 +163,7 @@ final class FieldParser {
 
   private Option option(YamlSection section, String id, YamlNode label) {
     if (label instanceof YamlNode.Text text) {
-      known.names().checkIdFormat(new YamlNode.Text(text.place(), id));
+      context.names().checkIdFormat(new YamlNode.Text(text.place(), id));
     }
     return new Option(id, section.text(label).map(YamlNode.Text::text).orElse(id));
   }
@@ -175,8 +175,8 @@ final class FieldParser {
             ? List.of("yes", "no")
             : field.options().stream().map(Option::id).toList();
     if (!answers.contains(answer.text())) {
-      known
-          .defects()
+      context
+          .frameworkErrors()
           .add(
               answer.place(),
               Kind.NOT_AN_ANSWER,
@@ -184,7 +184,7 @@ final class FieldParser {
               answers.isEmpty()
                   ? "allowed here, because the question has no list of answers"
                   : String.join(", ", answers),
-              known.defects().nearest(answer.text(), answers));
+              context.frameworkErrors().nearest(answer.text(), answers));
     }
   }
 }

@@ -12,9 +12,9 @@ import org.candour.config.yaml.YamlNode;
 public final class FrameworkDateParser {
   private FrameworkDateParser() {}
 
-  public static LocalDate parse(YamlNode.Text text, ErrorCollector defects) {
+  public static LocalDate parse(YamlNode.Text text, ErrorCollector errors) {
     if (!text.text().matches("[0-9]{4}-[0-9]{2}-[0-9]{2}")) {
-      defects.add(
+      errors.add(
           text.place(),
           Kind.BAD_VALUE,
           text.text(),
@@ -25,7 +25,7 @@ public final class FrameworkDateParser {
     try {
       return LocalDate.parse(text.text());
     } catch (DateTimeException e) {
-      defects.add(text.place(), Kind.NO_SUCH_DAY, text.text());
+      errors.add(text.place(), Kind.NO_SUCH_DAY, text.text());
       return LocalDate.EPOCH;
     }
   }

@@ -15,7 +15,7 @@ import org.candour.domain.time.CountingConvention;
 public final class FrameworkParseContext {
   private final SymbolTable names;
   private final RuleRegistry rules;
-  private final ErrorCollector defects;
+  private final ErrorCollector errors;
   private final Map<String, Field> facts = new LinkedHashMap<>();
   private final Map<String, Field> appointmentAsks = new LinkedHashMap<>();
   private final Map<String, String> events = new LinkedHashMap<>();
@@ -25,10 +25,10 @@ public final class FrameworkParseContext {
   private final YamlNode.Keys reviews;
   private CountingConvention counting = CountingConvention.RECEIPT_IS_DAY_0;
 
-  public FrameworkParseContext(YamlNode.Keys root, ErrorCollector defects) {
-    this.defects = defects;
-    this.names = new SymbolTable(root, defects);
-    this.rules = new RuleRegistry(root, names, defects);
+  public FrameworkParseContext(YamlNode.Keys root, ErrorCollector errors) {
+    this.errors = errors;
+    this.names = new SymbolTable(root, errors);
+    this.rules = new RuleRegistry(root, names, errors);
     this.caseDuties = StepSymbolTable.ofCase(root, names);
     this.reviews =
         root.at("reviews")
@@ -45,8 +45,8 @@ public final class FrameworkParseContext {
     return rules;
   }
 
-  public ErrorCollector defects() {
-    return defects;
+  public ErrorCollector frameworkErrors() {
+    return errors;
   }
 
   /** Returns the parser that accumulates the standing duties. */
@@ -87,7 +87,7 @@ public final class FrameworkParseContext {
     Field later = facts.get(fact);
     Field earlier = facts.get(before.text());
     if (later != null && earlier != null && !(isDay(later) && isDay(earlier))) {
-      defects.add(before.place(), Kind.NOT_TOGETHER, "not before", "a fact that is not a date");
+      errors.add(before.place(), Kind.NOT_TOGETHER, "not before", "a fact that is not a date");
     }
   }
 

@@ -22,12 +22,12 @@ import org.candour.domain.time.Recurrence;
 
 /** Parses the frequency of a meeting or duty that belongs to no review. */
 public final class FrequencyParser {
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
   private final TimeAmountParser amounts;
 
-  public FrequencyParser(FrameworkParseContext known) {
-    this.known = known;
-    this.amounts = new TimeAmountParser(known);
+  public FrequencyParser(FrameworkParseContext context) {
+    this.context = context;
+    this.amounts = new TimeAmountParser(context);
   }
 
   /** Parses one frequency, or a minimum count together with its usual months. */
@@ -47,9 +47,9 @@ public final class FrequencyParser {
   }
 
   private LocalDate since(YamlNode.Text text) {
-    LocalDate day = FrameworkDateParser.parse(text, known.defects());
+    LocalDate day = FrameworkDateParser.parse(text, context.frameworkErrors());
     if (day.getYear() < EventTime.FIRST_YEAR || day.getYear() > EventTime.LAST_YEAR) {
-      known.defects().add(text.place(), Kind.NO_SUCH_DAY, text.text());
+      context.frameworkErrors().add(text.place(), Kind.NO_SUCH_DAY, text.text());
       return LocalDate.EPOCH;
     }
     return day;
@@ -58,10 +58,10 @@ public final class FrequencyParser {
   private Frequency after(YamlSection section) {
     Optional<YamlNode.Text> within = section.optionalText("within");
     Optional<YamlNode.Text> after = section.required("after").flatMap(section::text);
-    String id = after.map(text -> known.names().check(SymbolKind.OCCASION, text)).orElse("");
+    String id = after.map(text -> context.names().check(SymbolKind.OCCASION, text)).orElse("");
     return new AfterOccasion(
         id,
-        known.names().displayName(SymbolKind.OCCASION, id),
+        context.names().displayName(SymbolKind.OCCASION, id),
         within.map(amounts::days).orElse(new Days(0)));
   }
 
@@ -73,9 +73,9 @@ public final class FrequencyParser {
             .map(text -> amounts.every(text, rolling))
             .orElse(new Recurrence(new Days(1), false));
     Optional<YamlNode.Text> live = section.optionalText("while live");
-    return live.map(text -> known.names().check(SymbolKind.REVIEW, text))
+    return live.map(text -> context.names().check(SymbolKind.REVIEW, text))
         .<Frequency>map(
-            id -> new WhileLive(id, known.names().displayName(SymbolKind.REVIEW, id), recurrence))
+            id -> new WhileLive(id, context.names().displayName(SymbolKind.REVIEW, id), recurrence))
         .orElse(new FixedInterval(recurrence));
   }
 
@@ -98,19 +98,22 @@ public final class FrequencyParser {
 
   private Frequency inEach(YamlSection section, int atLeast) {
     Optional<YamlNode.Text> called = section.required("in each").flatMap(section::text);
-    int months = KeywordSet.PERIODS.of(called, known.defects());
-    Month begins = KeywordSet.MONTHS.of(section.optionalText("beginning in"), known.defects());
+    int months = KeywordSet.PERIODS.of(called, context.frameworkErrors());
+    Month begins =
+        KeywordSet.MONTHS.of(section.optionalText("beginning in"), context.frameworkErrors());
     return new CalendarPeriodFrequency(
         atLeast, new CalendarCycle(months, begins), called.map(YamlNode.Text::text).orElse("year"));
   }
 
   private Frequency months(YamlSection section, String key, boolean usually) {
-    return new InMonths(MonthListParser.of(section, key, known), usually);
+    return new InMonths(MonthListParser.of(section, key, context), usually);
   }
 
   private int count(YamlNode.Text text) {
     if (!text.text().matches("[1-9][0-9]?")) {
-      known.defects().add(text.place(), Kind.BAD_VALUE, text.text(), "a whole number from 1 to 99");
+      context
+          .frameworkErrors()
+          .add(text.place(), Kind.BAD_VALUE, text.text(), "a whole number from 1 to 99");
       return 1;
     }
     return Integer.parseInt(text.text());

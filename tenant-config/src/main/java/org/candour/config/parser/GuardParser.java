@@ -12,17 +12,17 @@ import org.candour.domain.pathway.StepGuard;
 
 /** Parses a step's guard: when the step applies and what must precede it. */
 final class GuardParser {
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
   private final StepSymbolTable steps;
 
-  GuardParser(FrameworkParseContext known, StepSymbolTable steps) {
-    this.known = known;
+  GuardParser(FrameworkParseContext context, StepSymbolTable steps) {
+    this.context = context;
     this.steps = steps;
   }
 
   StepGuard guard(YamlSection section, Optional<String> neededUntil) {
     return new StepGuard(
-        new CriterionParser(known, steps).parseOptional(section, "when"),
+        new CriterionParser(context, steps).parseOptional(section, "when"),
         section.items("after").stream().flatMap(node -> after(node, section).stream()).toList(),
         section.flag("even when closed", false),
         section.items("after one of").stream()
@@ -33,7 +33,7 @@ final class GuardParser {
                 separations(section, "other agency than", true))
             .toList(),
         section.items("takes a reason").stream()
-            .map(node -> YamlSection.read(node, known.defects(), this::reason))
+            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::reason))
             .toList(),
         section.items("only who answered").stream()
             .flatMap(node -> after(node, section).stream())
@@ -44,11 +44,11 @@ final class GuardParser {
   /** Parses a circumstance in which the step requires a reason. */
   private ReasonRequirement reason(YamlSection section) {
     return new ReasonRequirement(
-        known.rules().of(section),
-        new CriterionParser(known).parseOptional(section, "when"),
+        context.rules().of(section),
+        new CriterionParser(context).parseOptional(section, "when"),
         section
             .optionalText("held")
-            .map(text -> KeywordSet.HELD.of(Optional.of(text), known.defects())));
+            .map(text -> KeywordSet.HELD.of(Optional.of(text), context.frameworkErrors())));
   }
 
   /**

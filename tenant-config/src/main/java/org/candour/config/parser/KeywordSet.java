@@ -173,19 +173,19 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
    * Returns a keyword's value, or the default if it is absent. An unknown keyword is reported as an
    * error.
    */
-  public T of(Optional<YamlNode.Text> text, ErrorCollector defects) {
-    return text.map(t -> of(t, defects)).orElse(otherwise);
+  public T of(Optional<YamlNode.Text> text, ErrorCollector errors) {
+    return text.map(t -> of(t, errors)).orElse(otherwise);
   }
 
-  private T of(YamlNode.Text text, ErrorCollector defects) {
+  private T of(YamlNode.Text text, ErrorCollector errors) {
     T meaning = meanings.get(text.text());
     if (meaning == null) {
-      defects.add(
+      errors.add(
           text.place(),
           Kind.NOT_ONE_OF,
           text.text(),
           String.join(", ", meanings.keySet()),
-          defects.nearest(text.text(), meanings.keySet()));
+          errors.nearest(text.text(), meanings.keySet()));
       return otherwise;
     }
     return meaning;

@@ -13,10 +13,10 @@ public final class MonthListParser {
   private MonthListParser() {}
 
   /** Parses the months under an existing key. At least one is required. */
-  public static Set<Month> of(YamlSection section, String key, FrameworkParseContext known) {
+  public static Set<Month> of(YamlSection section, String key, FrameworkParseContext context) {
     Set<Month> months = EnumSet.noneOf(Month.class);
     for (YamlNode.Text text : section.texts(key)) {
-      months.add(KeywordSet.MONTHS.of(Optional.of(text), known.defects()));
+      months.add(KeywordSet.MONTHS.of(Optional.of(text), context.frameworkErrors()));
     }
     if (section.items(key).isEmpty()) {
       section.reportError(Kind.NO_PARTS, key);

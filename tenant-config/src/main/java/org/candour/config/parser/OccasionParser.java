@@ -7,10 +7,10 @@ import org.candour.domain.framework.Occasion;
 
 /** Parses an occasion: an event that can trigger a requirement outside any review. */
 public final class OccasionParser {
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
 
-  public OccasionParser(FrameworkParseContext known) {
-    this.known = known;
+  public OccasionParser(FrameworkParseContext context) {
+    this.context = context;
   }
 
   public Occasion occasion(YamlSection section) {
@@ -20,7 +20,7 @@ public final class OccasionParser {
     return new Occasion(
         section.id(),
         section.text("name"),
-        review.map(id -> known.names().check(SymbolKind.REVIEW, id)),
+        review.map(id -> context.names().check(SymbolKind.REVIEW, id)),
         step.map(YamlNode.Text::text));
   }
 }

@@ -35,8 +35,8 @@ final class OwnerParser {
 
   private final SymbolTable names;
 
-  OwnerParser(FrameworkParseContext known) {
-    this.names = known.names();
+  OwnerParser(FrameworkParseContext context) {
+    this.names = context.names();
   }
 
   /** Parses a step's owner. A missing owner has its own kind of error. */

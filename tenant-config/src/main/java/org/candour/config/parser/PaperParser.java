@@ -12,22 +12,22 @@ import org.candour.domain.pathway.Paper;
  * remains a draft.
  */
 public final class PaperParser {
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
 
-  public PaperParser(FrameworkParseContext known) {
-    this.known = known;
+  public PaperParser(FrameworkParseContext context) {
+    this.context = context;
   }
 
   public Paper paper(YamlSection section) {
-    known.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
     return new Paper(
         section.id(),
         section.text("name"),
-        known.rules().of(section),
+        context.rules().of(section),
         section
             .required("review")
             .flatMap(section::text)
-            .map(id -> known.names().check(SymbolKind.REVIEW, id))
+            .map(id -> context.names().check(SymbolKind.REVIEW, id))
             .orElse(""),
         section.texts("drawn from").stream().map(YamlNode.Text::text).toList(),
         seenBy(section),
@@ -47,13 +47,13 @@ public final class PaperParser {
 
   private List<Paper.Access> seenBy(YamlSection section) {
     return section.items("seen by").stream()
-        .map(node -> YamlSection.read(node, known.defects(), this::access))
+        .map(node -> YamlSection.read(node, context.frameworkErrors(), this::access))
         .toList();
   }
 
   private Paper.Access access(YamlSection section) {
     return new Paper.Access(
-        new OwnerParser(known).who(section),
+        new OwnerParser(context).who(section),
         step(section, "after"),
         step(section, "until"),
         step(section, "once"));

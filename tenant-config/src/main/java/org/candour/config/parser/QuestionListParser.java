@@ -21,10 +21,10 @@ import org.candour.domain.rule.Rule;
  * fact, and its answer becomes the fact's value. Any other question needs its own id.
  */
 final class QuestionListParser {
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
 
-  QuestionListParser(FrameworkParseContext known) {
-    this.known = known;
+  QuestionListParser(FrameworkParseContext context) {
+    this.context = context;
   }
 
   /** Parses {@code asks}. A question's {@code for} may name only the given options. */
@@ -36,7 +36,7 @@ final class QuestionListParser {
       Set<String> others = new HashSet<>(asks.keySet());
       others.remove(reference.from());
       if (!others.contains(reference.to().text())) {
-        known.names().reportUnresolved("question", reference.to(), others);
+        context.names().reportUnresolved("question", reference.to(), others);
       }
     }
     return List.copyOf(asks.values());
@@ -47,10 +47,10 @@ final class QuestionListParser {
 
   private PathwayQuestion ask(
       YamlSection section, Set<String> options, List<Reference> references) {
-    Optional<Field> fact = section.has("name") ? Optional.empty() : known.fact(section.id());
+    Optional<Field> fact = section.has("name") ? Optional.empty() : context.fact(section.id());
     Field field = fact.orElseGet(() -> question(section));
-    Optional<Rule> rule = known.rules().optionalRule(section);
-    Optional<Criterion> when = new CriterionParser(known).parseOptional(section, "when");
+    Optional<Rule> rule = context.rules().optionalRule(section);
+    Optional<Criterion> when = new CriterionParser(context).parseOptional(section, "when");
     Optional<YamlNode.Text> alternative = section.optionalText("unless answered");
     alternative.ifPresent(id -> references.add(new Reference(section.id(), id)));
     return new PathwayQuestion(
@@ -69,8 +69,8 @@ final class QuestionListParser {
    */
   private Optional<Field> each(YamlSection section, Field field) {
     Optional<YamlNode.Text> id = section.optionalText("one for each");
-    id.ifPresent(text -> known.names().check(SymbolKind.FACT, text));
-    Optional<Field> fact = id.flatMap(text -> known.fact(text.text()));
+    id.ifPresent(text -> context.names().check(SymbolKind.FACT, text));
+    Optional<Field> fact = id.flatMap(text -> context.fact(text.text()));
     Stream.concat(fact.stream(), fact.stream().map(otherField -> field))
         .filter(otherField -> otherField.parts().isEmpty())
         .limit(1)
@@ -88,14 +88,14 @@ final class QuestionListParser {
    * reference to a fact.
    */
   private Field question(YamlSection section) {
-    FieldParser part = new FieldParser(known);
-    if (known.fact(section.id()).isPresent()) {
-      known
-          .defects()
+    FieldParser part = new FieldParser(context);
+    if (context.fact(section.id()).isPresent()) {
+      context
+          .frameworkErrors()
           .add(section.place(), Kind.NAME_TWICE, section.id(), "a fact", "a separate question");
     }
     if (FieldParser.KEYS.stream().noneMatch(section::peek)) {
-      known.names().check(SymbolKind.FACT, new YamlNode.Text(section.place(), section.id()));
+      context.names().check(SymbolKind.FACT, new YamlNode.Text(section.place(), section.id()));
       return part.placeholder(section.id());
     }
     return part.field(section.id(), section);
@@ -105,7 +105,7 @@ final class QuestionListParser {
     Set<String> read = new HashSet<>();
     for (YamlNode.Text option : section.texts("for")) {
       if (!options.contains(option.text())) {
-        known.names().reportUnresolved("option", option, options);
+        context.names().reportUnresolved("option", option, options);
       }
       read.add(option.text());
     }
@@ -116,7 +116,7 @@ final class QuestionListParser {
     Set<String> read = new HashSet<>();
     for (YamlNode.Text answer : section.texts("must be")) {
       if (field.kind() == FieldKind.YES_NO || field.kind() == FieldKind.CHOICE) {
-        new FieldParser(known).checkAnswer(field, answer);
+        new FieldParser(context).checkAnswer(field, answer);
       }
       read.add(answer.text());
     }

@@ -17,10 +17,10 @@ public final class RemindersParser {
   private static final String BEFORE = "working days before";
   private static final String AFTER = "working days after";
 
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
 
-  public RemindersParser(FrameworkParseContext known) {
-    this.known = known;
+  public RemindersParser(FrameworkParseContext context) {
+    this.context = context;
   }
 
   /** Parses {@code reminders}; empty if the key is absent. */
@@ -29,11 +29,11 @@ public final class RemindersParser {
   }
 
   private ReminderSchedule ladder(YamlSection section) {
-    Rule rule = known.rules().of(section);
+    Rule rule = context.rules().of(section);
     section.required(RUNGS);
     List<Reminder> all =
         section.items(RUNGS).stream()
-            .map(node -> YamlSection.read(node, known.defects(), this::reminder))
+            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::reminder))
             .toList();
     if (all.isEmpty() && section.peek(RUNGS)) {
       section.reportError(Kind.NO_PARTS, RUNGS);
@@ -48,15 +48,15 @@ public final class RemindersParser {
     return new Reminder(
         section.node(AFTER).map(node -> days(section, node)).orElse(1),
         true,
-        new OwnerParser(known).all(section, "tells"),
+        new OwnerParser(context).all(section, "tells"),
         section.flag("of the agency that owes it", false));
   }
 
   private int days(YamlSection section, YamlNode node) {
     Optional<YamlNode.Text> text = section.text(node);
     if (text.isPresent() && !text.get().text().matches("[1-9][0-9]?")) {
-      known
-          .defects()
+      context
+          .frameworkErrors()
           .add(
               text.get().place(), Kind.BAD_VALUE, text.get().text(), "a whole number from 1 to 99");
       return 1;

@@ -36,7 +36,8 @@ record ReportParser(FrameworkParseContext context) {
         section.text("name"),
         section.optionalText("hint").map(YamlNode.Text::text),
         section.texts("shows").stream()
-            .map(text -> KeywordSet.REPORT_LISTINGS.of(Optional.of(text), context.defects()))
+            .map(
+                text -> KeywordSet.REPORT_LISTINGS.of(Optional.of(text), context.frameworkErrors()))
             .toList(),
         ids(section, "drafted from"),
         ids(section, "covers"),

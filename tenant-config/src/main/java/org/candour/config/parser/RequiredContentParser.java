@@ -15,13 +15,13 @@ import org.candour.domain.rule.Rule;
  * Parses a document or clause under {@code must contain}. The user must confirm that it is included
  * before completing the step.
  */
-record RequiredContentParser(FrameworkParseContext known, Rule rule) {
+record RequiredContentParser(FrameworkParseContext context, Rule rule) {
   /**
    * Builds the confirmation question from a bare name, or from a section with its own rule and
    * condition.
    */
   PathwayQuestion ask(YamlNode node) {
-    return YamlSection.read(named(node), known.defects(), this::ask);
+    return YamlSection.read(named(node), context.frameworkErrors(), this::ask);
   }
 
   private static YamlNode named(YamlNode node) {
@@ -32,8 +32,8 @@ record RequiredContentParser(FrameworkParseContext known, Rule rule) {
   }
 
   private PathwayQuestion ask(YamlSection section) {
-    known.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
-    Optional<Criterion> when = new CriterionParser(known).parseOptional(section, "when");
+    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    Optional<Criterion> when = new CriterionParser(context).parseOptional(section, "when");
     Field field =
         new Field(
             section.id(),
@@ -44,7 +44,7 @@ record RequiredContentParser(FrameworkParseContext known, Rule rule) {
             false);
     return new PathwayQuestion(
         field,
-        Optional.of(known.rules().optionalRule(section).orElse(rule)),
+        Optional.of(context.rules().optionalRule(section).orElse(rule)),
         Set.of(),
         when,
         Set.of("yes"));

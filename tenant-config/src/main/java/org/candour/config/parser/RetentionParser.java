@@ -15,10 +15,10 @@ public final class RetentionParser {
   private static final String AN_AMOUNT = "years or months, such as 25 years or 18 months";
   private static final int YEAR = 12;
 
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
 
-  public RetentionParser(FrameworkParseContext known) {
-    this.known = known;
+  public RetentionParser(FrameworkParseContext context) {
+    this.context = context;
   }
 
   public RetentionRules retention(YamlSection root) {
@@ -28,7 +28,7 @@ public final class RetentionParser {
   private RetentionRules read(YamlSection section) {
     return new RetentionRules(
         section.items("cases").stream()
-            .map(node -> YamlSection.read(node, known.defects(), this::ofCases))
+            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::ofCases))
             .toList(),
         section.subsection(
             "cases without a review", yamlSection -> retentionPeriod(yamlSection, List.of())),
@@ -40,19 +40,19 @@ public final class RetentionParser {
     return retentionPeriod(
         section,
         section.texts("reviews").stream()
-            .map(id -> known.names().check(SymbolKind.REVIEW, id))
+            .map(id -> context.names().check(SymbolKind.REVIEW, id))
             .toList());
   }
 
   private RetentionPeriod retentionPeriod(YamlSection section, List<String> reviews) {
     int months = section.required("kept for").flatMap(section::text).map(this::months).orElse(1);
-    return new RetentionPeriod(months, reviews, known.rules().of(section));
+    return new RetentionPeriod(months, reviews, context.rules().of(section));
   }
 
   private int months(YamlNode.Text text) {
     Matcher amount = AMOUNT.matcher(text.text());
     if (!amount.matches()) {
-      known.defects().add(text.place(), Kind.BAD_VALUE, text.text(), AN_AMOUNT);
+      context.frameworkErrors().add(text.place(), Kind.BAD_VALUE, text.text(), AN_AMOUNT);
       return 1;
     }
     return Integer.parseInt(amount.group(1)) * (amount.group(2).equals("year") ? YEAR : 1);

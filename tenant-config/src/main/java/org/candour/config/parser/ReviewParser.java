@@ -14,24 +14,25 @@ import org.candour.domain.rule.Rule;
 
 /** Parses a review type: its tests, referral and steps. */
 public final class ReviewParser {
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
 
-  public ReviewParser(FrameworkParseContext known) {
-    this.known = known;
+  public ReviewParser(FrameworkParseContext context) {
+    this.context = context;
   }
 
   public java.util.Map<String, ReviewType> reviews(YamlSection root) {
-    return root.entries("reviews", node -> review(node, new StepSymbolTable(node, known.names())));
+    return root.entries(
+        "reviews", node -> review(node, new StepSymbolTable(node, context.names())));
   }
 
   private ReviewType review(YamlNode node, StepSymbolTable steps) {
-    return YamlSection.read(node, known.defects(), section -> review(section, steps));
+    return YamlSection.read(node, context.frameworkErrors(), section -> review(section, steps));
   }
 
   private ReviewType review(YamlSection section, StepSymbolTable steps) {
-    CriterionParser criteria = new CriterionParser(known);
-    Rule rule = known.rules().of(section);
-    StepParser step = new StepParser(known, steps, StepLabelParser.ofReview(known, section));
+    CriterionParser criteria = new CriterionParser(context);
+    Rule rule = context.rules().of(section);
+    StepParser step = new StepParser(context, steps, StepLabelParser.ofReview(context, section));
     return new ReviewType(
         section.id(),
         section.text("name"),
@@ -41,33 +42,35 @@ public final class ReviewParser {
         List.copyOf(section.subsections("tests", this::test).values()),
         section
             .required("referral")
-            .map(n -> YamlSection.read(n, known.defects(), this::referral))
+            .map(n -> YamlSection.read(n, context.frameworkErrors(), this::referral))
             .orElse(
                 new ReviewType.Referral(rule, List.of(), Set.of(), List.of(), Optional.empty())),
         List.copyOf(section.subsections("steps", step::step).values()),
         List.copyOf(section.subsections("prohibits", s -> prohibition(s, steps)).values()),
-        section.optionalText("until").map(text -> FrameworkDateParser.parse(text, known.defects())),
+        section
+            .optionalText("until")
+            .map(text -> FrameworkDateParser.parse(text, context.frameworkErrors())),
         step.blind(),
         section.optionalText("otherwise").map(YamlNode.Text::text),
         step.mails(),
-        section.subsection("report", new ReportParser(known)::report));
+        section.subsection("report", new ReportParser(context)::report));
   }
 
   private Prohibition prohibition(YamlSection section, StepSymbolTable steps) {
     return new Prohibition(
-        known.rules().of(section),
+        context.rules().of(section),
         section.text("name"),
-        new CriterionParser(known).parseOptional(section, "when"),
+        new CriterionParser(context).parseOptional(section, "when"),
         new StepOutcomeParser(Optional.of(steps)).moves(section, "steps"));
   }
 
   private WeightedCriterion test(YamlSection section) {
     return new WeightedCriterion(
-        known.rules().of(section),
+        context.rules().of(section),
         section.text("name"),
         KeywordSet.STRENGTHS.of(
-            section.required("strength").flatMap(section::text), known.defects()),
-        new CriterionParser(known).parseInline(section));
+            section.required("strength").flatMap(section::text), context.frameworkErrors()),
+        new CriterionParser(context).parseInline(section));
   }
 
   /**
@@ -94,12 +97,12 @@ public final class ReviewParser {
     rejectTimeLimit(section);
     section.optionalText("event");
     Set<String> facts = new LinkedHashSet<>();
-    section.texts("facts").forEach(id -> facts.add(known.names().check(SymbolKind.FACT, id)));
+    section.texts("facts").forEach(id -> facts.add(context.names().check(SymbolKind.FACT, id)));
     return new ReviewType.Referral(
-        known.rules().of(section),
-        new OwnerParser(known).all(section, "by"),
+        context.rules().of(section),
+        new OwnerParser(context).all(section, "by"),
         facts,
-        new QuestionListParser(known).asks(section, Set.of()),
-        section.optionalText("reason").map(known.rules()::resolve));
+        new QuestionListParser(context).asks(section, Set.of()),
+        section.optionalText("reason").map(context.rules()::resolve));
   }
 }

@@ -28,15 +28,15 @@ public final class RuleRegistry {
   private static final String OVERRIDABLE_LEVEL = "refuse unless a reason is given";
 
   private final SymbolTable names;
-  private final ErrorCollector defects;
+  private final ErrorCollector errors;
   private final Map<String, Definition> definitions = new LinkedHashMap<>();
   private final List<AdditionalRules> beside = new ArrayList<>();
 
   private record Definition(Rule rule, YamlNode.Keys at) {}
 
-  RuleRegistry(YamlNode.Keys root, SymbolTable names, ErrorCollector defects) {
+  RuleRegistry(YamlNode.Keys root, SymbolTable names, ErrorCollector errors) {
     this.names = names;
-    this.defects = defects;
+    this.errors = errors;
     gather(root);
   }
 
@@ -55,10 +55,10 @@ public final class RuleRegistry {
     if (id.text().isBlank()) {
       return;
     }
-    Rule rule = YamlSection.read(ofRule(at), defects, section -> rule(id.text(), section));
+    Rule rule = YamlSection.read(ofRule(at), errors, section -> rule(id.text(), section));
     Definition first = definitions.putIfAbsent(id.text(), new Definition(rule, at));
     if (first != null && !first.rule().equals(rule)) {
-      defects.add(
+      errors.add(
           id.place(), Kind.RULE_TWICE, id.text(), Integer.toString(first.at().place().line()));
     }
   }
@@ -74,7 +74,7 @@ public final class RuleRegistry {
     return new Rule(
         new RuleId(id),
         section.text("says"),
-        KeywordSet.LEVELS.of(section.required("level").flatMap(section::text), defects),
+        KeywordSet.LEVELS.of(section.required("level").flatMap(section::text), errors),
         section
             .required("cites")
             .flatMap(section::text)
@@ -97,7 +97,7 @@ public final class RuleRegistry {
           .optionalText("level")
           .map(YamlNode.Text::text)
           .equals(Optional.of(OVERRIDABLE_LEVEL))) {
-        defects.add(post.place(), Kind.SETS_NOTHING_ASIDE, OVERRIDABLE_LEVEL);
+        errors.add(post.place(), Kind.SETS_NOTHING_ASIDE, OVERRIDABLE_LEVEL);
       }
     }
     return posts.isEmpty() ? Optional.empty() : Optional.of(new OverrideAuthority(posts));

@@ -11,11 +11,11 @@ import org.candour.domain.pathway.RecurringDuty;
 
 /** Parses the standing duties, which belong to no review, at the top level and in bodies. */
 public final class StandingDutiesParser {
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
   private final Map<String, RecurringDuty> all = new LinkedHashMap<>();
 
-  StandingDutiesParser(FrameworkParseContext known) {
-    this.known = known;
+  StandingDutiesParser(FrameworkParseContext context) {
+    this.context = context;
   }
 
   /** Parses the top-level {@code duties}. Duty ids are unique across the whole framework. */
@@ -33,16 +33,16 @@ public final class StandingDutiesParser {
   }
 
   private RecurringDuty duty(YamlSection section, Optional<String> body) {
-    known.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
-    FrequencyParser part = new FrequencyParser(known);
+    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    FrequencyParser part = new FrequencyParser(context);
     RecurringDuty duty =
         new RecurringDuty(
             section.id(),
             section.text("duty"),
-            known.rules().of(section),
-            new OwnerParser(known).who(section),
+            context.rules().of(section),
+            new OwnerParser(context).who(section),
             section.texts("tells").stream()
-                .map(new OwnerParser(known)::recipient)
+                .map(new OwnerParser(context)::recipient)
                 .map(Owner::name)
                 .toList(),
             part.frequencies(section),
@@ -50,8 +50,8 @@ public final class StandingDutiesParser {
             body);
     RecurringDuty other = all.putIfAbsent(duty.id(), duty);
     if (other != null) {
-      known
-          .defects()
+      context
+          .frameworkErrors()
           .add(
               section.place(),
               Kind.NAME_TWICE,

@@ -10,27 +10,29 @@ import org.candour.domain.pathway.StepLabels;
 
 /** Parses how the steps of one pathway are presented: their names, stages and clocks. */
 final class StepLabelParser {
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
   private final List<String> stages;
   private final boolean stagesListed;
   private final boolean ofReview;
 
-  private StepLabelParser(FrameworkParseContext known, List<String> stages, boolean ofReview) {
-    this.known = known;
+  private StepLabelParser(FrameworkParseContext context, List<String> stages, boolean ofReview) {
+    this.context = context;
     this.stages = new ArrayList<>(stages);
     this.stagesListed = !stages.isEmpty();
     this.ofReview = ofReview;
   }
 
   /** Creates a parser for a review's steps. Unless it lists its stages, the steps order them. */
-  static StepLabelParser ofReview(FrameworkParseContext known, YamlSection review) {
+  static StepLabelParser ofReview(FrameworkParseContext frameworkParseContext, YamlSection review) {
     return new StepLabelParser(
-        known, review.texts("stages").stream().map(YamlNode.Text::text).toList(), true);
+        frameworkParseContext,
+        review.texts("stages").stream().map(YamlNode.Text::text).toList(),
+        true);
   }
 
   /** Creates a parser for the duties of the case, which have no stages or clocks. */
-  static StepLabelParser ofCase(FrameworkParseContext known) {
-    return new StepLabelParser(known, List.of(), false);
+  static StepLabelParser ofCase(FrameworkParseContext frameworkParseContext) {
+    return new StepLabelParser(frameworkParseContext, List.of(), false);
   }
 
   StepLabels labels(YamlSection step) {
@@ -49,7 +51,7 @@ final class StepLabelParser {
   private StepLabels.Stage stage(YamlNode.Text name) {
     if (!stages.contains(name.text())) {
       if (stagesListed) {
-        known.names().reportUnresolved("stage", name, new LinkedHashSet<>(stages));
+        context.names().reportUnresolved("stage", name, new LinkedHashSet<>(stages));
       } else {
         stages.add(name.text());
       }

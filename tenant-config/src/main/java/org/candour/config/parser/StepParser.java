@@ -31,15 +31,15 @@ final class StepParser {
   private static final String BY_PAPERS = "done by sending papers";
   private static final String AGREES = "a manager agrees first";
 
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
   private final StepSymbolTable steps;
   private final StepLabelParser labels;
   private final Map<String, Set<String>> blind = new LinkedHashMap<>();
   private final Map<String, StepMailSettings> mails = new LinkedHashMap<>();
 
-  StepParser(FrameworkParseContext known, StepSymbolTable steps, StepLabelParser labels) {
+  StepParser(FrameworkParseContext context, StepSymbolTable steps, StepLabelParser labels) {
     this.labels = labels;
-    this.known = known;
+    this.context = context;
     this.steps = steps;
   }
 
@@ -81,7 +81,7 @@ final class StepParser {
 
   private Step duty(YamlSection section, Optional<String> neededUntil, boolean inReview) {
     checkIdentity(section);
-    List<Option> answers = new FieldParser(known).options(section, "answers");
+    List<Option> answers = new FieldParser(context).options(section, "answers");
     boolean byReferral = section.flag("done by referral", false);
     if (byReferral && !answers.isEmpty()) {
       section.reportError(Kind.NOT_TOGETHER, "done by referral", "answers");
@@ -98,7 +98,7 @@ final class StepParser {
         common.owner(),
         common.asks(),
         answers,
-        section.texts("tells").stream().map(new OwnerParser(known)::recipient).toList(),
+        section.texts("tells").stream().map(new OwnerParser(context)::recipient).toList(),
         byReferral,
         involving(section, answers.stream().map(Option::id).collect(Collectors.toSet())),
         needsManagerApproval(section, common.owner()),
@@ -145,7 +145,7 @@ final class StepParser {
     if (fact.isPresent() && !byReferral) {
       section.reportError(Kind.MISSING, "done by referral");
     }
-    return fact.map(id -> known.names().check(SymbolKind.FACT, id));
+    return fact.map(id -> context.names().check(SymbolKind.FACT, id));
   }
 
   /** Parses the text of the notification email, which requires recipients under {@code tells}. */
@@ -176,7 +176,7 @@ final class StepParser {
     List<YamlNode.Text> listed = section.texts("involves");
     listed.stream()
         .filter(answer -> !answers.contains(answer.text()))
-        .forEach(answer -> known.names().reportUnresolved("answer", answer, answers));
+        .forEach(answer -> context.names().reportUnresolved("answer", answer, answers));
     return listed.stream().map(YamlNode.Text::text).collect(Collectors.toSet());
   }
 
@@ -208,7 +208,7 @@ final class StepParser {
     if (section.peek("business when") && !section.peek("business")) {
       section.reportError(Kind.MISSING, "business");
     }
-    return new CriterionParser(known).parseOptional(section, "business when");
+    return new CriterionParser(context).parseOptional(section, "business when");
   }
 
   /** Parses the escalation path. The key is required, even if its value is "not set". */
@@ -217,7 +217,7 @@ final class StepParser {
         .required("if they disagree")
         .flatMap(section::text)
         .filter(text -> !text.text().equals(NOT_SET))
-        .map(text -> known.names().check(SymbolKind.LADDER, text));
+        .map(text -> context.names().check(SymbolKind.LADDER, text));
   }
 
   private DecisionOption choice(YamlNode node) {
@@ -227,13 +227,13 @@ final class StepParser {
     }
     return YamlSection.read(
         node,
-        known.defects(),
+        context.frameworkErrors(),
         s ->
             new DecisionOption(
                 s.id(),
                 s.text("name"),
-                new CriterionParser(known).parseOptional(s, "when"),
-                known.rules().optionalRule(s),
+                new CriterionParser(context).parseOptional(s, "when"),
+                context.rules().optionalRule(s),
                 s.texts("counts as").stream().map(YamlNode.Text::text).collect(Collectors.toSet()),
                 sequel(s)));
   }
@@ -261,10 +261,10 @@ final class StepParser {
         section.required("on").flatMap(section::text).map(steps::check).orElse(""),
         List.copyOf(outcomes.values()),
         KeywordSet.SILENCE.of(
-            section.required("silence means").flatMap(section::text), known.defects()),
+            section.required("silence means").flatMap(section::text), context.frameworkErrors()),
         section
             .optionalText("returns")
-            .map(text -> KeywordSet.TIMES.of(Optional.of(text), known.defects())),
+            .map(text -> KeywordSet.TIMES.of(Optional.of(text), context.frameworkErrors())),
         labels.labels(section));
   }
 
@@ -285,7 +285,8 @@ final class StepParser {
     return new EndorsementOutcome(
         section.id(),
         section.text("name"),
-        KeywordSet.EFFECTS.of(section.required("then").flatMap(section::text), known.defects()),
+        KeywordSet.EFFECTS.of(
+            section.required("then").flatMap(section::text), context.frameworkErrors()),
         sequel(section),
         section.texts("rules out").stream().map(YamlNode.Text::text).collect(Collectors.toSet()),
         instead,
@@ -293,41 +294,42 @@ final class StepParser {
   }
 
   private void checkIdentity(YamlSection section) {
-    known.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
     section.optionalText("event");
   }
 
   private Common common(YamlSection section, Set<String> options, Optional<String> neededUntil) {
-    Rule rule = known.rules().of(section);
+    Rule rule = context.rules().of(section);
     StepMailSettings stepMailSettings =
         new StepMailSettings(
-            new RemindersParser(known).reminders(section),
+            new RemindersParser(context).reminders(section),
             Optional.ofNullable(mails.get(section.id())).flatMap(StepMailSettings::notice));
     if (stepMailSettings.reminders().isPresent()) {
       mails.put(section.id(), stepMailSettings);
     }
     return new Common(
         rule,
-        new GuardParser(known, steps).guard(section, neededUntil),
-        new TimeLimitParser(known, steps).limits(section, rule),
-        new OwnerParser(known).who(section),
+        new GuardParser(context, steps).guard(section, neededUntil),
+        new TimeLimitParser(context, steps).limits(section, rule),
+        new OwnerParser(context).who(section),
         asks(section, rule, options));
   }
 
   /** Returns the step's questions, followed by its {@code must contain} confirmations. */
   private List<PathwayQuestion> asks(YamlSection section, Rule rule, Set<String> options) {
     List<PathwayQuestion> all =
-        new ArrayList<>(new QuestionListParser(known).asks(section, options));
+        new ArrayList<>(new QuestionListParser(context).asks(section, options));
     section
-        .entries("must contain", node -> new RequiredContentParser(known, rule).ask(node))
+        .entries("must contain", node -> new RequiredContentParser(context, rule).ask(node))
         .values()
         .forEach(
-            ask -> {
-              if (all.stream().anyMatch(other -> other.field().id().equals(ask.field().id()))) {
+            question -> {
+              if (all.stream()
+                  .anyMatch(other -> other.field().id().equals(question.field().id()))) {
                 section.reportError(
-                    Kind.NAME_TWICE, ask.field().id(), "a question", "what it must contain");
+                    Kind.NAME_TWICE, question.field().id(), "a question", "what it must contain");
               }
-              all.add(ask);
+              all.add(question);
             });
     return all;
   }

@@ -27,10 +27,10 @@ public final class SymbolTable {
   private static final int MAX_CANDIDATES = 12;
 
   private final Map<SymbolKind, Map<String, String>> all = new EnumMap<>(SymbolKind.class);
-  private final ErrorCollector defects;
+  private final ErrorCollector errors;
 
-  SymbolTable(YamlNode.Keys root, ErrorCollector defects) {
-    this.defects = defects;
+  SymbolTable(YamlNode.Keys root, ErrorCollector errors) {
+    this.errors = errors;
     for (SymbolKind kind : SymbolKind.values()) {
       Map<String, String> ids = new LinkedHashMap<>();
       if (root.at(kind.part()).orElse(null) instanceof YamlNode.Keys part) {
@@ -54,7 +54,7 @@ public final class SymbolTable {
       all.forEach(
           (other, ids) -> {
             if (other.canBeOwner() && ids.containsKey(id)) {
-              defects.add(entry.key(), Kind.NAME_TWICE, id, withArticle(other), withArticle(kind));
+              errors.add(entry.key(), Kind.NAME_TWICE, id, withArticle(other), withArticle(kind));
             }
           });
     }
@@ -68,7 +68,7 @@ public final class SymbolTable {
   public void checkIdFormat(YamlNode.Text id) {
     if (id.text().length() > MAX_ID_LENGTH || !SLUG.matcher(id.text()).matches()) {
       String meant = NON_ID_CHARACTERS.matcher(id.text().toLowerCase(Locale.UK)).replaceAll("-");
-      defects.add(
+      errors.add(
           id.place(),
           Kind.BAD_VALUE,
           id.text(),
@@ -143,16 +143,16 @@ public final class SymbolTable {
 
   /** Warns that an item is referred to by its display name instead of its id. */
   void warnNameInsteadOfId(YamlNode.Text words, String id) {
-    defects.add(words.place(), Kind.NAMED_BY_WORDS, words.text(), id);
+    errors.add(words.place(), Kind.NAMED_BY_WORDS, words.text(), id);
   }
 
   /** Reports an unresolved reference, with suggestions. */
   public void reportUnresolved(String what, YamlNode.Text id, Set<String> known) {
-    if (defects.isFull()) {
-      defects.add(id.place(), Kind.DANGLING, what, id.text());
+    if (errors.isFull()) {
+      errors.add(id.place(), Kind.DANGLING, what, id.text());
       return;
     }
-    String near = defects.nearest(id.text(), known);
+    String near = errors.nearest(id.text(), known);
     String other =
         Arrays.stream(SymbolKind.values())
             .filter(kind -> !kind.word().equals(what) && has(kind, id.text()))
@@ -160,7 +160,7 @@ public final class SymbolTable {
             .findFirst()
             .orElse("");
     String all = known.size() > MAX_CANDIDATES ? "" : String.join(", ", new TreeSet<>(known));
-    defects.add(id.place(), Kind.DANGLING, what, id.text(), near, other, all);
+    errors.add(id.place(), Kind.DANGLING, what, id.text(), near, other, all);
   }
 
   private Map<String, String> ids(SymbolKind kind) {

@@ -42,16 +42,16 @@ final class TimeLimitParser {
 
   private static final String OFFICE = "closed office days count";
 
-  private final FrameworkParseContext known;
+  private final FrameworkParseContext context;
   private final StepSymbolTable steps;
   private final TimeAmountParser amounts;
   private final AnchorParser anchors;
 
-  TimeLimitParser(FrameworkParseContext known, StepSymbolTable steps) {
-    this.known = known;
+  TimeLimitParser(FrameworkParseContext context, StepSymbolTable steps) {
+    this.context = context;
     this.steps = steps;
-    this.amounts = new TimeAmountParser(known);
-    this.anchors = new AnchorParser(known, steps);
+    this.amounts = new TimeAmountParser(context);
+    this.anchors = new AnchorParser(context, steps);
   }
 
   /** Returns the limits, followed by any targets that accompany them. */
@@ -67,8 +67,8 @@ final class TimeLimitParser {
       all.add(
           YamlSection.read(
               item,
-              known.defects(),
-              s -> limit(s, known.rules().optionalRule(s).orElse(rule), when(s), targets)));
+              context.frameworkErrors(),
+              s -> limit(s, context.rules().optionalRule(s).orElse(rule), when(s), targets)));
     }
     all.addAll(targets);
     return all;
@@ -79,7 +79,7 @@ final class TimeLimitParser {
    * case and cannot have one.
    */
   private Optional<Criterion> when(YamlSection limit) {
-    Optional<Criterion> when = new CriterionParser(known, steps).parseOptional(limit, "when");
+    Optional<Criterion> when = new CriterionParser(context, steps).parseOptional(limit, "when");
     for (String ahead : List.of("at least", "not before")) {
       if (when.isPresent() && limit.peek(ahead)) {
         limit.reportError(Kind.NOT_TOGETHER, "when", ahead);
@@ -99,7 +99,7 @@ final class TimeLimitParser {
                     target(text, section, new TimeLimit(rule, shape, true, none(), when), targets))
             .orElse(false);
     return new TimeLimit(
-        rule, shape, target, new ExtensionParser(known).extension(section, rule), when);
+        rule, shape, target, new ExtensionParser(context).extension(section, rule), when);
   }
 
   private static Optional<TimeLimit.Extension> none() {
@@ -151,7 +151,7 @@ final class TimeLimitParser {
     }
     if (section.has("only on")) {
       return new TimeLimitShape.NotOn(
-          KeywordSet.ONLY_ON.of(section.optionalText("only on"), known.defects()));
+          KeywordSet.ONLY_ON.of(section.optionalText("only on"), context.frameworkErrors()));
     }
     return counted(section);
   }
@@ -160,7 +160,8 @@ final class TimeLimitParser {
     Set<DayOfWeek> days = EnumSet.noneOf(DayOfWeek.class);
     section
         .texts("not on")
-        .forEach(text -> days.add(KeywordSet.WEEKDAYS.of(Optional.of(text), known.defects())));
+        .forEach(
+            text -> days.add(KeywordSet.WEEKDAYS.of(Optional.of(text), context.frameworkErrors())));
     if (section.items("not on").isEmpty()) {
       section.reportError(Kind.NO_PARTS, "not on");
     }
@@ -223,7 +224,7 @@ final class TimeLimitParser {
     }
     return new TimeLimitShape.Earliest(
         section.items("earliest of").stream()
-            .map(item -> YamlSection.read(item, known.defects(), this::within))
+            .map(item -> YamlSection.read(item, context.frameworkErrors(), this::within))
             .toList());
   }
 

@@ -27,16 +27,16 @@ final class BodyChapterBuilder {
   private static final String ADOPTED =
       "Your documents do not set this, so you adopted the recommendation. ";
 
-  private final FrameworkDisplayNames naming;
+  private final FrameworkDisplayNames displayNames;
   private final Constitution constitution;
   private final Body body;
   private final ClauseCollector clauses;
 
-  BodyChapterBuilder(FrameworkDisplayNames naming, Constitution constitution) {
-    this.naming = naming;
+  BodyChapterBuilder(FrameworkDisplayNames displayNames, Constitution constitution) {
+    this.displayNames = displayNames;
     this.constitution = constitution;
     this.body = constitution.body();
-    this.clauses = new ClauseCollector(naming, "bodies." + body.id());
+    this.clauses = new ClauseCollector(displayNames, "bodies." + body.id());
   }
 
   PolicyChapter chapter() {
@@ -110,10 +110,12 @@ final class BodyChapterBuilder {
                   + ". Unless stated otherwise, each position "
                   + SeatDescriber.USUAL
                   + ":",
-              plain.stream().map(seat -> new SeatDescriber(naming, seat).describe()).toList());
+              plain.stream()
+                  .map(seat -> new SeatDescriber(displayNames, seat).describe())
+                  .toList());
     }
     body.seats().forEach(this::seat);
-    new EligibilityDescriber(naming, body.eligibility(), "to any position in this group")
+    new EligibilityDescriber(displayNames, body.eligibility(), "to any position in this group")
         .addTo(clauses, rule());
   }
 
@@ -131,22 +133,23 @@ final class BodyChapterBuilder {
                         rule,
                         "Membership",
                         "Unless stated otherwise, this position " + SeatDescriber.USUAL + ":",
-                        List.of(new SeatDescriber(naming, seat).describe())));
+                        List.of(new SeatDescriber(displayNames, seat).describe())));
     new EligibilityDescriber(
-            naming,
+            displayNames,
             seat.eligibility(),
             "to the position " + FrameworkDisplayNames.quoted(seat.name()))
         .addTo(clauses.forKey("seats." + seat.id()), seat.rule().orElseGet(this::rule));
   }
 
   private void describeChair() {
-    RuleDescription saying = body.chair().describe(naming.register(), naming.facts());
+    RuleDescription description =
+        body.chair().describe(displayNames.register(), displayNames.facts());
     if (body.chair() instanceof ChairNotSet) {
-      clauses.forKey("chair").addNotSet(rule(), "Chair", saying.says());
+      clauses.forKey("chair").addNotSet(rule(), "Chair", description.says());
     } else {
       clauses
           .forKey("chair")
-          .addStatement(constitution.chairRule().orElseGet(this::rule), "Chair", saying);
+          .addStatement(constitution.chairRule().orElseGet(this::rule), "Chair", description);
     }
   }
 
@@ -170,11 +173,14 @@ final class BodyChapterBuilder {
     }
     clauses.addNotSet(rule(), topic, QuorumNotSet.silent().words());
     recommended.ifPresent(
-        saying ->
+        description ->
             this.clauses
                 .forKey("recommended quorum")
                 .addStatement(
-                    rule(), topic, "Recommended: " + saying.says() + BINDS, saying.parts()));
+                    rule(),
+                    topic,
+                    "Recommended: " + description.says() + BINDS,
+                    description.parts()));
   }
 
   /** Describes a quorum. A compound quorum becomes a list. */
@@ -208,7 +214,7 @@ final class BodyChapterBuilder {
                 casting
                     .onlyWhen()
                     .get()
-                    .describe(naming.facts())
+                    .describe(displayNames.facts())
                     .after("The chair only has a casting vote where"));
       }
     }

@@ -11,14 +11,14 @@ import org.candour.domain.rule.RuleDescription;
 
 /** Collects a chapter's statements, grouped by rule in order of first appearance. */
 final class ClauseCollector {
-  private final FrameworkDisplayNames naming;
+  private final FrameworkDisplayNames displayNames;
   private final Map<Rule, List<PolicyStatement>> statementsByRule;
   private final Predicate<AdditionalRules> additionalRuleFilter;
   private final String at;
 
   /** Creates a collector for a document path and everything under it. */
-  ClauseCollector(FrameworkDisplayNames naming, String path) {
-    this(naming, path, additionalRules -> additionalRules.within(path));
+  ClauseCollector(FrameworkDisplayNames frameworkDisplayNames, String path) {
+    this(frameworkDisplayNames, path, additionalRules -> additionalRules.within(path));
   }
 
   /**
@@ -26,16 +26,18 @@ final class ClauseCollector {
    * include.
    */
   ClauseCollector(
-      FrameworkDisplayNames naming, String path, Predicate<AdditionalRules> additionalRuleFilter) {
-    this(naming, path, additionalRuleFilter, new LinkedHashMap<>());
+      FrameworkDisplayNames frameworkDisplayNames,
+      String path,
+      Predicate<AdditionalRules> additionalRuleFilter) {
+    this(frameworkDisplayNames, path, additionalRuleFilter, new LinkedHashMap<>());
   }
 
   private ClauseCollector(
-      FrameworkDisplayNames naming,
+      FrameworkDisplayNames displayNames,
       String at,
       Predicate<AdditionalRules> additionalRuleFilter,
       Map<Rule, List<PolicyStatement>> stated) {
-    this.naming = naming;
+    this.displayNames = displayNames;
     this.at = at;
     this.additionalRuleFilter = additionalRuleFilter;
     this.statementsByRule = stated;
@@ -48,7 +50,7 @@ final class ClauseCollector {
 
   /** Returns a view that attributes statements to another path. */
   ClauseCollector forPath(String path) {
-    return new ClauseCollector(naming, path, additionalRuleFilter, statementsByRule);
+    return new ClauseCollector(displayNames, path, additionalRuleFilter, statementsByRule);
   }
 
   /** Returns the document path being described. */
@@ -64,11 +66,12 @@ final class ClauseCollector {
     addStatement(rule, topic, new RuleDescription(says, parts));
   }
 
-  void addStatement(Rule rule, String topic, RuleDescription saying) {
-    boolean whole = saying.parts().isEmpty() && !saying.says().matches("(?s).*[.!?]");
+  void addStatement(Rule rule, String topic, RuleDescription description) {
+    boolean whole = description.parts().isEmpty() && !description.says().matches("(?s).*[.!?]");
     add(
         rule,
-        new PolicyStatement(topic, saying.says() + (whole ? "." : ""), saying.parts(), false, at));
+        new PolicyStatement(
+            topic, description.says() + (whole ? "." : ""), description.parts(), false, at));
   }
 
   /** Adds a statement that the framework sets nothing here. */
@@ -91,7 +94,7 @@ final class ClauseCollector {
             e ->
                 new PolicyClause(
                     e.getKey(),
-                    naming.additionalRules(e.getKey(), additionalRuleFilter),
+                    displayNames.additionalRules(e.getKey(), additionalRuleFilter),
                     e.getValue()))
         .toList();
   }

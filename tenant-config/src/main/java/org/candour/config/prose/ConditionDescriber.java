@@ -5,7 +5,7 @@ import org.candour.domain.criteria.Criterion;
 import org.candour.domain.rule.RuleDescription;
 
 /** Describes the condition under which something applies. */
-record ConditionDescriber(FrameworkDisplayNames naming, Optional<Criterion> onlyWhen) {
+record ConditionDescriber(FrameworkDisplayNames displayNames, Optional<Criterion> onlyWhen) {
   /** Returns the condition as a sentence, or {@code otherwise} if there is none. */
   RuleDescription asSentence(String otherwise) {
     return after("This is only for cases where").orElse(RuleDescription.of(otherwise));
@@ -17,6 +17,6 @@ record ConditionDescriber(FrameworkDisplayNames naming, Optional<Criterion> only
   }
 
   private Optional<RuleDescription> after(String beginning) {
-    return onlyWhen.map(c -> c.describe(naming.facts()).after(beginning));
+    return onlyWhen.map(c -> c.describe(displayNames.facts()).after(beginning));
   }
 }

@@ -14,7 +14,8 @@ import org.candour.domain.rule.Sentence;
  *
  * @param what the position, as a phrase such as "to the post of Reviewer"
  */
-record EligibilityDescriber(FrameworkDisplayNames naming, Eligibility eligibility, String what) {
+record EligibilityDescriber(
+    FrameworkDisplayNames displayNames, Eligibility eligibility, String what) {
   private static final String TOPIC = "Eligibility";
 
   /** Adds each condition under its own rule, falling back to the rule of the post, seat or body. */
@@ -50,7 +51,7 @@ record EligibilityDescriber(FrameworkDisplayNames naming, Eligibility eligibilit
 
   private RuleDescription excluded(Exclusion exclusion) {
     return exclusion
-        .describe(naming.declared())
+        .describe(displayNames.declared())
         .after("No one can be appointed " + what + " where");
   }
 
@@ -59,14 +60,14 @@ record EligibilityDescriber(FrameworkDisplayNames naming, Eligibility eligibilit
         "Appointments "
             + what
             + " are made by the "
-            + Sentence.or(eligibility.by().stream().map(naming.register()::postName).toList())
+            + Sentence.or(eligibility.by().stream().map(displayNames.register()::postName).toList())
             + ".");
   }
 
   private RuleDescription declared() {
     List<RuleDescription> questions =
         eligibility.asks().stream()
-            .map(id -> RuleDescription.of(naming.declared().nameOf(id)))
+            .map(id -> RuleDescription.of(displayNames.declared().nameOf(id)))
             .toList();
     return new RuleDescription(
         "Before a person is appointed " + what + ", these questions must be answered:", questions);

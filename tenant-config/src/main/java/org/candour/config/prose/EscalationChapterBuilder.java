@@ -9,40 +9,38 @@ import org.candour.domain.rule.RuleDescription;
 import org.candour.domain.rule.Sentence;
 
 /** Builds the chapter on escalation paths and what is blocked during a disagreement. */
-record EscalationChapterBuilder(FrameworkDisplayNames naming) {
+record EscalationChapterBuilder(FrameworkDisplayNames displayNames) {
 
   PolicyChapter chapter() {
-    ClauseCollector clauses = new ClauseCollector(naming, "ladders");
-    naming
+    ClauseCollector clauses = new ClauseCollector(displayNames, "ladders");
+    displayNames
         .framework()
-        .ladders()
+        .escalationPaths()
         .values()
         .forEach(
-            ladder -> {
-              ClauseCollector clauseCollector = clauses.forKey(ladder.id());
+            path -> {
+              ClauseCollector clauseCollector = clauses.forKey(path.id());
               clauseCollector.addStatement(
-                  ladder.rule(), ladder.name(), introduction(ladder), rungs(naming, ladder));
-              within(ladder, clauseCollector.forKey("rungs"));
-              ladder
-                  .blocks()
-                  .forEach(block -> block(ladder, block, clauseCollector.forKey("blocks")));
+                  path.rule(), path.name(), introduction(path), levels(displayNames, path));
+              within(path, clauseCollector.forKey("rungs"));
+              path.blocks().forEach(block -> block(path, block, clauseCollector.forKey("blocks")));
             });
     return new PolicyChapter(
         "ladders", "Escalation routes", clauses.at(), clauses.all(), List.of());
   }
 
   /** Returns the sentence that introduces the list of levels. */
-  static String introduction(EscalationPath ladder) {
-    return ladder.rungs().size() == 1
+  static String introduction(EscalationPath path) {
+    return path.levels().size() == 1
         ? "The disagreement is resolved by:"
         : "The disagreement goes through each stage that applies to the case, in this"
             + " order, until it is resolved:";
   }
 
-  static List<RuleDescription> rungs(FrameworkDisplayNames naming, EscalationPath ladder) {
+  static List<RuleDescription> levels(FrameworkDisplayNames displayNames, EscalationPath path) {
     List<RuleDescription> rungs = new ArrayList<>();
-    ladder.rungs().forEach(rung -> rungs.add(rung(naming, rung)));
-    if (ladder.rungs().stream()
+    path.levels().forEach(rung -> rungs.add(rung(displayNames, rung)));
+    if (path.levels().stream()
         .flatMap(rung -> rung.routes().stream())
         .allMatch(route -> route.onlyWhen().isPresent())) {
       rungs.add(RuleDescription.of("in any other case, this is not set in the policy"));
@@ -51,12 +49,12 @@ record EscalationChapterBuilder(FrameworkDisplayNames naming) {
   }
 
   private static RuleDescription rung(
-      FrameworkDisplayNames naming, EscalationPath.EscalationLevel rung) {
+      FrameworkDisplayNames displayNames, EscalationPath.EscalationLevel rung) {
     List<RuleDescription> routes =
         rung.routes().stream()
             .map(
                 route ->
-                    new ConditionDescriber(naming, route.onlyWhen())
+                    new ConditionDescriber(displayNames, route.onlyWhen())
                         .appendTo(describeResolver(route.owner())))
             .toList();
     return routes.size() == 1
@@ -69,35 +67,38 @@ record EscalationChapterBuilder(FrameworkDisplayNames naming) {
     return who instanceof Owner.OfBody ? who.said() + ", at a meeting" : who.said();
   }
 
-  private static void within(EscalationPath ladder, ClauseCollector clauses) {
-    for (int i = 0; i < ladder.rungs().size(); i++) {
-      EscalationPath.EscalationLevel rung = ladder.rungs().get(i);
+  private static void within(EscalationPath path, ClauseCollector clauses) {
+    for (int i = 0; i < path.levels().size(); i++) {
+      EscalationPath.EscalationLevel rung = path.levels().get(i);
       String who = Sentence.or(rung.routes().stream().map(r -> r.owner().said()).toList());
-      Rule rule = rung.rule().orElse(ladder.rule());
+      Rule rule = rung.rule().orElse(path.rule());
       rung.within()
           .ifPresent(
               limit ->
                   clauses.addStatement(
                       rule,
-                      ladder.name(),
+                      path.name(),
                       "Once it is escalated to " + who + ", they have " + limit.words() + "."));
       if (rung.within().isEmpty() && rung.rule().isPresent()) {
-        clauses.addStatement(rule, ladder.name(), "It is escalated to " + who + ".");
+        clauses.addStatement(rule, path.name(), "It is escalated to " + who + ".");
       }
     }
   }
 
-  private void block(EscalationPath ladder, EscalationPath.Block block, ClauseCollector clauses) {
+  private void block(EscalationPath path, EscalationPath.Block block, ClauseCollector clauses) {
     List<RuleDescription> what = new ArrayList<>();
-    block.moves().stream().map(naming::stepOutcome).map(RuleDescription::of).forEach(what::add);
+    block.moves().stream()
+        .map(displayNames::stepOutcome)
+        .map(RuleDescription::of)
+        .forEach(what::add);
     block.reviews().stream()
         .sorted()
-        .map(id -> RuleDescription.of("starting this type of review: " + naming.review(id)))
+        .map(id -> RuleDescription.of("starting this type of review: " + displayNames.review(id)))
         .forEach(what::add);
     clauses.addStatement(
         block.rule(),
         "While it is unresolved",
-        "While “" + ladder.name() + "” is unresolved, these are not allowed:",
+        "While “" + path.name() + "” is unresolved, these are not allowed:",
         what);
     if (!block.openedBy().isEmpty()) {
       List<String> who = block.openedBy().stream().map(Owner::said).toList();
@@ -113,6 +114,8 @@ record EscalationChapterBuilder(FrameworkDisplayNames naming) {
                 clauses.addStatement(
                     block.rule(),
                     "While it is unresolved",
-                    criterion.describe(naming.facts()).after("They can still go ahead where")));
+                    criterion
+                        .describe(displayNames.facts())
+                        .after("They can still go ahead where")));
   }
 }

@@ -42,7 +42,7 @@ record FrameworkDisplayNames(Framework framework) {
 
   /** Returns the additional rules carried with this rule by the sections that match the filter. */
   List<Rule> additionalRules(Rule rule, Predicate<AdditionalRules> sectionFilter) {
-    return framework.beside().stream()
+    return framework.additionalRules().stream()
         .filter(additionalRules -> additionalRules.rule().equals(rule.id().value()))
         .filter(sectionFilter)
         .flatMap(additionalRules -> additionalRules.others().stream())
@@ -103,15 +103,15 @@ record FrameworkDisplayNames(Framework framework) {
    * Describes a step and any outcomes named. An escalation path's steps are looked up in the first
    * review that has them.
    */
-  String stepOutcome(StepMatcher move) {
+  String stepOutcome(StepMatcher matcher) {
     Optional<Step> step =
         framework.reviews().values().stream()
-            .flatMap(type -> type.step(move.step()).stream())
+            .flatMap(type -> type.step(matcher.step()).stream())
             .findFirst();
-    String name = quoted(step.map(Step::name).orElse(move.step()));
+    String name = quoted(step.map(Step::name).orElse(matcher.step()));
     List<String> outcomes =
         step.map(StepOutcomeDescriber::of).orElse(List.of()).stream()
-            .filter(option -> move.outcomes().contains(option.id()))
+            .filter(option -> matcher.outcomes().contains(option.id()))
             .map(option -> quoted(option.label()))
             .toList();
     return outcomes.isEmpty() ? name : name + " with the outcome " + Sentence.or(outcomes);

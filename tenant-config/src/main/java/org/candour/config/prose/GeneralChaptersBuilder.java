@@ -14,11 +14,11 @@ import org.candour.domain.time.LondonTime;
  * Builds the chapters that belong to no single review: standing duties, reminders, papers and
  * access.
  */
-record GeneralChaptersBuilder(FrameworkDisplayNames naming) {
+record GeneralChaptersBuilder(FrameworkDisplayNames displayNames) {
 
   PolicyChapter duties() {
-    ClauseCollector clauses = new ClauseCollector(naming, "duties");
-    naming
+    ClauseCollector clauses = new ClauseCollector(displayNames, "duties");
+    displayNames
         .framework()
         .duties()
         .values()
@@ -31,13 +31,13 @@ record GeneralChaptersBuilder(FrameworkDisplayNames naming) {
                           + duty.id());
               duty.frequencies()
                   .forEach(
-                      often ->
+                      frequency ->
                           clauseCollector.addStatement(
                               duty.rule(),
                               duty.name(),
                               Sentence.capitalise(duty.owner().said())
                                   + " must do this "
-                                  + often.words()
+                                  + frequency.words()
                                   + since(duty.since())
                                   + "."));
               if (!duty.tells().isEmpty()) {
@@ -59,31 +59,35 @@ record GeneralChaptersBuilder(FrameworkDisplayNames naming) {
   }
 
   PolicyChapter reminders() {
-    ClauseCollector clauses = new ClauseCollector(naming, "reminders");
-    reminders("Anyone with a task", naming.framework().reminders(), clauses);
+    ClauseCollector clauses = new ClauseCollector(displayNames, "reminders");
+    reminders("Anyone with a task", displayNames.framework().reminders(), clauses);
     return new PolicyChapter("reminders", "Reminders", clauses.at(), clauses.all(), List.of());
   }
 
   /** Adds the reminder schedule, if the policy sets one. */
-  static void reminders(String who, ReminderSchedule ladder, ClauseCollector clauses) {
-    ladder
+  static void reminders(String who, ReminderSchedule schedule, ClauseCollector clauses) {
+    schedule
         .rule()
         .ifPresent(
             rule ->
                 clauses.addStatement(
-                    rule, "Reminders", who + " is reminded by email:", ladder.descriptions()));
+                    rule, "Reminders", who + " is reminded by email:", schedule.descriptions()));
   }
 
   PolicyChapter papers() {
-    ClauseCollector clauses = new ClauseCollector(naming, "papers");
-    naming.framework().papers().values().forEach(paper -> paper(paper, clauses.forKey(paper.id())));
+    ClauseCollector clauses = new ClauseCollector(displayNames, "papers");
+    displayNames
+        .framework()
+        .papers()
+        .values()
+        .forEach(paper -> paper(paper, clauses.forKey(paper.id())));
     return new PolicyChapter(
         "papers", "Papers and who can see them", clauses.at(), clauses.all(), List.of());
   }
 
   PolicyChapter access() {
-    ClauseCollector clauses = new ClauseCollector(naming, "access");
-    CaseAccessRules access = naming.framework().access();
+    ClauseCollector clauses = new ClauseCollector(displayNames, "access");
+    CaseAccessRules access = displayNames.framework().access();
     access
         .rule()
         .ifPresent(
@@ -132,7 +136,9 @@ record GeneralChaptersBuilder(FrameworkDisplayNames naming) {
       clauses.addStatement(
           paper.rule(),
           paper.name(),
-          "In “" + naming.review(paper.review()) + "”, this brings together the information from:",
+          "In “"
+              + displayNames.review(paper.review())
+              + "”, this brings together the information from:",
           from);
     }
     paper
@@ -142,7 +148,7 @@ record GeneralChaptersBuilder(FrameworkDisplayNames naming) {
                 clauses.addStatement(
                     paper.rule(),
                     paper.name(),
-                    new PaperMergeDescriber(naming, paper).describe(merge)));
+                    new PaperMergeDescriber(displayNames, paper).describe(merge)));
     paper
         .draftUntil()
         .ifPresent(
@@ -173,7 +179,7 @@ record GeneralChaptersBuilder(FrameworkDisplayNames naming) {
   }
 
   private String step(Paper paper, String id) {
-    return Optional.ofNullable(naming.framework().reviews().get(paper.review()))
+    return Optional.ofNullable(displayNames.framework().reviews().get(paper.review()))
         .map(type -> Paper.sourceName(id, type))
         .orElse(id);
   }

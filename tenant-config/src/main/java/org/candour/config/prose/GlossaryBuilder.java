@@ -16,7 +16,7 @@ import org.candour.domain.time.LondonTime;
  * Builds the glossaries of the plain-English policy: version settings, local terms, shared names,
  * organisations and posts.
  */
-record GlossaryBuilder(FrameworkDisplayNames naming) {
+record GlossaryBuilder(FrameworkDisplayNames displayNames) {
   List<Glossary> all() {
     return List.of(
             new Glossary("version", "About this version", version()),
@@ -30,7 +30,7 @@ record GlossaryBuilder(FrameworkDisplayNames naming) {
   }
 
   private Framework framework() {
-    return naming.framework();
+    return displayNames.framework();
   }
 
   private List<Term> version() {
@@ -45,7 +45,7 @@ record GlossaryBuilder(FrameworkDisplayNames naming) {
     terms.add(
         Term.of(
             RetentionChapterBuilder.TITLE,
-            new RetentionChapterBuilder(naming).notSet(),
+            new RetentionChapterBuilder(displayNames).notSet(),
             RetentionChapterBuilder.AT));
     terms.add(Term.of("Source documents", Sentence.and(documents), "documents"));
     terms.add(
@@ -67,7 +67,7 @@ record GlossaryBuilder(FrameworkDisplayNames naming) {
         ? "Not set, so any member of the business unit who did not write the changes"
         : "The "
             + Sentence.or(
-                framework().approving().stream().map(naming.register()::postName).toList())
+                framework().approving().stream().map(displayNames.register()::postName).toList())
             + ", provided that they did not write the changes";
   }
 
@@ -85,12 +85,12 @@ record GlossaryBuilder(FrameworkDisplayNames naming) {
 
   private List<Term> groups() {
     return framework().tags().entrySet().stream()
-        .filter(e -> !naming.tagged(e.getKey()).isEmpty())
+        .filter(e -> !displayNames.tagged(e.getKey()).isEmpty())
         .map(
             e ->
                 Term.of(
                     Sentence.capitalise(e.getValue()),
-                    Sentence.and(naming.tagged(e.getKey())),
+                    Sentence.and(displayNames.tagged(e.getKey())),
                     "tags." + e.getKey()))
         .toList();
   }
@@ -108,7 +108,7 @@ record GlossaryBuilder(FrameworkDisplayNames naming) {
   }
 
   private List<String> tags(Set<String> tags, String before) {
-    List<String> names = tags.stream().map(naming::tag).sorted().toList();
+    List<String> names = tags.stream().map(displayNames::tag).sorted().toList();
     return names.isEmpty() ? List.of() : List.of(before + Sentence.and(names));
   }
 
@@ -124,9 +124,9 @@ record GlossaryBuilder(FrameworkDisplayNames naming) {
 
   private String post(Post post) {
     List<String> parts = new ArrayList<>();
-    post.agency().ifPresent(agency -> parts.add(naming.register().agencyName(agency)));
+    post.agency().ifPresent(agency -> parts.add(displayNames.register().agencyName(agency)));
     parts.addAll(tags(post.tags(), "Included in: "));
-    EligibilityDescriber eligible = PostChapterBuilder.eligible(naming, post);
+    EligibilityDescriber eligible = PostChapterBuilder.eligible(displayNames, post);
     if (post.rule().isEmpty() && eligible.rule().isEmpty()) {
       eligible.all().map(RuleDescription::line).forEach(parts::add);
     }

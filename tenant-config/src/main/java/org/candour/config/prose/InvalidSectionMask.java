@@ -40,22 +40,22 @@ public final class InvalidSectionMask {
   }
 
   /** Returns the policy with the sections that have these errors masked. */
-  public static PlainPolicy of(PlainPolicy policy, List<FrameworkError> defects) {
-    InvalidSectionMask unsaid =
+  public static PlainPolicy of(PlainPolicy policy, List<FrameworkError> errors) {
+    InvalidSectionMask mask =
         new InvalidSectionMask(
-            defects.stream().map(InvalidSectionMask::path).distinct().toList(), policy);
+            errors.stream().map(InvalidSectionMask::path).distinct().toList(), policy);
     return new PlainPolicy(
         policy.partnership(),
         policy.version(),
-        policy.glossaries().stream().map(unsaid::mask).toList(),
-        unsaid.mask(policy.chapters()));
+        policy.glossaries().stream().map(mask::mask).toList(),
+        mask.mask(policy.chapters()));
   }
 
   /** Returns an error's path. For a missing key, this is the path it would have. */
-  private static String path(FrameworkError defect) {
-    String at = defect.place().path();
-    return switch (defect.kind()) {
-      case MISSING, NO_PARTS -> (at.isEmpty() ? "" : at + ".") + defect.arguments().get(0);
+  private static String path(FrameworkError error) {
+    String at = error.place().path();
+    return switch (error.kind()) {
+      case MISSING, NO_PARTS -> (at.isEmpty() ? "" : at + ".") + error.arguments().get(0);
       case QUORUM_NOT_SAID -> at + ".quorum";
       default -> at;
     };
@@ -99,6 +99,6 @@ public final class InvalidSectionMask {
         statements.add(otherPolicyStatement);
       }
     }
-    return new PolicyClause(clause.rule(), clause.beside(), statements);
+    return new PolicyClause(clause.rule(), clause.additionalRules(), statements);
   }
 }

@@ -7,10 +7,10 @@ import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.pathway.Paper;
 
 /** Describes how a paper merges the entries of several answers into one ordered list. */
-record PaperMergeDescriber(FrameworkDisplayNames naming, Paper paper) {
+record PaperMergeDescriber(FrameworkDisplayNames displayNames, Paper paper) {
   String describe(Paper.Merge merge) {
     Optional<Field> asked =
-        Optional.ofNullable(naming.framework().reviews().get(paper.review()))
+        Optional.ofNullable(displayNames.framework().reviews().get(paper.review()))
             .flatMap(paper::mergedField);
     String by =
         asked.map(Field::parts).orElse(List.of()).stream()
@@ -20,7 +20,7 @@ record PaperMergeDescriber(FrameworkDisplayNames naming, Paper paper) {
             .findFirst()
             .orElse(merge.by());
     return "In “"
-        + naming.review(paper.review())
+        + displayNames.review(paper.review())
         + "”, the entries for “"
         + asked.map(Field::label).orElse(merge.question())
         + "” are merged and sorted by “"

@@ -21,16 +21,16 @@ public record PlainPolicy(
   }
 
   public static PlainPolicy of(Framework framework) {
-    FrameworkDisplayNames naming = new FrameworkDisplayNames(framework);
+    FrameworkDisplayNames displayNames = new FrameworkDisplayNames(framework);
     List<PolicyChapter> chapters = new ArrayList<>();
-    chapters.add(new PostChapterBuilder(naming).chapter());
+    chapters.add(new PostChapterBuilder(displayNames).chapter());
     chapters.add(
         PolicyChapter.of(
             "bodies",
             "Boards, panels and groups",
             "bodies",
             framework.bodies().values().stream()
-                .map(constitution -> new BodyChapterBuilder(naming, constitution).chapter())
+                .map(constitution -> new BodyChapterBuilder(displayNames, constitution).chapter())
                 .toList()));
     framework
         .ofCase()
@@ -41,23 +41,23 @@ public record PlainPolicy(
                     "Duties in every case",
                     "case duties",
                     type.steps().stream()
-                        .map(step -> new StepChapterBuilder(naming, type, step).chapter())
+                        .map(step -> new StepChapterBuilder(displayNames, type, step).chapter())
                         .toList()))
         .ifPresent(chapters::add);
     framework.reviews().values().stream()
-        .map(type -> new ReviewChapterBuilder(naming, type).chapter())
+        .map(type -> new ReviewChapterBuilder(displayNames, type).chapter())
         .forEach(chapters::add);
-    chapters.add(new EscalationChapterBuilder(naming).chapter());
-    chapters.add(new GeneralChaptersBuilder(naming).duties());
-    chapters.add(new GeneralChaptersBuilder(naming).reminders());
-    chapters.add(new GeneralChaptersBuilder(naming).papers());
-    chapters.add(new GeneralChaptersBuilder(naming).access());
-    chapters.add(new RetentionChapterBuilder(naming).chapter());
-    chapters.add(UnattachedRulesChapterBuilder.chapter(naming, chapters));
+    chapters.add(new EscalationChapterBuilder(displayNames).chapter());
+    chapters.add(new GeneralChaptersBuilder(displayNames).duties());
+    chapters.add(new GeneralChaptersBuilder(displayNames).reminders());
+    chapters.add(new GeneralChaptersBuilder(displayNames).papers());
+    chapters.add(new GeneralChaptersBuilder(displayNames).access());
+    chapters.add(new RetentionChapterBuilder(displayNames).chapter());
+    chapters.add(UnattachedRulesChapterBuilder.chapter(displayNames, chapters));
     return new PlainPolicy(
         framework.name(),
         framework.version(),
-        new GlossaryBuilder(naming).all(),
+        new GlossaryBuilder(displayNames).all(),
         chapters.stream().filter(chapter -> chapter.allClauses().findAny().isPresent()).toList());
   }
 

@@ -307,7 +307,7 @@ public record PolicyChanges(List<Changed> all) {
     }
     Optional<ChapterRef> part =
         chapter.clauses().isEmpty() ? above : above.or(() -> Optional.of(place));
-    chapter.chapters().forEach(below -> flatten(below, part, rules, all));
+    chapter.chapters().forEach(policyChapter -> flatten(policyChapter, part, rules, all));
   }
 
   private static List<String> rule(Rule rule) {

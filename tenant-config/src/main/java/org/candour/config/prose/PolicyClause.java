@@ -8,17 +8,18 @@ import org.candour.domain.rule.Rule;
  * A rule and the statements that describe how the engine applies it here. Every statement belongs
  * to a rule.
  *
- * @param beside the additional rules that the same section carries
+ * @param additionalRules the additional rules that the same section carries
  */
-public record PolicyClause(Rule rule, List<Rule> beside, List<PolicyStatement> statements) {
+public record PolicyClause(
+    Rule rule, List<Rule> additionalRules, List<PolicyStatement> statements) {
   public PolicyClause {
-    beside = List.copyOf(beside);
+    additionalRules = List.copyOf(additionalRules);
     statements = List.copyOf(statements);
   }
 
   /** Returns the main rule followed by the additional ones. */
   public Stream<Rule> rules() {
-    return Stream.concat(Stream.of(rule), beside.stream());
+    return Stream.concat(Stream.of(rule), additionalRules.stream());
   }
 
   /** Describes, for the reader of the policy, what the engine does when the rule is broken. */

@@ -46,7 +46,7 @@ public final class PolicyMarkdownRenderer {
   private void chapter(PolicyChapter chapter, int depth) {
     line("#".repeat(Math.min(depth, MAX_HEADING_LEVEL)) + " " + escape(chapter.title()));
     chapter.clauses().forEach(this::clause);
-    chapter.chapters().forEach(below -> chapter(below, depth + 1));
+    chapter.chapters().forEach(policyChapter -> chapter(policyChapter, depth + 1));
   }
 
   private void clause(PolicyClause clause) {
@@ -56,7 +56,7 @@ public final class PolicyMarkdownRenderer {
       topic = statement.topic();
     }
     rule(clause.rule());
-    clause.beside().forEach(this::rule);
+    clause.additionalRules().forEach(this::rule);
   }
 
   private void statement(PolicyStatement statement, boolean sameTopic) {

@@ -6,16 +6,20 @@ import org.candour.domain.body.Post;
 import org.candour.domain.rule.Rule;
 
 /** Builds the chapter on posts that have their own rules. */
-record PostChapterBuilder(FrameworkDisplayNames naming) {
+record PostChapterBuilder(FrameworkDisplayNames displayNames) {
   PolicyChapter chapter() {
-    ClauseCollector clauses = new ClauseCollector(naming, "posts");
-    naming.framework().posts().values().forEach(post -> post(post, clauses.forKey(post.id())));
+    ClauseCollector clauses = new ClauseCollector(displayNames, "posts");
+    displayNames
+        .framework()
+        .posts()
+        .values()
+        .forEach(post -> post(post, clauses.forKey(post.id())));
     return new PolicyChapter(
         "appointments", "Appointments to roles", clauses.at(), clauses.all(), List.of());
   }
 
   private void post(Post post, ClauseCollector clauses) {
-    EligibilityDescriber eligible = eligible(naming, post);
+    EligibilityDescriber eligible = eligible(displayNames, post);
     Optional<Rule> rule = post.rule().or(eligible::rule);
     rule.ifPresent(otherRule -> eligible.addTo(clauses, otherRule));
     post.rule()
@@ -25,8 +29,9 @@ record PostChapterBuilder(FrameworkDisplayNames naming) {
         .ifPresent(otherRule -> clauses.addStatement(otherRule, "Eligibility", who(post)));
   }
 
-  static EligibilityDescriber eligible(FrameworkDisplayNames naming, Post post) {
-    return new EligibilityDescriber(naming, post.eligibility(), "to the role of " + post.name());
+  static EligibilityDescriber eligible(FrameworkDisplayNames displayNames, Post post) {
+    return new EligibilityDescriber(
+        displayNames, post.eligibility(), "to the role of " + post.name());
   }
 
   private String who(Post post) {
@@ -41,7 +46,7 @@ record PostChapterBuilder(FrameworkDisplayNames naming) {
                 "The "
                     + post.name()
                     + " must be from "
-                    + naming.register().agencyName(agency)
+                    + displayNames.register().agencyName(agency)
                     + ".")
         .orElse("The " + post.name() + " can be from any organisation.");
   }

@@ -20,7 +20,7 @@ import org.candour.domain.rule.Sentence;
  * @param options the step's options, to which a question may be limited
  */
 record QuestionDescriber(
-    FrameworkDisplayNames naming, List<PathwayQuestion> asks, List<Option> options) {
+    FrameworkDisplayNames displayNames, List<PathwayQuestion> asks, List<Option> options) {
   private static final String TOPIC = "Questions";
 
   void addTo(ClauseCollector clauses, Rule otherwise) {
@@ -40,24 +40,27 @@ record QuestionDescriber(
                     pathwayQuestions.stream().map(this::describeQuestion).toList()));
   }
 
-  private RuleDescription describeQuestion(PathwayQuestion ask) {
-    String only = ask.onlyFor().isEmpty() ? "" : "; only asked with " + labels(ask.onlyFor());
+  private RuleDescription describeQuestion(PathwayQuestion question) {
+    String only =
+        question.onlyFor().isEmpty() ? "" : "; only asked with " + labels(question.onlyFor());
     String must =
-        ask.mustBe().isEmpty()
+        question.mustBe().isEmpty()
             ? ""
-            : "; the answer must be " + FrameworkDisplayNames.answers(ask.field(), ask.mustBe());
+            : "; the answer must be "
+                + FrameworkDisplayNames.answers(question.field(), question.mustBe());
     String each =
-        ask.each()
+        question
+            .each()
             .map(fact -> "; one entry for each of " + FrameworkDisplayNames.quoted(fact.label()))
             .orElse("");
-    return new ConditionDescriber(naming, ask.onlyWhen())
-        .appendTo(describeField(ask.field()) + only + must + each + alternative(ask));
+    return new ConditionDescriber(displayNames, question.onlyWhen())
+        .appendTo(describeField(question.field()) + only + must + each + alternative(question));
   }
 
-  private String alternative(PathwayQuestion ask) {
+  private String alternative(PathwayQuestion question) {
     return asks.stream()
         .map(PathwayQuestion::field)
-        .filter(other -> ask.unlessAnswered().filter(other.id()::equals).isPresent())
+        .filter(other -> question.unlessAnswered().filter(other.id()::equals).isPresent())
         .map(
             other ->
                 "; not needed if " + FrameworkDisplayNames.quoted(other.label()) + " is answered")

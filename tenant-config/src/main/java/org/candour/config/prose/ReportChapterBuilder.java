@@ -15,10 +15,11 @@ import org.candour.domain.rule.Sentence;
 /**
  * Builds the chapter on the report that a review sends, under the rule of the step that sends it.
  */
-record ReportChapterBuilder(FrameworkDisplayNames naming, ReviewType type, ReportTemplate report) {
+record ReportChapterBuilder(
+    FrameworkDisplayNames displayNames, ReviewType type, ReportTemplate report) {
 
   PolicyChapter chapter() {
-    ClauseCollector clauses = new ClauseCollector(naming, "reviews." + type.id() + ".report");
+    ClauseCollector clauses = new ClauseCollector(displayNames, "reviews." + type.id() + ".report");
     Rule rule =
         report.sentAt().stream()
             .flatMap(id -> type.step(id).stream())
@@ -105,7 +106,7 @@ record ReportChapterBuilder(FrameworkDisplayNames naming, ReviewType type, Repor
         type.questions()
             .filter(asked -> asked.id().equals(id))
             .findFirst()
-            .or(() -> naming.framework().field(id));
+            .or(() -> displayNames.framework().field(id));
     return "“" + field.map(Field::label).orElse(id) + "”";
   }
 }

@@ -7,18 +7,18 @@ import org.candour.domain.pathway.RetentionRules.RetentionPeriod;
 import org.candour.domain.rule.Sentence;
 
 /** Builds the chapter on retention periods, and reports which kinds of record have none. */
-record RetentionChapterBuilder(FrameworkDisplayNames naming) {
+record RetentionChapterBuilder(FrameworkDisplayNames displayNames) {
   static final String AT = "retention";
   static final String TITLE = "How long records are kept";
 
   private static final String THEN = ". After that, the business unit can erase its personal data.";
 
   private RetentionRules retention() {
-    return naming.framework().retention();
+    return displayNames.framework().retention();
   }
 
   PolicyChapter chapter() {
-    ClauseCollector clauses = new ClauseCollector(naming, AT);
+    ClauseCollector clauses = new ClauseCollector(displayNames, AT);
     List<RetentionPeriod> cases = retention().cases();
     cases.forEach(
         retentionPeriod ->
@@ -84,7 +84,7 @@ record RetentionChapterBuilder(FrameworkDisplayNames naming) {
   }
 
   private String review(String id) {
-    return FrameworkDisplayNames.quoted(naming.review(id));
+    return FrameworkDisplayNames.quoted(displayNames.review(id));
   }
 
   /**
@@ -96,7 +96,7 @@ record RetentionChapterBuilder(FrameworkDisplayNames naming) {
       return "Not set in the policy";
     }
     List<String> silent = new ArrayList<>();
-    naming.framework().reviews().keySet().stream()
+    displayNames.framework().reviews().keySet().stream()
         .filter(type -> retention().ofCase(List.of(type)).isEmpty())
         .forEach(type -> silent.add("cases with " + review(type)));
     if (retention().withoutReview().isEmpty()) {

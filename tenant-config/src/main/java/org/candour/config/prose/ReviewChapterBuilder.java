@@ -13,16 +13,18 @@ import org.candour.domain.time.LondonTime;
 /**
  * Builds the chapter for a review type: when it applies, its tests, who may refer, and its steps.
  */
-record ReviewChapterBuilder(FrameworkDisplayNames naming, ReviewType type) {
+record ReviewChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type) {
   PolicyChapter chapter() {
     List<PolicyChapter> below = new ArrayList<>();
     if (!type.tests().isEmpty()) {
       below.add(tests());
     }
     below.add(referral());
-    type.steps().forEach(step -> below.add(new StepChapterBuilder(naming, type, step).chapter()));
+    type.steps()
+        .forEach(step -> below.add(new StepChapterBuilder(displayNames, type, step).chapter()));
     type.report()
-        .ifPresent(report -> below.add(new ReportChapterBuilder(naming, type, report).chapter()));
+        .ifPresent(
+            report -> below.add(new ReportChapterBuilder(displayNames, type, report).chapter()));
     return new PolicyChapter(id(), PolicyChapter.REVIEW + type.name(), path(), ownClauses(), below);
   }
 
@@ -37,7 +39,7 @@ record ReviewChapterBuilder(FrameworkDisplayNames naming, ReviewType type) {
   private List<PolicyClause> ownClauses() {
     ClauseCollector clauses =
         new ClauseCollector(
-            naming,
+            displayNames,
             path(),
             additionalRules ->
                 additionalRules.path().equals(path())
@@ -48,7 +50,7 @@ record ReviewChapterBuilder(FrameworkDisplayNames naming, ReviewType type) {
         .addStatement(
             rule,
             "Scope",
-            new ConditionDescriber(naming, type.onlyWhen())
+            new ConditionDescriber(displayNames, type.onlyWhen())
                 .asSentence("This applies to every case."));
     type.otherwise()
         .ifPresent(where -> clauses.forKey("otherwise").addStatement(rule, "Other cases", where));
@@ -80,18 +82,21 @@ record ReviewChapterBuilder(FrameworkDisplayNames naming, ReviewType type) {
     clauses.addStatement(
         prohibition.rule(),
         "Restrictions",
-        new ConditionDescriber(naming, prohibition.onlyWhen()).appendTo(prohibition.name()));
+        new ConditionDescriber(displayNames, prohibition.onlyWhen()).appendTo(prohibition.name()));
     if (!prohibition.moves().isEmpty()) {
       clauses.addStatement(
           prohibition.rule(),
           "Restrictions",
           "These are not allowed for anyone:",
-          prohibition.moves().stream().map(naming::stepOutcome).map(RuleDescription::of).toList());
+          prohibition.moves().stream()
+              .map(displayNames::stepOutcome)
+              .map(RuleDescription::of)
+              .toList());
     }
   }
 
   private PolicyChapter tests() {
-    ClauseCollector clauses = new ClauseCollector(naming, path() + ".tests");
+    ClauseCollector clauses = new ClauseCollector(displayNames, path() + ".tests");
     type.tests().forEach(test -> test(test, clauses));
     return new PolicyChapter(id() + "-tests", "Criteria", clauses.at(), clauses.all(), List.of());
   }
@@ -101,7 +106,7 @@ record ReviewChapterBuilder(FrameworkDisplayNames naming, ReviewType type) {
         test.rule(),
         test.name(),
         test.criterion()
-            .describe(naming.facts())
+            .describe(displayNames.facts())
             .after(describeStrength(test.strength()) + " It is met when"));
   }
 
@@ -121,7 +126,7 @@ record ReviewChapterBuilder(FrameworkDisplayNames naming, ReviewType type) {
   }
 
   private PolicyChapter referral() {
-    ClauseCollector clauses = new ClauseCollector(naming, path() + ".referral");
+    ClauseCollector clauses = new ClauseCollector(displayNames, path() + ".referral");
     ReviewType.Referral referral = type.referral();
     clauses
         .forKey("by")
@@ -135,7 +140,7 @@ record ReviewChapterBuilder(FrameworkDisplayNames naming, ReviewType type) {
                     + FrameworkDisplayNames.anyOf(referral.by())
                     + ".");
     List<RuleDescription> facts =
-        naming.framework().facts().values().stream()
+        displayNames.framework().facts().values().stream()
             .filter(fact -> referral.facts().contains(fact.id()))
             .map(ReviewChapterBuilder::fact)
             .toList();
@@ -152,7 +157,7 @@ record ReviewChapterBuilder(FrameworkDisplayNames naming, ReviewType type) {
                 clauses
                     .forKey("reason")
                     .addStatement(rule, "Questions", "The referral must give a reason."));
-    new QuestionDescriber(naming, referral.asks(), List.of()).addTo(clauses, referral.rule());
+    new QuestionDescriber(displayNames, referral.asks(), List.of()).addTo(clauses, referral.rule());
     return new PolicyChapter(
         id() + "-referral", "Referral", clauses.at(), clauses.all(), List.of());
   }

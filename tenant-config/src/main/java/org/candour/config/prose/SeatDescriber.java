@@ -12,13 +12,13 @@ import org.candour.domain.rule.Sentence;
  * Describes one seat of a body: who may fill it, when it exists and how it differs from the
  * default.
  */
-record SeatDescriber(FrameworkDisplayNames naming, Seat seat) {
+record SeatDescriber(FrameworkDisplayNames displayNames, Seat seat) {
   /** The description of a seat's default properties. */
   static final String USUAL =
       "is held by one person, has no deputy, counts towards the quorum and has a vote";
 
   RuleDescription describe() {
-    return new ConditionDescriber(naming, seat.onlyWhen())
+    return new ConditionDescriber(displayNames, seat.onlyWhen())
         .appendTo(seat.name() + ": " + String.join("; ", parts()));
   }
 
@@ -42,15 +42,16 @@ record SeatDescriber(FrameworkDisplayNames naming, Seat seat) {
     }
     if (!seat.tags().isEmpty()) {
       parts.add(
-          "included in: " + Sentence.and(seat.tags().stream().map(naming::tag).sorted().toList()));
+          "included in: "
+              + Sentence.and(seat.tags().stream().map(displayNames::tag).sorted().toList()));
     }
     return parts;
   }
 
   private String who() {
     List<String> posts =
-        seat.posts().stream().map(post -> "the " + naming.register().postName(post)).toList();
-    Optional<String> agency = seat.agency().map(naming.register()::agencyName);
+        seat.posts().stream().map(post -> "the " + displayNames.register().postName(post)).toList();
+    Optional<String> agency = seat.agency().map(displayNames.register()::agencyName);
     if (posts.isEmpty()) {
       return agency.map(agencyName -> "nominated by " + agencyName).orElse("a named person");
     }

@@ -20,20 +20,20 @@ import org.candour.domain.rule.Sentence;
 
 /** Builds the chapter for one step: its owner, prerequisites, deadlines and outcomes. */
 final class StepChapterBuilder {
-  private final FrameworkDisplayNames naming;
+  private final FrameworkDisplayNames displayNames;
   private final ReviewType type;
   private final Step step;
   private final Rule rule;
   private final ClauseCollector clauses;
 
-  StepChapterBuilder(FrameworkDisplayNames naming, ReviewType type, Step step) {
-    this.naming = naming;
+  StepChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type, Step step) {
+    this.displayNames = displayNames;
     this.type = type;
     this.step = step;
     this.rule = step.rule();
     this.clauses =
         new ClauseCollector(
-            naming,
+            displayNames,
             type.isOfCase()
                 ? "case duties." + step.id()
                 : "reviews." + type.id() + ".steps." + step.id());
@@ -45,19 +45,22 @@ final class StepChapterBuilder {
       clauses
           .forKey("when")
           .addStatement(
-              rule, "When", new ConditionDescriber(naming, step.guard().onlyWhen()).asSentence(""));
+              rule,
+              "When",
+              new ConditionDescriber(displayNames, step.guard().onlyWhen()).asSentence(""));
     }
     after();
     specialConditions();
-    new StepLimitDescriber(naming, step, this::stepName).addTo(clauses);
+    new StepLimitDescriber(displayNames, step, this::stepName).addTo(clauses);
     type.mails(step.id())
         .reminders()
         .ifPresent(
-            ladder ->
+            schedule ->
                 GeneralChaptersBuilder.reminders(
-                    "The person responsible", ladder, clauses.forKey("reminders")));
-    new StepOutcomeDescriber(naming, type, step, clauses).addStatements();
-    new QuestionDescriber(naming, step.asks(), StepOutcomeDescriber.of(step)).addTo(clauses, rule);
+                    "The person responsible", schedule, clauses.forKey("reminders")));
+    new StepOutcomeDescriber(displayNames, type, step, clauses).addStatements();
+    new QuestionDescriber(displayNames, step.asks(), StepOutcomeDescriber.of(step))
+        .addTo(clauses, rule);
     presentation();
     return new PolicyChapter(
         type.isOfCase() ? "case-" + step.id() : "review-" + type.id() + "-" + step.id(),
@@ -82,7 +85,7 @@ final class StepChapterBuilder {
                   ? "This is still required after all the case's reviews have ended."
                   : "This is still required after the review has ended.");
     }
-    for (StepGuard.Separation apart : step.guard().apart()) {
+    for (StepGuard.Separation apart : step.guard().separations()) {
       clauses
           .forKey(apart.agency() ? "other agency than" : "other person than")
           .addStatement(
@@ -136,7 +139,7 @@ final class StepChapterBuilder {
       describe(
           "done on",
           "When",
-          duty.doneOn().map(naming.framework().facts()::get).map(Field::label),
+          duty.doneOn().map(displayNames.framework().facts()::get).map(Field::label),
           "Its date is taken from ");
     }
     StepLabels labels = step.labels();
@@ -176,7 +179,7 @@ final class StepChapterBuilder {
         .addStatement(
             reasonRequirement.rule(),
             "Reason required",
-            new ConditionDescriber(naming, reasonRequirement.onlyWhen())
+            new ConditionDescriber(displayNames, reasonRequirement.onlyWhen())
                 .appendTo("A reason must be given" + held));
   }
 
@@ -250,7 +253,7 @@ final class StepChapterBuilder {
                 decision
                     .businessWhen()
                     .get()
-                    .describe(naming.facts())
+                    .describe(displayNames.facts())
                     .after("It only counts as that type of business where"));
       }
       if (decision.recommends()) {
@@ -287,7 +290,7 @@ final class StepChapterBuilder {
                 .business()
                 .flatMap(
                     id ->
-                        Optional.ofNullable(naming.framework().bodies().get(body.body()))
+                        Optional.ofNullable(displayNames.framework().bodies().get(body.body()))
                             .map(constitution -> constitution.business().get(id))
                             .map(BusinessRules::name))
                 .or(decision::business)

@@ -15,7 +15,8 @@ import org.candour.domain.rule.Sentence;
  *
  * @param stepName maps a step id to its display name
  */
-record StepLimitDescriber(FrameworkDisplayNames naming, Step step, UnaryOperator<String> stepName) {
+record StepLimitDescriber(
+    FrameworkDisplayNames displayNames, Step step, UnaryOperator<String> stepName) {
   private static final String TOPIC = "Deadline";
 
   void addTo(ClauseCollector step) {
@@ -28,20 +29,20 @@ record StepLimitDescriber(FrameworkDisplayNames naming, Step step, UnaryOperator
 
   private void addTo(ClauseCollector clauses, TimeLimit limit) {
     RuleDescription of = limit.shape().describe(stepName);
-    RuleDescription saying =
+    RuleDescription description =
         new RuleDescription(
             of.says()
                 + (limit.target()
                     ? " This is a target, so missing it is shown but does not count as overdue."
                     : ""),
             of.parts());
-    RuleDescription only = new ConditionDescriber(naming, limit.onlyWhen()).asSentence("");
+    RuleDescription only = new ConditionDescriber(displayNames, limit.onlyWhen()).asSentence("");
     clauses.addStatement(
         limit.rule(),
         TOPIC,
         limit.onlyWhen().isPresent()
-            ? new RuleDescription("In some cases only:", List.of(saying, only))
-            : saying);
+            ? new RuleDescription("In some cases only:", List.of(description, only))
+            : description);
     limit
         .extension()
         .ifPresentOrElse(

@@ -15,7 +15,7 @@ import org.candour.domain.rule.Sentence;
 
 /** Describes a step's outcomes and their effects, including silence and disagreement. */
 record StepOutcomeDescriber(
-    FrameworkDisplayNames naming, ReviewType type, Step step, ClauseCollector clauses) {
+    FrameworkDisplayNames displayNames, ReviewType type, Step step, ClauseCollector clauses) {
   private static final String OUTCOMES = "Outcomes";
 
   /** Returns a step's options, outcomes or answers. */
@@ -132,8 +132,10 @@ record StepOutcomeDescriber(
             }
             + ruledOut(endorsement, outcome)
             + instead(endorsement, outcome)
-            + (outcome.restStands() ? "; only that decision and this response are repeated" : "")
-            + sequel(outcome.sequel()));
+            + (outcome.keepsOtherSteps()
+                ? "; only that decision and this response are repeated"
+                : "")
+            + sequel(outcome.outcomeEffect()));
   }
 
   private String instead(Step.Endorsement endorsement, EndorsementOutcome outcome) {
@@ -162,25 +164,25 @@ record StepOutcomeDescriber(
   }
 
   /** Describes the steps that an outcome reopens and whether it closes the review. */
-  private String sequel(OutcomeEffect sequel) {
+  private String sequel(OutcomeEffect effect) {
     String again =
         Sentence.and(
-            sequel.reopens().stream()
+            effect.reopens().stream()
                 .sorted()
                 .map(id -> FrameworkDisplayNames.step(type, id))
                 .map(FrameworkDisplayNames::quoted)
                 .toList());
-    return (sequel.reopens().isEmpty()
+    return (effect.reopens().isEmpty()
             ? ""
             : "; these steps and all that follow them are repeated: " + again)
-        + (sequel.closes() ? "; this ends the review" : "");
+        + (effect.closes() ? "; this ends the review" : "");
   }
 
   private void decision(Step.Decision decision) {
     List<RuleDescription> plain = new ArrayList<>();
     for (DecisionOption choice : decision.options()) {
       RuleDescription description =
-          new ConditionDescriber(naming, choice.onlyWhen()).appendTo(choice(choice));
+          new ConditionDescriber(displayNames, choice.onlyWhen()).appendTo(choice(choice));
       if (choice.rule().isPresent()) {
         clauses
             .forKey("options." + choice.id())
@@ -205,12 +207,12 @@ record StepOutcomeDescriber(
             ", ", choice.concepts().stream().sorted().map(c -> c.replace('-', ' ')).toList());
     return FrameworkDisplayNames.quoted(choice.label())
         + (concepts.isEmpty() ? "" : " (counts as: " + concepts + ")")
-        + sequel(choice.sequel());
+        + sequel(choice.effect());
   }
 
   private void disagreement(Step.Decision decision) {
     Optional<EscalationPath> ladder =
-        decision.ladder().map(id -> naming.framework().ladders().get(id));
+        decision.escalationPath().map(id -> displayNames.framework().escalationPaths().get(id));
     if (ladder.isEmpty()) {
       clauses
           .forKey("if they disagree")
@@ -227,6 +229,6 @@ record StepOutcomeDescriber(
                 + FrameworkDisplayNames.quoted(escalationPath.name())
                 + ". "
                 + EscalationChapterBuilder.introduction(escalationPath),
-            EscalationChapterBuilder.rungs(naming, escalationPath));
+            EscalationChapterBuilder.levels(displayNames, escalationPath));
   }
 }

@@ -13,14 +13,14 @@ final class UnattachedRulesChapterBuilder {
   private UnattachedRulesChapterBuilder() {}
 
   static PolicyChapter chapter(
-      FrameworkDisplayNames naming, List<PolicyChapter> describedChapters) {
+      FrameworkDisplayNames displayNames, List<PolicyChapter> describedChapters) {
     Set<Rule> already =
         describedChapters.stream()
             .flatMap(PolicyChapter::allClauses)
             .flatMap(PolicyClause::rules)
             .collect(Collectors.toSet());
-    ClauseCollector clauses = new ClauseCollector(naming, "rules", additionalRules -> false);
-    naming.framework().rules().values().stream()
+    ClauseCollector clauses = new ClauseCollector(displayNames, "rules", additionalRules -> false);
+    displayNames.framework().rules().values().stream()
         .filter(rule -> !already.contains(rule))
         .forEach(rule -> clauses.addStatement(rule, "", words(rule)));
     return new PolicyChapter(ID, "Other rules", clauses.at(), clauses.all(), List.of());

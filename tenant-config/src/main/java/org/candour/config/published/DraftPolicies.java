@@ -104,17 +104,19 @@ public final class DraftPolicies {
    * @param before the previous text, which supplies the names of removed items
    */
   static List<Reason> publicationBlockers(
-      PolicyText policy, String before, UploadContext posted, LocalDate since) {
-    FormErrorFormatter plain = FormErrorFormatter.of(policy.text(), before);
-    FrameworkReadResult read = new FrameworkReader().read(bytes(policy.text()), posted);
+      PolicyText policy, String before, UploadContext upload, LocalDate since) {
+    FormErrorFormatter formatter = FormErrorFormatter.of(policy.text(), before);
+    FrameworkReadResult read = new FrameworkReader().read(bytes(policy.text()), upload);
     if (read.framework().isEmpty()) {
-      return defects(read.defects(), policy.text(), plain, "");
+      return frameworkErrors(read.frameworkErrors(), policy.text(), formatter, "");
     }
     ExampleProblems examples =
         ExampleProblems.of(backdated(read.framework().get(), since), read.examples(), policy);
     return Stream.concat(
-            defects(examples.defects(), policy.examples(), plain, " of the examples").stream(),
-            examples.failing().stream().map(result -> failing(result, plain)))
+            frameworkErrors(
+                examples.frameworkErrors(), policy.examples(), formatter, " of the examples")
+                .stream(),
+            examples.failing().stream().map(result -> failing(result, formatter)))
         .toList();
   }
 
@@ -124,43 +126,43 @@ public final class DraftPolicies {
   }
 
   /** Returns the validation errors of a text, ignoring its separate examples. */
-  static List<Reason> defects(String text, UploadContext posted) {
-    FrameworkReadResult read = new FrameworkReader().read(bytes(text), posted);
+  static List<Reason> frameworkErrors(String text, UploadContext upload) {
+    FrameworkReadResult read = new FrameworkReader().read(bytes(text), upload);
     return read.framework().isPresent()
         ? List.of()
-        : defects(read.defects(), text, FormErrorFormatter.of(text), "");
+        : frameworkErrors(read.frameworkErrors(), text, FormErrorFormatter.of(text), "");
   }
 
   /**
    * Converts errors to reasons, each prefixed with its section, or with its line number if the YAML
    * does not parse.
    */
-  private static List<Reason> defects(
-      List<FrameworkError> defects, String yaml, FormErrorFormatter plain, String of) {
+  private static List<Reason> frameworkErrors(
+      List<FrameworkError> errors, String yaml, FormErrorFormatter formatter, String of) {
     Optional<EditablePolicy> text = EditablePolicy.of(yaml);
-    return defects.stream()
+    return errors.stream()
         .map(
-            defect -> {
+            error -> {
               String part =
-                  text.map(editablePolicy -> editablePolicy.breadcrumb(defect.place().path()))
+                  text.map(editablePolicy -> editablePolicy.breadcrumb(error.place().path()))
                       .orElse("");
               return Reason.input(
                       "text",
-                      (part.isEmpty() ? "Line " + defect.place().line() + of : part)
+                      (part.isEmpty() ? "Line " + error.place().line() + of : part)
                           + ": "
-                          + plain.message(defect))
-                  .withRemedy(plain.suggestedFix(defect));
+                          + formatter.message(error))
+                  .withRemedy(formatter.suggestedFix(error));
             })
         .toList();
   }
 
-  private static Reason failing(ExampleResult result, FormErrorFormatter plain) {
+  private static Reason failing(ExampleResult result, FormErrorFormatter formatter) {
     return Reason.input(
             "examples",
             "The example “"
                 + result.name()
                 + "” does not give the expected result. "
-                + plain.withDisplayNames(String.join(" ", result.differences())))
+                + formatter.withDisplayNames(String.join(" ", result.differences())))
         .withRemedy("Change the policy, or update the example.");
   }
 

@@ -108,8 +108,8 @@ public class YamlPolicyTexts implements PolicyTextService {
   }
 
   @Override
-  public List<Reason> defects(PartnershipId partnership, String text) {
-    return DraftPolicies.defects(text, posted(partnership));
+  public List<Reason> errors(PartnershipId partnership, String text) {
+    return DraftPolicies.frameworkErrors(text, posted(partnership));
   }
 
   private static UploadContext posted(PartnershipId partnership) {
@@ -163,12 +163,12 @@ public class YamlPolicyTexts implements PolicyTextService {
   @Override
   public PolicyText renumber(
       String base, String newest, PolicyText policyText, List<String> published) {
-    IdCollisionResolver ids = IdCollisionResolver.of(base, newest, policyText.text());
+    IdCollisionResolver resolver = IdCollisionResolver.of(base, newest, policyText.text());
     RuleNumberCollisionResolver numbers =
-        RuleNumberCollisionResolver.of(base, newest, ids.policy(), published);
+        RuleNumberCollisionResolver.of(base, newest, resolver.policy(), published);
     return new PolicyText(
-        numbers.applyToPolicy(ids.policy()),
-        numbers.applyToExamples(ids.applyToExamples(policyText.examples())));
+        numbers.applyToPolicy(resolver.policy()),
+        numbers.applyToExamples(resolver.applyToExamples(policyText.examples())));
   }
 
   @Override
@@ -265,7 +265,7 @@ public class YamlPolicyTexts implements PolicyTextService {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    reading.defects().stream()
+                    reading.frameworkErrors().stream()
                         .map(FrameworkError::describe)
                         .collect(Collectors.joining("\n"))));
   }

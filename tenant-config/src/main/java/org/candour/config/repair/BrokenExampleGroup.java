@@ -30,7 +30,7 @@ import org.candour.config.form.ReferenceOptions;
  * @param places the paths that refer to it
  */
 public record BrokenExampleGroup(
-    String kind, String id, List<FrameworkError> defects, List<String> places) {
+    String kind, String id, List<FrameworkError> frameworkErrors, List<String> places) {
   private static final String EXAMPLES = "examples";
   private static final String RULE = "rule";
   private static final String BODY = "body";
@@ -41,7 +41,7 @@ public record BrokenExampleGroup(
       Map.of(BODY, "bodies", "post", "posts", "agency", "agencies", "review", "reviews");
 
   public BrokenExampleGroup {
-    defects = List.copyOf(defects);
+    frameworkErrors = List.copyOf(frameworkErrors);
     places = List.copyOf(places);
   }
 
@@ -52,7 +52,7 @@ public record BrokenExampleGroup(
    * @param before the version that the examples were written for
    */
   public static List<BrokenExampleGroup> groups(
-      List<FrameworkError> defects,
+      List<FrameworkError> errors,
       String yaml,
       Optional<EditablePolicy> before,
       EditablePolicy policy) {
@@ -68,7 +68,7 @@ public record BrokenExampleGroup(
     }
     Map<String, List<String>> gone = new LinkedHashMap<>();
     places.forEach((key, paths) -> paths.forEach(at -> gone.putIfAbsent(example(at), key)));
-    defects.stream()
+    errors.stream()
         .filter(
             frameworkError ->
                 frameworkError.kind() == Kind.DANGLING && !kind(frameworkError).equals(RULE))
@@ -79,7 +79,7 @@ public record BrokenExampleGroup(
                     List.of(kind(frameworkError), id(frameworkError))));
     Map<List<String>, List<FrameworkError>> groups = new LinkedHashMap<>();
     places.keySet().forEach(key -> groups.put(key, new ArrayList<>()));
-    for (FrameworkError frameworkError : defects) {
+    for (FrameworkError frameworkError : errors) {
       List<String> key =
           frameworkError.kind() == Kind.DANGLING
               ? kind(frameworkError).equals(RULE)
@@ -127,16 +127,16 @@ public record BrokenExampleGroup(
     return places;
   }
 
-  private static String at(FrameworkError defect) {
-    return defect.place().path();
+  private static String at(FrameworkError error) {
+    return error.place().path();
   }
 
-  private static String kind(FrameworkError defect) {
-    return defect.arguments().isEmpty() ? "" : defect.arguments().get(0);
+  private static String kind(FrameworkError error) {
+    return error.arguments().isEmpty() ? "" : error.arguments().get(0);
   }
 
-  private static String id(FrameworkError defect) {
-    return defect.arguments().get(1);
+  private static String id(FrameworkError error) {
+    return error.arguments().get(1);
   }
 
   /** Returns the path of the example that contains a path; empty if there is none. */
@@ -187,7 +187,7 @@ public record BrokenExampleGroup(
   /** Returns the examples with the removed rules dropped from their {@code rules} lists. */
   public String withoutRules(String yaml) {
     Map<String, Set<String>> gone = new LinkedHashMap<>();
-    for (FrameworkError frameworkError : defects) {
+    for (FrameworkError frameworkError : frameworkErrors) {
       Matcher rules = RULES_LIST.matcher(at(frameworkError));
       if (rules.matches()) {
         gone.computeIfAbsent(rules.group(1), at -> new HashSet<>()).add(id(frameworkError));

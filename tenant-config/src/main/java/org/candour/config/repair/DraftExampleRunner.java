@@ -19,17 +19,17 @@ import org.candour.domain.time.WorkingCalendar;
  * Runs a draft's examples against its current rules.
  *
  * @param examples the runnable examples
- * @param defects the validation errors in the others
+ * @param frameworkErrors the validation errors in the others
  */
 public record DraftExampleRunner(
     Framework framework,
     ExampleSuite examples,
-    List<FrameworkError> defects,
+    List<FrameworkError> frameworkErrors,
     WorkingCalendar calendar) {
   private static final Duration TIME_LIMIT = Duration.ofMinutes(3);
 
   public DraftExampleRunner {
-    defects = List.copyOf(defects);
+    frameworkErrors = List.copyOf(frameworkErrors);
   }
 
   /** Parses the examples in a text. */
@@ -46,11 +46,13 @@ public record DraftExampleRunner(
    */
   public static DraftExampleRunner of(Framework framework, ExampleSuite own, String yaml) {
     FrameworkReadResult read = read(framework, yaml);
-    List<FrameworkError> defects = read.defects();
+    List<FrameworkError> errors = read.frameworkErrors();
     String validYaml = yaml;
-    while (!read.defects().isEmpty()) {
+    while (!read.frameworkErrors().isEmpty()) {
       List<String> invalidPaths =
-          read.defects().stream().map(frameworkError -> frameworkError.place().path()).toList();
+          read.frameworkErrors().stream()
+              .map(frameworkError -> frameworkError.place().path())
+              .toList();
       Optional<ExampleRemoval> out =
           ExampleRemoval.of(validYaml, invalidPaths)
               .filter(exampleRemoval -> exampleRemoval.count() > 0);
@@ -58,7 +60,7 @@ public record DraftExampleRunner(
       read = read(framework, validYaml);
     }
     return new DraftExampleRunner(
-        framework, own.and(read.examples()), defects, BankHolidays.of(framework.bankHolidays()));
+        framework, own.and(read.examples()), errors, BankHolidays.of(framework.bankHolidays()));
   }
 
   private static FrameworkReadResult read(Framework framework, String yaml) {

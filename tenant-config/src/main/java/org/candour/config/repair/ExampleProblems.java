@@ -12,12 +12,12 @@ import org.candour.proof.ByteString;
  * The problems in a draft's examples, which block its submission. Both the checks page and the
  * refusal use this, so they always agree.
  *
- * @param defects the validation errors in the examples
+ * @param frameworkErrors the validation errors in the examples
  * @param failing the examples that fail
  */
-public record ExampleProblems(List<FrameworkError> defects, List<ExampleResult> failing) {
+public record ExampleProblems(List<FrameworkError> frameworkErrors, List<ExampleResult> failing) {
   public ExampleProblems {
-    defects = List.copyOf(defects);
+    frameworkErrors = List.copyOf(frameworkErrors);
     failing = List.copyOf(failing);
   }
 
@@ -37,11 +37,11 @@ public record ExampleProblems(List<FrameworkError> defects, List<ExampleResult> 
     if (PassingExamplesCache.contains(key)) {
       return none();
     }
-    DraftExampleRunner played = DraftExampleRunner.of(held, own, policy.examples());
-    ExampleProblems faults = new ExampleProblems(played.defects(), played.failing());
-    if (faults.equals(none())) {
+    DraftExampleRunner runner = DraftExampleRunner.of(held, own, policy.examples());
+    ExampleProblems problems = new ExampleProblems(runner.frameworkErrors(), runner.failing());
+    if (problems.equals(none())) {
       PassingExamplesCache.add(key);
     }
-    return faults;
+    return problems;
   }
 }

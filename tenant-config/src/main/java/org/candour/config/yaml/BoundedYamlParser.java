@@ -27,31 +27,31 @@ public final class BoundedYamlParser {
   private BoundedYamlParser() {}
 
   /** Parses UTF-8 bytes. On failure, adds the errors to {@code defects} and returns empty. */
-  public static Optional<YamlTree> parse(byte[] yaml, ErrorCollector defects) {
+  public static Optional<YamlTree> parse(byte[] yaml, ErrorCollector errors) {
     if (yaml.length > MAX_BYTES) {
-      defects.add(TOP, Kind.TOO_LARGE, Integer.toString(yaml.length), Integer.toString(MAX_BYTES));
+      errors.add(TOP, Kind.TOO_LARGE, Integer.toString(yaml.length), Integer.toString(MAX_BYTES));
       return Optional.empty();
     }
-    return text(yaml, defects).flatMap(text -> parse(text, defects));
+    return text(yaml, errors).flatMap(text -> parse(text, errors));
   }
 
-  private static Optional<String> text(byte[] yaml, ErrorCollector defects) {
+  private static Optional<String> text(byte[] yaml, ErrorCollector errors) {
     try {
       return Optional.of(
           StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(yaml)).toString());
     } catch (CharacterCodingException e) {
-      defects.add(TOP, Kind.NOT_TEXT);
+      errors.add(TOP, Kind.NOT_TEXT);
       return Optional.empty();
     }
   }
 
   /** Parses a text. On failure, adds the errors to {@code defects} and returns empty. */
-  public static Optional<YamlTree> parse(String text, ErrorCollector defects) {
+  public static Optional<YamlTree> parse(String text, ErrorCollector errors) {
     LoadSettings settings = LoadSettings.builder().setCodePointLimit(MAX_BYTES).build();
     LineIndex lines = new LineIndex(text);
-    SyntaxErrorExplainer cause = new SyntaxErrorExplainer(lines, defects);
+    SyntaxErrorExplainer cause = new SyntaxErrorExplainer(lines, errors);
     try {
-      return new YamlTreeBuilder(defects, lines).build(new Parse(settings).parseString(text));
+      return new YamlTreeBuilder(errors, lines).build(new Parse(settings).parseString(text));
     } catch (MarkedYamlEngineException e) {
       cause.explain(e);
     } catch (ReaderException e) {

@@ -9,10 +9,10 @@ import org.candour.config.error.SourceLocation;
 
 /** A list or mapping under construction. */
 abstract sealed class CollectionNodeBuilder {
-  final SourceLocation place;
+  final SourceLocation location;
 
-  private CollectionNodeBuilder(SourceLocation place) {
-    this.place = place;
+  private CollectionNodeBuilder(SourceLocation location) {
+    this.location = location;
   }
 
   /** Returns the path of the next child. */
@@ -33,20 +33,20 @@ abstract sealed class CollectionNodeBuilder {
   }
 
   SourceLocation withPath(SourceLocation own, String key) {
-    String path = place.path().isEmpty() ? key : place.path() + "." + key;
+    String path = location.path().isEmpty() ? key : location.path() + "." + key;
     return new SourceLocation(path, own.line(), own.column());
   }
 
   static final class OfItems extends CollectionNodeBuilder {
     private final List<YamlNode> items = new ArrayList<>();
 
-    OfItems(SourceLocation place) {
-      super(place);
+    OfItems(SourceLocation sourceLocation) {
+      super(sourceLocation);
     }
 
     @Override
     String nextPath() {
-      return place.path() + "[" + items.size() + "]";
+      return location.path() + "[" + items.size() + "]";
     }
 
     @Override
@@ -66,7 +66,7 @@ abstract sealed class CollectionNodeBuilder {
 
     @Override
     YamlNode build() {
-      return new YamlNode.Items(place, items);
+      return new YamlNode.Items(location, items);
     }
   }
 
@@ -78,8 +78,8 @@ abstract sealed class CollectionNodeBuilder {
     /** Whether this is a flow mapping (in braces). */
     final boolean flow;
 
-    OfKeys(SourceLocation place, boolean flow) {
-      super(place);
+    OfKeys(SourceLocation sourceLocation, boolean flow) {
+      super(sourceLocation);
       this.flow = flow;
     }
 
@@ -117,7 +117,7 @@ abstract sealed class CollectionNodeBuilder {
 
     @Override
     YamlNode build() {
-      return new YamlNode.Keys(place, entries);
+      return new YamlNode.Keys(location, entries);
     }
   }
 }

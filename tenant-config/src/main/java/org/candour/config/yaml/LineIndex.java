@@ -46,12 +46,12 @@ public final class LineIndex {
   }
 
   /** Returns the string offset of a location. */
-  public int offset(SourceLocation place) {
-    if (place.line() > starts.size()) {
+  public int offset(SourceLocation location) {
+    if (location.line() > starts.size()) {
       return text.length();
     }
-    int from = starts.get(place.line() - 1);
-    int codePoints = place.column() - 1;
+    int from = starts.get(location.line() - 1);
+    int codePoints = location.column() - 1;
     return Math.min(
         text.length(),
         noSurrogates
@@ -64,8 +64,8 @@ public final class LineIndex {
    * Returns the next non-blank character on the same line, starting at a location; 0 if there is
    * none.
    */
-  char nextNonBlank(SourceLocation place) {
-    int at = offset(place);
+  char nextNonBlank(SourceLocation location) {
+    int at = offset(location);
     while (at < text.length() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) {
       at++;
     }
@@ -75,9 +75,10 @@ public final class LineIndex {
   }
 
   /** Returns the rest of the line from a location. */
-  public String restOfLine(SourceLocation place) {
-    String line = line(place.line());
-    int at = offset(place) - (starts.size() < place.line() ? 0 : starts.get(place.line() - 1));
+  public String restOfLine(SourceLocation location) {
+    String line = line(location.line());
+    int at =
+        offset(location) - (starts.size() < location.line() ? 0 : starts.get(location.line() - 1));
     return line.substring(Math.max(0, Math.min(line.length(), at)));
   }
 

@@ -26,11 +26,11 @@ final class SyntaxErrorExplainer {
   private static final int MIN_WRAP_WIDTH = 60;
 
   private final LineIndex lines;
-  private final ErrorCollector defects;
+  private final ErrorCollector errors;
 
-  SyntaxErrorExplainer(LineIndex lines, ErrorCollector defects) {
+  SyntaxErrorExplainer(LineIndex lines, ErrorCollector errors) {
     this.lines = lines;
-    this.defects = defects;
+    this.errors = errors;
   }
 
   /** Reports why the text cannot be parsed. */
@@ -188,11 +188,11 @@ final class SyntaxErrorExplainer {
     return text.isEmpty() ? " " : text.substring(0, text.offsetByCodePoints(0, 1));
   }
 
-  private void add(SourceLocation place, SyntaxErrorKind why, String... arguments) {
+  private void add(SourceLocation location, SyntaxErrorKind why, String... arguments) {
     String[] all = new String[arguments.length + 1];
     all[0] = why.name();
     System.arraycopy(arguments, 0, all, 1, arguments.length);
-    defects.add(place, Kind.NOT_YAML, all);
+    errors.add(location, Kind.NOT_YAML, all);
   }
 
   private static SourceLocation place(Optional<Mark> mark) {

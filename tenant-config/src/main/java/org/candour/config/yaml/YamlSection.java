@@ -23,38 +23,39 @@ public final class YamlSection {
   private static final int MAX_SUGGESTIONS = 14;
 
   private final YamlNode.Keys keys;
-  private final ErrorCollector defects;
+  private final ErrorCollector errors;
   private final boolean notAMapping;
   private final Set<String> requestedKeys = new LinkedHashSet<>();
   private final Map<String, List<String>> missed = new LinkedHashMap<>();
   private final Map<String, Kind> kinds = new HashMap<>();
   private final Map<String, String> elsewhere = new HashMap<>();
 
-  private YamlSection(YamlNode.Keys keys, ErrorCollector defects, boolean broken) {
+  private YamlSection(YamlNode.Keys keys, ErrorCollector errors, boolean broken) {
     this.keys = keys;
-    this.defects = defects;
+    this.errors = errors;
     this.notAMapping = broken;
   }
 
   /**
    * Parses a mapping. Any other kind of node produces one error and is parsed as if it were empty.
    */
-  public static <T> T read(YamlNode node, ErrorCollector defects, Function<YamlSection, T> parser) {
+  public static <T> T read(
+      YamlNode node, ErrorCollector errorCollector, Function<YamlSection, T> parser) {
     YamlSection section =
         node instanceof YamlNode.Keys keys
-            ? new YamlSection(keys, defects, false)
-            : new YamlSection(new YamlNode.Keys(node.place(), Map.of()), defects, true);
+            ? new YamlSection(keys, errorCollector, false)
+            : new YamlSection(new YamlNode.Keys(node.place(), Map.of()), errorCollector, true);
     T read = parser.apply(section);
     if (section.notAMapping) {
       String parts = String.join(": ..., ", section.missed.keySet());
-      defects.add(node.place(), Kind.WRONG_SHAPE, node.shape(), "a set of keys", parts);
+      errorCollector.add(node.place(), Kind.WRONG_SHAPE, node.shape(), "a set of keys", parts);
     }
     section.reportUnknownAndMissingKeys();
     return read;
   }
 
   private void reportUnknownAndMissingKeys() {
-    defects.sectionParsed(keys.place(), Collections.unmodifiableSet(requestedKeys));
+    errors.sectionParsed(keys.place(), Collections.unmodifiableSet(requestedKeys));
     Set<String> meant = new HashSet<>();
     keys.entries()
         .forEach(
@@ -68,26 +69,26 @@ public final class YamlSection {
         (key, arguments) -> {
           if (!notAMapping && !meant.contains(key)) {
             Kind kind = kinds.getOrDefault(key, Kind.MISSING);
-            defects.add(keys.place(), kind, arguments.toArray(String[]::new));
+            errors.add(keys.place(), kind, arguments.toArray(String[]::new));
           }
         });
   }
 
   /** Reports an unknown key and returns the one most likely intended. */
-  private String unknown(String key, SourceLocation place) {
+  private String unknown(String key, SourceLocation location) {
     if (elsewhere.containsKey(key)) {
-      defects.add(place, Kind.UNKNOWN_KEY, key, "", "", "", elsewhere.getOrDefault(key, ""));
+      errors.add(location, Kind.UNKNOWN_KEY, key, "", "", "", elsewhere.getOrDefault(key, ""));
       return "";
     }
     Set<String> free = new LinkedHashSet<>(requestedKeys);
     free.removeAll(keys.entries().keySet());
     Optional<String> instead = KeySynonyms.suggest(key, free);
-    String near = instead.isPresent() ? "" : defects.nearest(key, requestedKeys);
+    String near = instead.isPresent() ? "" : errors.nearest(key, requestedKeys);
     if (near.isEmpty()) {
       String known = free.size() > MAX_SUGGESTIONS ? "" : String.join("”, “", free);
-      defects.add(place, Kind.UNKNOWN_KEY, key, "", instead.orElse(""), known);
+      errors.add(location, Kind.UNKNOWN_KEY, key, "", instead.orElse(""), known);
     } else {
-      defects.add(place, Kind.UNKNOWN_KEY, key, near);
+      errors.add(location, Kind.UNKNOWN_KEY, key, near);
     }
     return instead.orElse(near);
   }
@@ -145,7 +146,7 @@ public final class YamlSection {
   /** Reports an error at this section, unless the node is not a mapping at all. */
   public void reportError(Kind kind, String... arguments) {
     if (!notAMapping) {
-      defects.add(keys.place(), kind, arguments);
+      errors.add(keys.place(), kind, arguments);
     }
   }
 
@@ -162,11 +163,11 @@ public final class YamlSection {
   /** Returns a node as text, reporting an error if it is blank or not a scalar. */
   public Optional<YamlNode.Text> text(YamlNode node) {
     if (!(node instanceof YamlNode.Text text)) {
-      defects.add(node.place(), Kind.WRONG_SHAPE, node.shape(), "text");
+      errors.add(node.place(), Kind.WRONG_SHAPE, node.shape(), "text");
       return Optional.empty();
     }
     if (text.text().isBlank()) {
-      defects.add(node.place(), Kind.BAD_VALUE, text.text(), "some text");
+      errors.add(node.place(), Kind.BAD_VALUE, text.text(), "some text");
       return Optional.empty();
     }
     return Optional.of(text);
@@ -188,12 +189,12 @@ public final class YamlSection {
 
   /** Parses an optional subsection. */
   public <T> Optional<T> subsection(String key, Function<YamlSection, T> parser) {
-    return node(key).map(node -> read(node, defects, parser));
+    return node(key).map(node -> read(node, errors, parser));
   }
 
   /** Parses the subsections under a key, by id in document order. */
   public <T> Map<String, T> subsections(String key, Function<YamlSection, T> parser) {
-    return entries(key, node -> read(node, defects, parser));
+    return entries(key, node -> read(node, errors, parser));
   }
 
   /** Parses the values under a key, by id in document order. */
@@ -205,7 +206,7 @@ public final class YamlSection {
               if (node instanceof YamlNode.Keys below) {
                 below.entries().forEach((id, entry) -> all.put(id, parser.apply(entry.value())));
               } else {
-                defects.add(node.place(), Kind.WRONG_SHAPE, node.shape(), "a set of keys");
+                errors.add(node.place(), Kind.WRONG_SHAPE, node.shape(), "a set of keys");
               }
             });
     return all;
@@ -218,7 +219,7 @@ public final class YamlSection {
 
   private boolean flag(YamlNode.Text text) {
     if (!text.text().equals("yes") && !text.text().equals("no")) {
-      defects.add(text.place(), Kind.BAD_VALUE, text.text(), "yes or no");
+      errors.add(text.place(), Kind.BAD_VALUE, text.text(), "yes or no");
     }
     return text.text().equals("yes");
   }

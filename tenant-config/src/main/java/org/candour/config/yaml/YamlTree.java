@@ -25,9 +25,9 @@ public final class YamlTree {
    */
   public SourceLocation place(String... paths) {
     for (String path : paths) {
-      SourceLocation place = places.get(path);
-      if (place != null) {
-        return place;
+      SourceLocation location = places.get(path);
+      if (location != null) {
+        return location;
       }
     }
     return nearestAncestor(paths[0]).orElse(root.place());
@@ -38,8 +38,8 @@ public final class YamlTree {
     if (cut <= 0) {
       return Optional.empty();
     }
-    SourceLocation place = places.get(path.substring(0, cut));
-    return place == null ? nearestAncestor(path.substring(0, cut)) : Optional.of(place);
+    SourceLocation location = places.get(path.substring(0, cut));
+    return location == null ? nearestAncestor(path.substring(0, cut)) : Optional.of(location);
   }
 
   /** Returns the pseudo-path under which a rule's definition is indexed. */

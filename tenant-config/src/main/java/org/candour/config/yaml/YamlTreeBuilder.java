@@ -37,7 +37,7 @@ final class YamlTreeBuilder {
   /** Matches a comment that was probably meant as text, because no space follows its {@code #}. */
   private static final Pattern CUT = Pattern.compile("\\s+#[^\\s#].*");
 
-  private final ErrorCollector defects;
+  private final ErrorCollector errors;
   private final LineIndex lines;
   private final Deque<CollectionNodeBuilder> open = new ArrayDeque<>();
   private Optional<YamlNode> root = Optional.empty();
@@ -50,8 +50,8 @@ final class YamlTreeBuilder {
    */
   private boolean cut;
 
-  YamlTreeBuilder(ErrorCollector defects, LineIndex lines) {
-    this.defects = defects;
+  YamlTreeBuilder(ErrorCollector errors, LineIndex lines) {
+    this.errors = errors;
     this.lines = lines;
   }
 
@@ -88,7 +88,7 @@ final class YamlTreeBuilder {
       return stop(event, Kind.ALIAS);
     }
     if (event instanceof ScalarEvent scalar) {
-      scalar.getTag().ifPresent(tag -> defects.add(here(event), Kind.TAG, tag));
+      scalar.getTag().ifPresent(tag -> errors.add(here(event), Kind.TAG, tag));
       if (cut || cutByComma(scalar)) {
         cut = !cut;
         return true;
@@ -103,7 +103,7 @@ final class YamlTreeBuilder {
   }
 
   private boolean handle(CollectionStartEvent start) {
-    start.getTag().ifPresent(tag -> defects.add(here(start), Kind.TAG, tag));
+    start.getTag().ifPresent(tag -> errors.add(here(start), Kind.TAG, tag));
     if (open.size() >= MAX_DEPTH) {
       return stop(start, Kind.TOO_DEEP, Integer.toString(MAX_DEPTH));
     }
@@ -111,11 +111,11 @@ final class YamlTreeBuilder {
     if (keyExpected()) {
       return stop(start, Kind.KEY_NOT_TEXT);
     }
-    SourceLocation place = open.isEmpty() ? own : open.element().placeFor(own);
+    SourceLocation location = open.isEmpty() ? own : open.element().placeFor(own);
     open.push(
         start instanceof MappingStartEvent
-            ? new CollectionNodeBuilder.OfKeys(place, start.isFlow())
-            : new CollectionNodeBuilder.OfItems(place));
+            ? new CollectionNodeBuilder.OfKeys(location, start.isFlow())
+            : new CollectionNodeBuilder.OfItems(location));
     return true;
   }
 
@@ -133,7 +133,7 @@ final class YamlTreeBuilder {
         || lines.nextNonBlank(end(scalar)) == ':') {
       return false;
     }
-    defects.add(here(scalar), Kind.CUT_BY_COMMA, scalar.getValue());
+    errors.add(here(scalar), Kind.CUT_BY_COMMA, scalar.getValue());
     return true;
   }
 
@@ -144,26 +144,26 @@ final class YamlTreeBuilder {
             ? lines.restOfLine(end(scalar))
             : "";
     if (CUT.matcher(rest).matches()) {
-      defects.add(own, Kind.CUT_BY_NOTE, scalar.getValue(), rest.strip());
+      errors.add(own, Kind.CUT_BY_NOTE, scalar.getValue(), rest.strip());
     }
     if (scalar.getValue().indexOf('\uFFFD') >= 0) {
-      defects.add(own, Kind.LOST_SIGN, scalar.getValue());
+      errors.add(own, Kind.LOST_SIGN, scalar.getValue());
     }
     if (!scalar.getValue().codePoints().allMatch(YamlTreeBuilder::isStorable)) {
-      defects.add(own, Kind.BAD_SIGN);
+      errors.add(own, Kind.BAD_SIGN);
     }
     if (open.peek() instanceof CollectionNodeBuilder.OfKeys keys && keys.awaitsKey()) {
       keys.key(scalar.getValue(), own)
           .ifPresent(
               first ->
-                  defects.add(
+                  errors.add(
                       keys.withPath(own, scalar.getValue()),
                       Kind.KEY_TWICE,
                       scalar.getValue(),
                       Integer.toString(first.line())));
     } else {
-      SourceLocation place = open.isEmpty() ? own : open.element().withPath(own);
-      add(new YamlNode.Text(place, scalar.getValue()));
+      SourceLocation location = open.isEmpty() ? own : open.element().withPath(own);
+      add(new YamlNode.Text(location, scalar.getValue()));
     }
   }
 
@@ -187,17 +187,17 @@ final class YamlTreeBuilder {
   }
 
   private boolean stop(Event event, Kind kind, String... arguments) {
-    defects.add(here(event), kind, arguments);
+    errors.add(here(event), kind, arguments);
     return false;
   }
 
   private Optional<YamlTree> toTree() {
     if (root.isEmpty() || (root.get() instanceof YamlNode.Text text && text.text().isBlank())) {
-      defects.add(new SourceLocation("", 1, 1), Kind.EMPTY);
+      errors.add(new SourceLocation("", 1, 1), Kind.EMPTY);
     } else if (root.get() instanceof YamlNode.Keys keys) {
       return Optional.of(new YamlTree(keys));
     } else {
-      defects.add(root.get().place(), Kind.WRONG_SHAPE, root.get().shape(), "a set of keys");
+      errors.add(root.get().place(), Kind.WRONG_SHAPE, root.get().shape(), "a set of keys");
     }
     return Optional.empty();
   }

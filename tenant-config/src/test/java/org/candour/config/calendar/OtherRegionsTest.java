@@ -98,7 +98,7 @@ class OtherRegionsTest {
   /** The error for an unknown region lists the valid regions. */
   @Test
   void are_there_for_every_region_that_a_framework_may_name() {
-    String told = inRegion("atlantis").defects().get(0).describe();
+    String told = inRegion("atlantis").frameworkErrors().get(0).describe();
     for (String region : BankHolidays.regions()) {
       assertTrue(told.contains(region), told);
       assertEquals(region, inRegion(region).framework().orElseThrow().bankHolidays());

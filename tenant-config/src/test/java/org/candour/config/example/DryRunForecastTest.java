@@ -125,13 +125,13 @@ class DryRunForecastTest {
     int moved = 0;
     for (int i = 0; i < played.size(); i += EVERY) {
       ExampleCase exampleCase = played.get(i);
-      CaseTrialResult foretold = tried.runOn(exampleCase.caseFile(), exampleCase.now());
-      if (foretold.there()) {
+      CaseTrialResult forecast = tried.runOn(exampleCase.caseFile(), exampleCase.now());
+      if (forecast.there()) {
         continue; // the case has no outstanding work
       }
-      assertEquals(foretold, migrate(before, draft, exampleCase));
-      moved += foretold.against().isEmpty() ? 1 : 0;
-      foretold.differences().forEach(caseDifference -> kinds.add(caseDifference.kind()));
+      assertEquals(forecast, migrate(before, draft, exampleCase));
+      moved += forecast.against().isEmpty() ? 1 : 0;
+      forecast.differences().forEach(caseDifference -> kinds.add(caseDifference.kind()));
     }
     assertTrue(moved > played.size() / EVERY / 3, moved + " of " + played.size());
     return kinds;

@@ -35,7 +35,8 @@ class ExampleSuiteTest {
 
   private static ExampleResult only(String example) {
     FrameworkReadResult reading = read(REFERRED + example.indent(2));
-    assertEquals(List.of(), reading.defects().stream().map(FrameworkError::describe).toList());
+    assertEquals(
+        List.of(), reading.frameworkErrors().stream().map(FrameworkError::describe).toList());
     List<ExampleResult> results =
         reading
             .examples()
@@ -216,7 +217,7 @@ class ExampleSuiteTest {
                       when: { do: notfy, at: someday }
                       thn: {}
                   """)
-              .defects()
+              .frameworkErrors()
               .stream()
               .map(d -> d.kind().name())
               .sorted()

@@ -28,12 +28,14 @@ class ChangeSummaryTest {
     static RewordedRule where(BiPredicate<PlainPolicy, Rule> so) {
       return EditablePolicyFixtures.frameworks()
           .flatMap(
-              text -> {
-                PlainPolicy policy = read(text.yaml());
+              editablePolicy -> {
+                PlainPolicy policy = read(editablePolicy.yaml());
                 return policy.rules().stream()
                     .filter(rule -> so.test(policy, rule))
                     .limit(1)
-                    .map(rule -> new RewordedRule(policy, rule, changes(text, policy, rule)));
+                    .map(
+                        rule ->
+                            new RewordedRule(policy, rule, changes(editablePolicy, policy, rule)));
               })
           .findFirst()
           .orElseThrow();
@@ -43,10 +45,12 @@ class ChangeSummaryTest {
       return ParsedDraft.policy(yaml, UploadContext.unknown()).orElseThrow();
     }
 
-    private static List<Changed> changes(EditablePolicy text, PlainPolicy policy, Rule rule) {
-      String says = text.ruleDefinitionPath(rule.id().value()).orElseThrow() + ".says";
+    private static List<Changed> changes(
+        EditablePolicy editablePolicy, PlainPolicy policy, Rule rule) {
+      String says = editablePolicy.ruleDefinitionPath(rule.id().value()).orElseThrow() + ".says";
       return PolicyChanges.between(
-              policy, read(new YamlEdit.Put(says, "It is said otherwise.").applyTo(text.yaml())))
+              policy,
+              read(new YamlEdit.Put(says, "It is said otherwise.").applyTo(editablePolicy.yaml())))
           .all();
     }
   }
@@ -71,11 +75,11 @@ class ChangeSummaryTest {
   /** A renamed item is reported as one change, not as an addition and a removal. */
   @Test
   void of_a_name_is_one_sentence() {
-    EditablePolicy text = EditablePolicyFixtures.of("fenmoor");
-    String agency = "agencies." + text.keys("agencies").keySet().iterator().next();
-    String renamed = new YamlEdit.Put(agency + ".name", "Another name").applyTo(text.yaml());
+    EditablePolicy policy = EditablePolicyFixtures.of("fenmoor");
+    String agency = "agencies." + policy.keys("agencies").keySet().iterator().next();
+    String renamed = new YamlEdit.Put(agency + ".name", "Another name").applyTo(policy.yaml());
     List<Changed> changes =
-        PolicyChanges.between(RewordedRule.read(text.yaml()), RewordedRule.read(renamed)).all();
+        PolicyChanges.between(RewordedRule.read(policy.yaml()), RewordedRule.read(renamed)).all();
     List<Changed> named = changes.stream().filter(changed -> changed.at().equals(agency)).toList();
     assertEquals(1, named.size(), changes::toString);
     assertTrue(named.get(0).is().get(0).startsWith("Another name: "), named::toString);
@@ -88,22 +92,22 @@ class ChangeSummaryTest {
    */
   @Test
   void of_the_approvers_or_the_working_days_is_reported() {
-    EditablePolicy text = EditablePolicyFixtures.of("fenmoor");
-    String post = text.keys("posts").keySet().iterator().next();
+    EditablePolicy policy = EditablePolicyFixtures.of("fenmoor");
+    String post = policy.keys("posts").keySet().iterator().next();
     String region =
-        text.layout().value("calendar.bank holidays").equals(Optional.of("scotland"))
+        policy.layout().value("calendar.bank holidays").equals(Optional.of("scotland"))
             ? "northern-ireland"
             : "scotland";
     for (YamlEdit edit :
         List.of(
-            text.layout().has("changes approved by")
+            policy.layout().has("changes approved by")
                 ? new YamlEdit.Remove("changes approved by")
                 : new YamlEdit.Add("", Optional.of("changes approved by"), List.of(post)),
             new YamlEdit.Put("calendar.bank holidays", region),
             new YamlEdit.Put("version", "99"))) {
       int told =
           PolicyChanges.between(
-                  RewordedRule.read(text.yaml()), RewordedRule.read(edit.applyTo(text.yaml())))
+                  RewordedRule.read(policy.yaml()), RewordedRule.read(edit.applyTo(policy.yaml())))
               .all()
               .size();
       assertEquals(edit.affectedPath().equals("version") ? 0 : 1, told, edit::toString);

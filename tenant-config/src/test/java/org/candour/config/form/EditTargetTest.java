@@ -34,13 +34,13 @@ class EditTargetTest {
     List<String> without = new ArrayList<>();
     EditablePolicyFixtures.frameworks()
         .forEach(
-            text -> {
-              for (PolicyClause clause : policy(text).clauses().toList()) {
+            policy -> {
+              for (PolicyClause clause : policy(policy).clauses().toList()) {
                 for (PolicyStatement policyStatement : clause.statements()) {
-                  EditTarget spot =
-                      EditTarget.of(text, policyStatement.at(), clause.rule().id().value());
-                  looks.merge(spot.look().name(), 1, Integer::sum);
-                  if (!spot.hasForm() || !isEditable(text, spot)) {
+                  EditTarget target =
+                      EditTarget.of(policy, policyStatement.at(), clause.rule().id().value());
+                  looks.merge(target.look().name(), 1, Integer::sum);
+                  if (!target.hasForm() || !isEditable(policy, target)) {
                     without.add(policyStatement.at() + ": " + policyStatement.says());
                   }
                 }
@@ -51,47 +51,48 @@ class EditTargetTest {
   }
 
   /** Checks that the section exists or can be added to one that does. */
-  private static boolean isEditable(EditablePolicy text, EditTarget spot) {
-    return text.layout().has(spot.at()) || text.layout().has(EditablePolicy.parentPath(spot.at()));
+  private static boolean isEditable(EditablePolicy policy, EditTarget target) {
+    return policy.layout().has(target.at())
+        || policy.layout().has(EditablePolicy.parentPath(target.at()));
   }
 
   @Test
   void aRuleLeadsToTheOnePartThatCarriesIt() {
-    EditablePolicy text = EditablePolicyFixtures.of("fenmoor");
+    EditablePolicy policy = EditablePolicyFixtures.of("fenmoor");
     assertEquals(
         new EditTarget(
             EditTarget.EditorKind.FORM,
             "reviews.joint-review.steps.published.limits[1]",
             "limit",
             ""),
-        EditTarget.of(text, "reviews.joint-review.steps.published.limits", "FM-H-06"));
+        EditTarget.of(policy, "reviews.joint-review.steps.published.limits", "FM-H-06"));
     assertEquals(
         new EditTarget(
             EditTarget.EditorKind.FORM,
             "reviews.joint-review.steps.acknowledged",
             "limit keys",
             ""),
-        EditTarget.of(text, "reviews.joint-review.steps.acknowledged.limits", "FM-F-02"));
+        EditTarget.of(policy, "reviews.joint-review.steps.acknowledged.limits", "FM-F-02"));
     assertEquals(
         new EditTarget(EditTarget.EditorKind.FORM, "bodies.case-committee.quorum", "quorum", ""),
-        EditTarget.of(text, "bodies.case-committee.quorum", "FM-C-03"));
+        EditTarget.of(policy, "bodies.case-committee.quorum", "FM-C-03"));
   }
 
   /** A setting next to a step's time limit has the same rule but is a separate edit target. */
   @Test
   void aTimeLimitLeadsToNothingBesideIt() {
-    EditablePolicy text = EditablePolicyFixtures.of("stockport");
+    EditablePolicy policy = EditablePolicyFixtures.of("stockport");
     List<String> steps =
-        text.layout().paths().stream()
+        policy.layout().paths().stream()
             .filter(path -> path.matches(".*\\.steps\\.[^.]+\\.set by case"))
             .map(EditablePolicy::parentPath)
             .toList();
     assertTrue(steps.size() > 1, steps::toString);
     for (String step : steps) {
-      String rule = (String) text.keys(step).get("rule");
+      String rule = (String) policy.keys(step).get("rule");
       assertEquals(
           new EditTarget(EditTarget.EditorKind.FORM, step, "limit keys", ""),
-          EditTarget.of(text, step + ".limits", rule));
+          EditTarget.of(policy, step + ".limits", rule));
     }
   }
 
@@ -99,7 +100,7 @@ class EditTargetTest {
   private record Removal(
       EditablePolicy text, PolicyChapter section, PolicyClause of, PolicyStatement one, String at) {
     /** Returns every removal offered in a chapter and its subchapters. */
-    static Stream<Removal> in(EditablePolicy text, PolicyChapter section) {
+    static Stream<Removal> in(EditablePolicy policy, PolicyChapter section) {
       Stream<Removal> own =
           section.clauses().stream()
               .flatMap(
@@ -107,12 +108,13 @@ class EditTargetTest {
                       clause.statements().stream()
                           .flatMap(
                               policyStatement ->
-                                  EditTarget.removablePath(text, clause, policyStatement).stream()
+                                  EditTarget.removablePath(policy, clause, policyStatement).stream()
                                       .map(
                                           at ->
                                               new Removal(
-                                                  text, section, clause, policyStatement, at))));
-      return Stream.concat(own, section.chapters().stream().flatMap(below -> in(text, below)));
+                                                  policy, section, clause, policyStatement, at))));
+      return Stream.concat(
+          own, section.chapters().stream().flatMap(chapter -> in(policy, chapter)));
     }
 
     /**
@@ -167,9 +169,9 @@ class EditTargetTest {
   private static List<Removal> removals() {
     return EditablePolicyFixtures.frameworks()
         .flatMap(
-            text ->
-                policy(text).chapters().stream()
-                    .flatMap(policyChapter -> Removal.in(text, policyChapter)))
+            policy ->
+                policy(policy).chapters().stream()
+                    .flatMap(policyChapter -> Removal.in(policy, policyChapter)))
         .toList();
   }
 
@@ -190,10 +192,10 @@ class EditTargetTest {
         List.of(), removals().stream().flatMap(removal -> removal.problems().stream()).toList());
   }
 
-  private static PlainPolicy policy(EditablePolicy text) {
+  private static PlainPolicy policy(EditablePolicy policy) {
     Framework framework =
         new FrameworkReader()
-            .read(text.yaml().getBytes(StandardCharsets.UTF_8))
+            .read(policy.yaml().getBytes(StandardCharsets.UTF_8))
             .framework()
             .orElseThrow();
     assertTrue(framework.version() > 0);

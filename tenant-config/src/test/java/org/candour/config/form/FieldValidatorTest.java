@@ -27,12 +27,12 @@ class FieldValidatorTest {
   @Test
   void anInvalidNumberIsRefusedAtItsField() {
     PolicySectionForm quorum = PolicySectionForm.of(FENMOOR, FORUM, "quorum");
-    PolicyFormSubmission sent = sent(quorum, Map.of("at-least", List.of("banana")));
+    PolicyFormSubmission submission = sent(quorum, Map.of("at-least", List.of("banana")));
     assertEquals(
         List.of(
             new PolicyFieldError(
                 "at-least", "Enter a whole number from 1 to 99, or a share such as half or 2/3")),
-        quorum.validate(quorum.normalise(sent)));
+        quorum.validate(quorum.normalise(submission)));
   }
 
   /** A user who starts a quorum sees all missing and invalid fields at once. */
@@ -42,11 +42,13 @@ class FieldValidatorTest {
         PolicySectionForm.of(FENMOOR, "bodies.learning-forum.decides by", "way to decide");
     assertFalse(first.validate(sent(first, Map.of())).isEmpty());
     PolicySectionForm quorum = PolicySectionForm.of(FENMOOR, FORUM, "quorum");
-    PolicyFormSubmission sent =
+    PolicyFormSubmission submission =
         sent(quorum, Map.of("at-least", List.of("banana"), "rule-says", List.of("")));
     assertEquals(
         List.of("rule-says", "at-least"),
-        quorum.validate(quorum.normalise(sent)).stream().map(PolicyFieldError::name).toList());
+        quorum.validate(quorum.normalise(submission)).stream()
+            .map(PolicyFieldError::name)
+            .toList());
   }
 
   @Test
@@ -77,7 +79,7 @@ class FieldValidatorTest {
         Map.of("at-least", List.of("A majority"), "of", List.of(), "online", List.of());
     String changed = saved(quorum, answers);
     ParsedDraft read = ParsedDraft.of(changed, UploadContext.unknown());
-    assertEquals(List.of(), read.defects());
+    assertEquals(List.of(), read.frameworkErrors());
     assertEquals(
         List.of(
             "More than half of the filled places. Only members and their deputies count,"
@@ -104,12 +106,12 @@ class FieldValidatorTest {
           FENMOOR.yaml().replace("within: 30 days", "within: 10 working days"),
           saved(limit, Map.of(field, List.of(typed), field + ".unit", List.of("working days"))));
     }
-    PolicyFormSubmission sent = sent(limit, Map.of(field, List.of("soon")));
+    PolicyFormSubmission submission = sent(limit, Map.of(field, List.of("soon")));
     assertEquals(
         List.of(
             new PolicyFieldError(
                 field, "Enter a period such as 5 working days, 24 hours or 6 months")),
-        limit.validate(limit.normalise(sent)));
+        limit.validate(limit.normalise(submission)));
   }
 
   /** For every field, a value that the form does not offer never reaches the policy. */
@@ -121,19 +123,20 @@ class FieldValidatorTest {
       Optional<String> part = PolicySectionActions.definitionName(at);
       if (part.isPresent() && FENMOOR.layout().value(at).orElse("") instanceof Map<?, ?>) {
         PolicySectionForm form = PolicySectionForm.of(FENMOOR, at, part.get());
-        for (FormField blank : form.blanks()) {
+        for (FormField field : form.blanks()) {
           boolean offers =
-              switch (blank.kind()) {
+              switch (field.kind()) {
                 case YES_NO, WORD, WORDS, NAME, NAMES, STEPS, AMOUNT -> true;
                 default -> false;
               };
           if (offers
-              && form.value().containsKey(blank.key())
-              && fields.add(blank.kind() + " " + blank.names())) {
-            PolicyFormSubmission sent = sent(form, Map.of(blank.name(), List.of("no such thing")));
-            if (form.validate(form.normalise(sent)).stream()
-                .noneMatch(policyFieldError -> policyFieldError.name().equals(blank.name()))) {
-              taken.add(at + ": " + blank.name() + " " + blank.kind());
+              && form.value().containsKey(field.key())
+              && fields.add(field.kind() + " " + field.names())) {
+            PolicyFormSubmission submission =
+                sent(form, Map.of(field.name(), List.of("no such thing")));
+            if (form.validate(form.normalise(submission)).stream()
+                .noneMatch(policyFieldError -> policyFieldError.name().equals(field.name()))) {
+              taken.add(at + ": " + field.name() + " " + field.kind());
             }
           }
         }
@@ -153,13 +156,13 @@ class FieldValidatorTest {
             RuleForm.SECTION, List.of("page 2"),
             NewSourceDocument.NAME, List.of("Terms of reference, 2026"));
     String changed = saved(quorum, own);
-    EditablePolicy text = EditablePolicy.of(changed).orElseThrow();
+    EditablePolicy policy = EditablePolicy.of(changed).orElseThrow();
     assertEquals(
         Optional.of("Terms of reference, 2026"),
-        text.layout().value("documents.Terms of reference 2026"));
+        policy.layout().value("documents.Terms of reference 2026"));
     assertEquals(
-        Optional.of("Terms of reference 2026, page 2"), text.layout().value(FORUM + ".cites"));
-    assertEquals(List.of(), ParsedDraft.of(changed, UploadContext.unknown()).defects());
+        Optional.of("Terms of reference 2026, page 2"), policy.layout().value(FORUM + ".cites"));
+    assertEquals(List.of(), ParsedDraft.of(changed, UploadContext.unknown()).frameworkErrors());
     assertEquals(
         List.of(new PolicyFieldError(NewSourceDocument.NAME, "Enter the name of your document")),
         quorum.validate(sent(quorum, Map.of(RuleForm.DOCUMENT, List.of(NewSourceDocument.OWN)))));
@@ -205,8 +208,8 @@ class FieldValidatorTest {
   }
 
   private static String saved(PolicySectionForm form, Map<String, List<String>> answers) {
-    PolicyFormSubmission sent = form.normalise(sent(form, answers));
-    assertEquals(List.of(), form.validate(sent));
-    return YamlEdits.apply(form.text().yaml(), form.edits(sent));
+    PolicyFormSubmission submission = form.normalise(sent(form, answers));
+    assertEquals(List.of(), form.validate(submission));
+    return YamlEdits.apply(form.text().yaml(), form.edits(submission));
   }
 }

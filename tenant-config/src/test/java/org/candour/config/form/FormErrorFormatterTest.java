@@ -31,20 +31,20 @@ class FormErrorFormatterTest {
     int[] seen = {0, 0};
     EditablePolicyFixtures.frameworks()
         .forEach(
-            text -> {
-              ParsedDraft before = ParsedDraft.of(text.yaml(), UploadContext.unknown());
-              List<String> paths = text.layout().paths();
+            policy -> {
+              ParsedDraft before = ParsedDraft.of(policy.yaml(), UploadContext.unknown());
+              List<String> paths = policy.layout().paths();
               for (int i = 1; i < paths.size(); i += every) {
-                for (String broken : broken(text, paths.get(i))) {
+                for (String broken : broken(policy, paths.get(i))) {
                   ParsedDraft draft = ParsedDraft.of(broken, UploadContext.unknown());
-                  FormErrorFormatter plain = FormErrorFormatter.of(draft, before);
-                  List<FrameworkError> all = new ArrayList<>(draft.defects());
+                  FormErrorFormatter formatter = FormErrorFormatter.of(draft, before);
+                  List<FrameworkError> all = new ArrayList<>(draft.frameworkErrors());
                   all.addAll(draft.warnings());
                   seen[0]++;
                   for (FrameworkError frameworkError : all) {
                     seen[1]++;
-                    String line = plain.line(frameworkError);
-                    if (containsId(text, line)) {
+                    String line = formatter.line(frameworkError);
+                    if (containsId(policy, line)) {
                       coded.putIfAbsent(frameworkError.kind() + " " + paths.get(i), line);
                     }
                   }
@@ -55,16 +55,16 @@ class FormErrorFormatterTest {
     assertEquals("", String.join("\n", coded.entrySet().stream().map(Object::toString).toList()));
   }
 
-  private static List<String> broken(EditablePolicy text, String at) {
+  private static List<String> broken(EditablePolicy policy, String at) {
     List<String> all = new ArrayList<>();
     try {
-      if (text.isCollectionMember(at)) {
-        all.add(PolicySectionRemoval.of(text, at).text());
+      if (policy.isCollectionMember(at)) {
+        all.add(PolicySectionRemoval.of(policy, at).text());
       } else {
-        all.add(new YamlEdit.Remove(at).applyTo(text.yaml()));
+        all.add(new YamlEdit.Remove(at).applyTo(policy.yaml()));
       }
-      if (text.layout().value(at).orElse("") instanceof String) {
-        all.add(new YamlEdit.Put(at, "nobody-known").applyTo(text.yaml()));
+      if (policy.layout().value(at).orElse("") instanceof String) {
+        all.add(new YamlEdit.Put(at, "nobody-known").applyTo(policy.yaml()));
       }
     } catch (RuntimeException cannotBeBrokenSo) {
       return all;
@@ -73,43 +73,43 @@ class FormErrorFormatterTest {
   }
 
   /** Checks whether an id is also an ordinary word in the policy, such as “looked-after”. */
-  private static boolean isWord(EditablePolicy text, String word) {
-    return text.layout().paths().stream()
+  private static boolean isWord(EditablePolicy policy, String word) {
+    return policy.layout().paths().stream()
         .filter(path -> path.endsWith(".says") || path.endsWith(".name"))
-        .flatMap(path -> text.layout().value(path).stream())
+        .flatMap(path -> policy.layout().value(path).stream())
         .anyMatch(value -> value.toString().contains(word));
   }
 
-  private static boolean containsId(EditablePolicy text, String line) {
+  private static boolean containsId(EditablePolicy policy, String line) {
     return CODE.matcher(line)
         .results()
         .map(found -> found.group())
-        .filter(word -> !isWord(text, word))
+        .filter(word -> !isWord(policy, word))
         .anyMatch(
             word ->
                 word.equals("nobody-known")
-                    || text.layout().paths().stream().anyMatch(path -> path.endsWith("." + word))
-                    || text.rules().contains(word));
+                    || policy.layout().paths().stream().anyMatch(path -> path.endsWith("." + word))
+                    || policy.rules().contains(word));
   }
 
   @Test
   void names_what_is_gone_by_the_name_that_it_had() {
-    EditablePolicy text = EditablePolicyFixtures.of("fenmoor");
-    String without = new YamlEdit.Remove("agencies.health").applyTo(text.yaml());
+    EditablePolicy policy = EditablePolicyFixtures.of("fenmoor");
+    String without = new YamlEdit.Remove("agencies.health").applyTo(policy.yaml());
     ParsedDraft draft = ParsedDraft.of(without, UploadContext.unknown());
-    FormErrorFormatter plain =
-        FormErrorFormatter.of(draft, ParsedDraft.of(text.yaml(), UploadContext.unknown()));
+    FormErrorFormatter formatter =
+        FormErrorFormatter.of(draft, ParsedDraft.of(policy.yaml(), UploadContext.unknown()));
     assertEquals(
         "This refers to “Fenmoor Integrated Care Board”, which is not in your policy."
             + " Select another, or add it.",
-        plain.line(draft.defects().get(0)));
+        formatter.line(draft.frameworkErrors().get(0)));
     assertEquals(
         "Seats of Practice Panel: expected Fenmoor Police, but it is none.",
-        plain.withDisplayNames("Seats of practice-panel: expected [police], but it is none."));
+        formatter.withDisplayNames("Seats of practice-panel: expected [police], but it is none."));
     assertEquals(
         "Due by the rule “Both members of a panel must be there.”: expected “13 March 2026”.",
-        plain.withDisplayNames("Due by FM-C-06: expected “2026-03-13”."));
+        formatter.withDisplayNames("Due by FM-C-06: expected “2026-03-13”."));
     assertEquals(
-        "No such day: “2026-02-30”.", plain.withDisplayNames("No such day: “2026-02-30”."));
+        "No such day: “2026-02-30”.", formatter.withDisplayNames("No such day: “2026-02-30”."));
   }
 }

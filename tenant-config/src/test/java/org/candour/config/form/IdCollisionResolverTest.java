@@ -32,7 +32,7 @@ class IdCollisionResolverTest {
     assertEquals(List.of(), merge.clashes());
     assertEquals(
         List.of(),
-        ParsedDraft.of(merge.text(), UploadContext.unknown()).defects().stream()
+        ParsedDraft.of(merge.text(), UploadContext.unknown()).frameworkErrors().stream()
             .map(FrameworkError::describe)
             .toList());
     return merge.text();

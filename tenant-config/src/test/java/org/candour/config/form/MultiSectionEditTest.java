@@ -29,16 +29,17 @@ class MultiSectionEditTest {
     List<String> wrong = new ArrayList<>();
     EditablePolicyFixtures.frameworks()
         .forEach(
-            text ->
-                text.keys("reviews").keySet().stream()
+            policy ->
+                policy.keys("reviews").keySet().stream()
                     .limit(2)
                     .forEach(
                         review -> {
                           String copy =
-                              ReviewCopy.of(text, review, "Learning circle").applyTo(text.yaml());
+                              ReviewCopy.of(policy, review, "Learning circle")
+                                  .applyTo(policy.yaml());
                           ParsedDraft.of(copy, UploadContext.unknown())
-                              .defects()
-                              .forEach(defect -> wrong.add(review + ": " + defect.describe()));
+                              .frameworkErrors()
+                              .forEach(error -> wrong.add(review + ": " + error.describe()));
                         }));
     assertEquals(List.of(), wrong);
   }
@@ -121,7 +122,7 @@ class MultiSectionEditTest {
     assertTrue(
         changed.contains("when: { all of: [{ fact: died }, { fact: place, is: coast }] }"),
         changed);
-    assertEquals(List.of(), ParsedDraft.of(changed, UploadContext.unknown()).defects());
+    assertEquals(List.of(), ParsedDraft.of(changed, UploadContext.unknown()).frameworkErrors());
   }
 
   /** It replaces the "not set" sentence instead of appearing as an addition and a removal. */
@@ -208,7 +209,7 @@ class MultiSectionEditTest {
     ParsedDraft read =
         ParsedDraft.of(
             FENMOOR.yaml().replace("who: registrar", "who: regsitrar"), UploadContext.unknown());
-    assertFalse(read.defects().isEmpty());
+    assertFalse(read.frameworkErrors().isEmpty());
     assertTrue(read.policy().isPresent());
   }
 }

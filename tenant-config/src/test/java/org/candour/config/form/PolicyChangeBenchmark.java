@@ -15,10 +15,10 @@ public final class PolicyChangeBenchmark {
 
   /** Prints the median and the slowest time, in milliseconds. */
   public static void main(String[] arguments) {
-    EditablePolicy text = EditablePolicyFixtures.of("mk-together");
-    ParsedDraft was = ParsedDraft.of(text.yaml(), UploadContext.unknown());
+    EditablePolicy policy = EditablePolicyFixtures.of("mk-together");
+    ParsedDraft was = ParsedDraft.of(policy.yaml(), UploadContext.unknown());
     String at =
-        text.layout().paths().stream()
+        policy.layout().paths().stream()
             .filter(path -> path.startsWith("bodies.") && path.endsWith(".quorum.each of"))
             .findFirst()
             .orElseThrow();
@@ -27,12 +27,13 @@ public final class PolicyChangeBenchmark {
     long[] describeTimes = new long[TIMES];
     for (int i = 0; i < TIMES; i++) {
       long start = System.nanoTime();
-      PolicySectionForm form = PolicySectionForm.of(text, EditablePolicy.parentPath(at), "quorum");
+      PolicySectionForm form =
+          PolicySectionForm.of(policy, EditablePolicy.parentPath(at), "quorum");
       Map<String, List<String>> shown = form.currentValues();
       List<String> fewer = shown.get("each-of").subList(1, shown.get("each-of").size());
       String changed =
           YamlEdits.apply(
-              text.yaml(),
+              policy.yaml(),
               form.edits(
                   name -> name.equals("each-of") ? fewer : shown.getOrDefault(name, List.of())));
       long edited = System.nanoTime();

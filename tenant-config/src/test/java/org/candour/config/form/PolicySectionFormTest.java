@@ -28,16 +28,17 @@ class PolicySectionFormTest {
     int[] parts = {0};
     EditablePolicyFixtures.frameworks()
         .forEach(
-            text -> {
-              for (String at : text.layout().paths()) {
+            policy -> {
+              for (String at : policy.layout().paths()) {
                 Optional<String> part = part(at);
-                if (part.isPresent() && text.layout().value(at).orElse("") instanceof Map<?, ?>) {
+                if (part.isPresent() && policy.layout().value(at).orElse("") instanceof Map<?, ?>) {
                   parts[0]++;
-                  PolicySectionForm form = PolicySectionForm.of(text, at, part.get());
+                  PolicySectionForm form = PolicySectionForm.of(policy, at, part.get());
                   Map<String, List<String>> shown = form.currentValues();
-                  PolicyFormSubmission sent = name -> shown.getOrDefault(name, List.of());
-                  if (!form.edits(sent).isEmpty() || !form.validate(sent).isEmpty()) {
-                    changed.add(at + ": " + form.edits(sent) + " " + form.validate(sent));
+                  PolicyFormSubmission submission = name -> shown.getOrDefault(name, List.of());
+                  if (!form.edits(submission).isEmpty() || !form.validate(submission).isEmpty()) {
+                    changed.add(
+                        at + ": " + form.edits(submission) + " " + form.validate(submission));
                   }
                 }
               }
@@ -50,7 +51,7 @@ class PolicySectionFormTest {
     return SchemaNavigator.published()
         .at(at)
         .map(schema -> KeySchema.of(SchemaNavigator.published(), schema))
-        .filter(takes -> takes.kind() == FormField.Kind.PART)
+        .filter(keySchema -> keySchema.kind() == FormField.Kind.PART)
         .flatMap(KeySchema::part)
         .filter(part -> !part.equals("example"));
   }
@@ -126,8 +127,8 @@ class PolicySectionFormTest {
                   .map(PolicyFieldError::name)
                   .collect(Collectors.toSet());
           form.blanks().stream()
-              .filter(blank -> !blank.first() && wrong.contains(blank.name()))
-              .forEach(blank -> needed.add(form.part() + ": " + blank.label()));
+              .filter(field -> !field.first() && wrong.contains(field.name()))
+              .forEach(field -> needed.add(form.part() + ": " + field.label()));
         }
       }
     }
@@ -137,8 +138,8 @@ class PolicySectionFormTest {
 
   @Test
   void policyMetadataHasItsOwnForm() {
-    EditTarget spot = EditTarget.of(FENMOOR, "to be reviewed by", "");
-    PolicySectionForm form = PolicySectionForm.of(FENMOOR, spot.at(), spot.part());
+    EditTarget target = EditTarget.of(FENMOOR, "to be reviewed by", "");
+    PolicySectionForm form = PolicySectionForm.of(FENMOOR, target.at(), target.part());
     String changed = saved(form, Map.of("to-be-reviewed-by", List.of("2027-04-01")));
     assertTrue(changed.startsWith(FENMOOR.yaml()));
     assertTrue(changed.endsWith("\nto be reviewed by: 2027-04-01\n"), changed);
@@ -157,14 +158,13 @@ class PolicySectionFormTest {
   private static String saved(PolicySectionForm form, Map<String, List<String>> answers) {
     Map<String, List<String>> all = new HashMap<>(form.currentValues());
     all.putAll(answers);
-    PolicyFormSubmission sent = name -> all.getOrDefault(name, List.of());
-    assertEquals(List.of(), form.validate(sent));
-    String changed = YamlEdits.apply(form.text().yaml(), form.edits(sent));
-    List<FrameworkError> defects =
-        new FrameworkReader().read(changed.getBytes(StandardCharsets.UTF_8)).defects();
+    PolicyFormSubmission submission = name -> all.getOrDefault(name, List.of());
+    assertEquals(List.of(), form.validate(submission));
+    String changed = YamlEdits.apply(form.text().yaml(), form.edits(submission));
+    List<FrameworkError> errors =
+        new FrameworkReader().read(changed.getBytes(StandardCharsets.UTF_8)).frameworkErrors();
     assertTrue(
-        defects.isEmpty(),
-        () -> defects.stream().map(FrameworkError::describe).toList().toString());
+        errors.isEmpty(), () -> errors.stream().map(FrameworkError::describe).toList().toString());
     return changed;
   }
 }

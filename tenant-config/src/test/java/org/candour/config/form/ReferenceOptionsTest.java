@@ -24,30 +24,30 @@ class ReferenceOptionsTest {
     Set<String> missing = new TreeSet<>();
     EditablePolicyFixtures.frameworks()
         .forEach(
-            text -> {
-              for (String at : text.layout().paths()) {
+            policy -> {
+              for (String at : policy.layout().paths()) {
                 PolicySectionActions.definitionName(at)
-                    .filter(part -> text.layout().value(at).orElse("") instanceof Map<?, ?>)
-                    .filter(part -> !part.equals("example") && !text.keys(at).isEmpty())
-                    .filter(part -> !PolicySectionActions.of(text, at).what().isEmpty())
-                    .ifPresent(part -> missing(text, at, part, missing));
+                    .filter(part -> policy.layout().value(at).orElse("") instanceof Map<?, ?>)
+                    .filter(part -> !part.equals("example") && !policy.keys(at).isEmpty())
+                    .filter(part -> !PolicySectionActions.of(policy, at).what().isEmpty())
+                    .ifPresent(part -> missing(policy, at, part, missing));
               }
             });
     assertEquals(Set.of(), missing);
   }
 
-  private static void missing(EditablePolicy text, String at, String part, Set<String> missing) {
-    PolicySectionForm form = PolicySectionForm.of(text, at, part);
+  private static void missing(EditablePolicy policy, String at, String part, Set<String> missing) {
+    PolicySectionForm form = PolicySectionForm.of(policy, at, part);
     List<FormField> asked = new ArrayList<>();
     now(form.blanks(), form.value(), asked);
-    for (FormField blank : asked) {
-      boolean chooses = blank.kind() == Kind.NAME || blank.kind() == Kind.NAMES;
-      if (chooses && form.value().containsKey(blank.key()) && !blank.key().equals("tells")) {
+    for (FormField field : asked) {
+      boolean chooses = field.kind() == Kind.NAME || field.kind() == Kind.NAMES;
+      if (chooses && form.value().containsKey(field.key()) && !field.key().equals("tells")) {
         List<String> offered =
-            text.lexicon().options(blank.names(), at, form.value()).stream()
+            policy.lexicon().options(field.names(), at, form.value()).stream()
                 .map(PolicyFormOption::value)
                 .toList();
-        FieldValueMapper.toFormValues(blank, form.value().get(blank.key())).stream()
+        FieldValueMapper.toFormValues(field, form.value().get(field.key())).stream()
             .filter(
                 reference ->
                     !reference.equals(FieldValueMapper.AS_IT_IS) && !offered.contains(reference))
@@ -55,18 +55,18 @@ class ReferenceOptionsTest {
                 reference -> !reference.startsWith("next meeting of ")) // offered without "after"
             .forEach(
                 reference ->
-                    missing.add(part + ": " + blank.key() + " " + reference + " at " + at));
+                    missing.add(part + ": " + field.key() + " " + reference + " at " + at));
       }
     }
   }
 
   private static void now(List<FormField> blanks, Map<?, ?> value, List<FormField> asked) {
-    for (FormField blank : blanks) {
-      if (blank.kind() == Kind.WHICH) {
-        PolicySectionForm.currentBranch(blank, value)
+    for (FormField field : blanks) {
+      if (field.kind() == Kind.WHICH) {
+        PolicySectionForm.currentBranch(field, value)
             .ifPresent(branch -> now(branch.blanks(), value, asked));
       } else {
-        asked.add(blank);
+        asked.add(field);
       }
     }
   }
@@ -105,11 +105,11 @@ class ReferenceOptionsTest {
   }
 
   private static void textOnly(List<FormField> blanks, Set<String> found) {
-    for (FormField blank : blanks) {
-      if (blank.kind() == Kind.TEXT_ONLY) {
-        found.add(blank.key());
+    for (FormField field : blanks) {
+      if (field.kind() == Kind.TEXT_ONLY) {
+        found.add(field.key());
       }
-      blank.branches().forEach(branch -> textOnly(branch.blanks(), found));
+      field.branches().forEach(branch -> textOnly(branch.blanks(), found));
     }
   }
 }

@@ -25,17 +25,17 @@ class RuleNumberCollisionResolverTest {
    * Adds a quorum as a form does, taking the next rule number from the text that the form was
    * opened on.
    */
-  private static String quorum(EditablePolicy text, String at, String says) {
+  private static String quorum(EditablePolicy policy, String at, String says) {
     return new YamlEdit.Put(
             at,
             Map.of(
-                "rule", PolicyIdGenerator.rule("ST-A-01", text.rules()),
+                "rule", PolicyIdGenerator.rule("ST-A-01", policy.rules()),
                 "says", says,
                 "cites", "Policy",
                 "level", "inform",
                 "at least", "3",
                 "online", "counts"))
-        .applyTo(text.yaml());
+        .applyTo(policy.yaml());
   }
 
   private static String merged(String newest, String myText, List<String> published) {
@@ -46,7 +46,7 @@ class RuleNumberCollisionResolverTest {
     assertEquals(
         List.of(),
         new FrameworkReader()
-            .read(merge.text().getBytes(StandardCharsets.UTF_8)).defects().stream()
+            .read(merge.text().getBytes(StandardCharsets.UTF_8)).frameworkErrors().stream()
                 .map(FrameworkError::describe)
                 .toList());
     return merge.text();

@@ -38,7 +38,7 @@ class FictionalFrameworkTest {
   @Test
   void loads_as_data_alone_with_no_warnings() {
     FrameworkReadResult reading = new FrameworkReader().read(BundledFrameworks.text(ID));
-    assertEquals(List.of(), describe(reading.defects()));
+    assertEquals(List.of(), describe(reading.frameworkErrors()));
     assertEquals(List.of(), describe(reading.warnings()));
   }
 
@@ -87,7 +87,7 @@ class FictionalFrameworkTest {
         () -> bent.detectedPercent() + " % of " + bent.tried() + " noticed: " + bent.unnoticed());
   }
 
-  private static List<String> describe(List<FrameworkError> defects) {
-    return defects.stream().map(FrameworkError::describe).toList();
+  private static List<String> describe(List<FrameworkError> errors) {
+    return errors.stream().map(FrameworkError::describe).toList();
   }
 }

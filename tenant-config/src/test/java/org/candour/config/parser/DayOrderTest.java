@@ -180,8 +180,9 @@ class DayOrderTest {
 
   @Test
   void are_set_between_facts_that_have_a_day() {
-    assertTrue(read("born").defects().isEmpty(), () -> read("born").defects().toString());
-    assertEquals(1, read("called").defects().size());
-    assertEquals(1, read("bron").defects().size());
+    assertTrue(
+        read("born").frameworkErrors().isEmpty(), () -> read("born").frameworkErrors().toString());
+    assertEquals(1, read("called").frameworkErrors().size());
+    assertEquals(1, read("bron").frameworkErrors().size());
   }
 }

@@ -99,7 +99,7 @@ class ReviewProgressTest {
   /** Referred on Monday 2 March 2026; one of two agencies has answered. */
   private static CaseDriver asked(String yaml) {
     FrameworkReadResult result = read(yaml);
-    assertThat(result.defects()).extracting(FrameworkError::describe).isEmpty();
+    assertThat(result.frameworkErrors()).extracting(FrameworkError::describe).isEmpty();
     CaseDriver c = CaseDriver.of(result.framework().orElseThrow()).post("manager", "director");
     c.worksFor("officer", "force").by("manager").refers("appraisal", "council", Map.of(), Map.of());
     return c.does(c.agencies("council", "force")).does(c.returned("returns", "council", "return"));
@@ -226,7 +226,9 @@ class ReviewProgressTest {
 
   @Test
   void a_stage_must_be_listed_and_only_a_decision_overtakes() {
-    assertThat(read(FRAMEWORK.replace("stage: Review", "stage: Reveiw")).defects()).hasSize(1);
-    assertThat(read(FRAMEWORK.replace("until: decide", "until: report")).defects()).hasSize(1);
+    assertThat(read(FRAMEWORK.replace("stage: Review", "stage: Reveiw")).frameworkErrors())
+        .hasSize(1);
+    assertThat(read(FRAMEWORK.replace("until: decide", "until: report")).frameworkErrors())
+        .hasSize(1);
   }
 }

@@ -25,7 +25,8 @@ class PathwaysTest {
 
   @Test
   void read_without_an_error() {
-    assertEquals(List.of(), READING.defects().stream().map(FrameworkError::describe).toList());
+    assertEquals(
+        List.of(), READING.frameworkErrors().stream().map(FrameworkError::describe).toList());
   }
 
   @Test

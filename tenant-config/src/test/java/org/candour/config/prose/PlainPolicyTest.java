@@ -154,7 +154,9 @@ class PlainPolicyTest {
       framework.reviews().values().stream()
           .flatMap(type -> type.steps().stream())
           .flatMap(step -> step.asks().stream())
-          .forEach(ask -> assertTrue(page.contains(ask.field().label()), ask.field().label()));
+          .forEach(
+              question ->
+                  assertTrue(page.contains(question.field().label()), question.field().label()));
     }
   }
 
@@ -290,7 +292,7 @@ class PlainPolicyTest {
               .orElseThrow();
       assertEquals(
           List.of("KE-L-01"),
-          summaries.clauses().get(0).beside().stream().map(r -> r.id().value()).toList());
+          summaries.clauses().get(0).additionalRules().stream().map(r -> r.id().value()).toList());
     }
   }
 

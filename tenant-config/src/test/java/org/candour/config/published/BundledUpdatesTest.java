@@ -48,7 +48,7 @@ class BundledUpdatesTest {
             YamlEdits.between(
                 layout(rename.applyTo(update.bundled())), layout(update.merged().text())))
         .isEmpty();
-    assertThat(TEXTS.defects(partnership, update.merged().text())).isEmpty();
+    assertThat(TEXTS.errors(partnership, update.merged().text())).isEmpty();
   }
 
   @Test

@@ -144,10 +144,10 @@ class ExampleFixerTest {
                     .text()
                     .replace(gone, "safeguarding-board"))
             .orElseThrow();
-    DraftExampleRunner played = DraftExampleRunner.of(framework(policy.yaml()), yaml);
-    assertEquals(2, played.defects().size());
+    DraftExampleRunner runner = DraftExampleRunner.of(framework(policy.yaml()), yaml);
+    assertEquals(2, runner.frameworkErrors().size());
     List<BrokenExampleGroup> groups =
-        BrokenExampleGroup.groups(played.defects(), yaml, Optional.of(before), policy);
+        BrokenExampleGroup.groups(runner.frameworkErrors(), yaml, Optional.of(before), policy);
     assertEquals(1, groups.size(), "the rule goes with its body");
     assertEquals(gone, groups.get(0).id());
     assertEquals(
@@ -167,6 +167,7 @@ class ExampleFixerTest {
     assertTrue(
         mended.contains("present: [safeguarding-board/members/3, safeguarding-board/members/5]"),
         mended);
-    assertEquals(List.of(), DraftExampleRunner.of(framework(policy.yaml()), mended).defects());
+    assertEquals(
+        List.of(), DraftExampleRunner.of(framework(policy.yaml()), mended).frameworkErrors());
   }
 }

@@ -87,12 +87,12 @@ public class AccessController {
     if (!errors.isEmpty()) {
       return show(422, caller, formData, errors, "");
     }
-    CommandOptions terms = CommandOptionFields.options(formData);
+    CommandOptions options = CommandOptionFields.options(formData);
     boolean together = view(caller).together().isPresent() && form.isAnswer();
     AccessCommand command =
         together ? AccessCommand.AgreeOnAccess.asMemberAgreement(form.command()) : form.command();
     return OutcomePage.of(
-        casework.access().execute(caller.who(), reference, command, terms),
+        casework.access().execute(caller.who(), reference, command, options),
         done ->
             done.open()
                 ? PageResponses.redirectTo(

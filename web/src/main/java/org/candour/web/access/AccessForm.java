@@ -17,7 +17,7 @@ import org.candour.web.form.FormData;
  * A submitted change to who has access to a case. The fields of an access request include the
  * person's id, because the page can list several requests.
  */
-record AccessForm(String action, FormData said) {
+record AccessForm(String action, FormData formData) {
   static final String UNTIL = "until-";
   static final String REASON = "reason";
 
@@ -30,27 +30,27 @@ record AccessForm(String action, FormData said) {
   private static final String NO_LONGER = "no-longer";
 
   private Optional<PersonId> person() {
-    return said.person("person");
+    return formData.person("person");
   }
 
   private String untilField() {
-    return UNTIL + said.text("person");
+    return UNTIL + formData.text("person");
   }
 
   /** Returns the name of the field that selects a person. Each agency has its own fields. */
   private String personField() {
-    return isAgencyAction() ? action + "-" + said.text("agency") : "person";
+    return isAgencyAction() ? action + "-" + formData.text("agency") : "person";
   }
 
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength(REASON, said));
+    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength(REASON, formData));
     if (person().isEmpty()) {
       wrong.add(FieldError.input(personField(), "Choose a person"));
     }
     if (action.equals("give")) {
-      DateInput last = DateInput.read(untilField(), said);
-      last.wrong().ifPresent(w -> wrong.add(FieldError.input(untilField(), "The last day " + w)));
-      if (last.when().isEmpty() && last.wrong().isEmpty()) {
+      DateInput last = DateInput.read(untilField(), formData);
+      last.errors().ifPresent(w -> wrong.add(FieldError.input(untilField(), "The last day " + w)));
+      if (last.when().isEmpty() && last.errors().isEmpty()) {
         wrong.add(
             FieldError.input(untilField(), "Enter the date on which their access should end"));
       }
@@ -80,20 +80,20 @@ record AccessForm(String action, FormData said) {
   /** Builds the command. Call only after {@link #errors()} has returned no errors. */
   AccessCommand command() {
     PersonId person = person().orElseThrow();
-    String reason = said.text(REASON);
+    String reason = formData.text(REASON);
     return switch (action) {
       case "give" -> new AccessCommand.GiveAccess(person, lastDay());
       case "refuse" -> new AccessCommand.RefuseAccess(person, reason);
       case "end" -> new AccessCommand.EndAccess(person, reason);
-      case CONTACT -> new AccessCommand.TakePart(person, said.text("agency"), true);
-      case ANSWERS -> new AccessCommand.TakePart(person, said.text("agency"), false);
-      case NO_LONGER -> new AccessCommand.EndPart(person, said.text("agency"));
+      case CONTACT -> new AccessCommand.TakePart(person, formData.text("agency"), true);
+      case ANSWERS -> new AccessCommand.TakePart(person, formData.text("agency"), false);
+      case NO_LONGER -> new AccessCommand.EndPart(person, formData.text("agency"));
       case "conflict" -> new AccessCommand.DeclareConflict(person, reason);
       default -> new AccessCommand.EndConflict(person, reason);
     };
   }
 
   private LocalDate lastDay() {
-    return DateInput.read(untilField(), said).when().map(EventTime::day).orElseThrow();
+    return DateInput.read(untilField(), formData).when().map(EventTime::day).orElseThrow();
   }
 }

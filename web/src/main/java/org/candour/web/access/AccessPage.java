@@ -28,14 +28,14 @@ public record AccessPage(
     boolean answers,
     String together,
     boolean declares,
-    boolean keeps,
+    boolean canManage,
     String reason,
     String personError,
     String key,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
   /** A person with access. Access that was granted on request can be revoked. */
   public record Reader(
-      String person, String name, String capacity, List<String> grounds, boolean onRequest) {}
+      String person, String name, String capacity, List<String> accessReasons, boolean onRequest) {}
 
   /** A pending access request. */
   public record Request(
@@ -94,7 +94,7 @@ public record AccessPage(
         reader.person(),
         reader.name(),
         reader.capacity(),
-        reader.grounds().stream().map(AccessDecision.AccessReason::says).toList(),
+        reader.accessReasons().stream().map(AccessDecision.AccessReason::says).toList(),
         reader.onRequest().isPresent());
   }
 

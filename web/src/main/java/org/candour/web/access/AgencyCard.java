@@ -13,11 +13,11 @@ import org.candour.web.form.Question.Pick;
 /**
  * The people who represent one agency in a case.
  *
- * @param standIns text saying who has access until a contact is set; empty once one is set
+ * @param deputies text saying who has access until a contact is set; empty once one is set
  * @param choices the selectors for the contact (business unit only) and for other representatives
  */
 public record AgencyCard(
-    String agency, String name, List<Person> people, String standIns, List<Choice> choices) {
+    String agency, String name, List<Person> people, String deputies, List<Choice> choices) {
 
   /** A named representative. */
   public record Person(
@@ -50,7 +50,7 @@ public record AgencyCard(
                         agencyRepresentatives.sets() || !representative.contact(),
                         contactDetails(representative)))
             .toList(),
-        agencyRepresentatives.hasContact() ? "" : standIns(agencyRepresentatives),
+        agencyRepresentatives.hasContact() ? "" : deputies(agencyRepresentatives),
         Stream.of(
                 choice(
                     AccessForm.CONTACT,
@@ -85,12 +85,12 @@ public record AgencyCard(
         .toList();
   }
 
-  private static String standIns(AgencyRepresentatives agencyRepresentatives) {
-    return agencyRepresentatives.standIns().isEmpty()
+  private static String deputies(AgencyRepresentatives agencyRepresentatives) {
+    return agencyRepresentatives.deputies().isEmpty()
         ? "This agency has no contact for the case."
         : "No contact has been chosen. Until one is, the case can be opened by "
             + Sentence.and(
-                agencyRepresentatives.standIns().stream().map(Representative::name).toList())
+                agencyRepresentatives.deputies().stream().map(Representative::name).toList())
             + ".";
   }
 

@@ -104,7 +104,7 @@ public class DeclarationController {
     if (person.isEmpty()) {
       return Optional.empty();
     }
-    if (!view.caller().runs() || !view.names().containsKey(person)) {
+    if (!view.caller().inBusinessUnit() || !view.names().containsKey(person)) {
       throw new NotFoundException();
     }
     return Optional.of(new PersonId(person));

@@ -32,7 +32,7 @@ public record DeclarationPage(
     List<Item> declarations,
     String error,
     String key,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
   /** One declaration. */
   public record Item(String id, String says, ReasonView rule, boolean ticked) {}
 

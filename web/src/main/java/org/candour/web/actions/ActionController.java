@@ -67,11 +67,11 @@ public class ActionController {
   public Response send(MultivaluedMap<String, String> form, @Context SecurityContext security) {
     ActionView view = open(security);
     FormData formData = new FormData(form);
-    ActionForm filled = new ActionForm(view.action().action(), formData);
-    List<FieldError> wrong = filled.validate();
+    ActionForm actionForm = new ActionForm(view.action().action(), formData);
+    List<FieldError> wrong = actionForm.validate();
     return wrong.isEmpty()
         ? OutcomePage.of(
-            execute(view, filled, CommandOptionFields.options(formData)),
+            execute(view, actionForm, CommandOptionFields.options(formData)),
             now -> PageResponses.redirectTo(url(view), FlashMessage.RECORDED),
             (status, reasons) ->
                 show(
@@ -83,14 +83,14 @@ public class ActionController {
         : show(422, view, formData, wrong, null);
   }
 
-  private Outcome<?> execute(ActionView view, ActionForm filled, CommandOptions terms) {
-    if (filled.isReport()) {
+  private Outcome<?> execute(ActionView view, ActionForm form, CommandOptions options) {
+    if (form.isReport()) {
       return casework
           .actions()
-          .report(view.caller().who(), view.reference(), filled.report(), terms);
+          .report(view.caller().who(), view.reference(), form.report(), options);
     }
-    CaseCommand command = filled.command().orElseThrow(NotFoundException::new);
-    return casework.cases().execute(view.caller().who(), view.reference(), command, terms);
+    CaseCommand command = form.command().orElseThrow(NotFoundException::new);
+    return casework.cases().execute(view.caller().who(), view.reference(), command, options);
   }
 
   private static FieldError toFieldError(Reason reason) {
@@ -122,7 +122,7 @@ public class ActionController {
       @Nullable String done) {
     String list = Urls.of("p", view.caller().who().partnership().value(), "actions");
     List<AgencyRepresentatives> agencies =
-        view.caller().runs()
+        view.caller().inBusinessUnit()
             ? casework.access().contacts(view.caller().who(), view.reference())
             : List.of();
     return pages.show(

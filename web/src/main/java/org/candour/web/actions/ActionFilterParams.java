@@ -22,14 +22,14 @@ final class ActionFilterParams {
   }
 
   /** Formats the filter as a query string. */
-  static String toQueryString(ActionSearchCriteria wanted) {
+  static String toQueryString(ActionSearchCriteria criteria) {
     return "?agency="
-        + Urls.encode(wanted.agency())
+        + Urls.encode(criteria.agency())
         + "&type="
-        + Urls.encode(wanted.type())
+        + Urls.encode(criteria.type())
         + "&which="
-        + wanted.which().code()
+        + criteria.which().code()
         + "&text="
-        + Urls.encode(wanted.text());
+        + Urls.encode(criteria.text());
   }
 }

@@ -16,7 +16,7 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 
 /** The submitted form for one action. */
-record ActionForm(String action, FormData said) {
+record ActionForm(String action, FormData formData) {
   static final String DO = "do";
   static final String PROGRESS = "progress";
   static final String TEXT = "text";
@@ -25,12 +25,12 @@ record ActionForm(String action, FormData said) {
   static final String REASON = "reason";
 
   boolean isReport() {
-    return said.is(DO, "report");
+    return formData.is(DO, "report");
   }
 
   private Optional<Progress> progress() {
     return Arrays.stream(Progress.values())
-        .filter(progress -> said.is(PROGRESS, code(progress)))
+        .filter(progress -> formData.is(PROGRESS, code(progress)))
         .findFirst();
   }
 
@@ -39,15 +39,15 @@ record ActionForm(String action, FormData said) {
   }
 
   List<FieldError> validate() {
-    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength(TEXT, said));
-    wrong.addAll(CommandOptionFields.checkLength(REASON, said));
+    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength(TEXT, formData));
+    wrong.addAll(CommandOptionFields.checkLength(REASON, formData));
     if (isReport() && progress().isEmpty()) {
       wrong.add(FieldError.input(PROGRESS, "Select the progress made"));
     }
-    if (said.is(DO, "change")) {
-      DateInput day = DateInput.read(BY, said);
-      day.wrong().ifPresent(w -> wrong.add(FieldError.input(BY, "The due date " + w)));
-      if (day.when().isEmpty() && day.wrong().isEmpty()) {
+    if (formData.is(DO, "change")) {
+      DateInput day = DateInput.read(BY, formData);
+      day.errors().ifPresent(w -> wrong.add(FieldError.input(BY, "The due date " + w)));
+      if (day.when().isEmpty() && day.errors().isEmpty()) {
         wrong.add(FieldError.input(BY, "Enter the due date"));
       }
     }
@@ -55,24 +55,26 @@ record ActionForm(String action, FormData said) {
   }
 
   ActionReportCommand.ReportAction report() {
-    return new ActionReportCommand.ReportAction(action, progress().orElseThrow(), said.text(TEXT));
+    return new ActionReportCommand.ReportAction(
+        action, progress().orElseThrow(), formData.text(TEXT));
   }
 
   /** Returns the business unit's command, or empty if the form names no supported operation. */
   Optional<CaseCommand> command() {
-    return switch (said.text(DO)) {
+    return switch (formData.text(DO)) {
       case "accept" -> Optional.of(new ActionCommand.AnswerAction(action, true, Optional.empty()));
       case "reopen" ->
-          Optional.of(new ActionCommand.AnswerAction(action, false, Optional.of(said.text(TEXT))));
+          Optional.of(
+              new ActionCommand.AnswerAction(action, false, Optional.of(formData.text(TEXT))));
       case "change" -> {
-        ActionOwner owner = ActionOwner.parse(said.text(OWNER));
-        yield DateInput.read(BY, said)
+        ActionOwner owner = ActionOwner.parse(formData.text(OWNER));
+        yield DateInput.read(BY, formData)
             .when()
             .map(EventTime::day)
             .map(
                 day ->
                     new ActionCommand.ChangeAction(
-                        action, owner.agency(), owner.person(), day, said.text(REASON)));
+                        action, owner.agency(), owner.person(), day, formData.text(REASON)));
       }
       default -> Optional.empty();
     };

@@ -41,7 +41,7 @@ public record ActionPage(
     List<String> evidence,
     String files,
     String key,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
 
   /** A report or a response to one. */
   public record Update(String came, String when, String by, String text) {}
@@ -53,7 +53,7 @@ public record ActionPage(
       FormData formData,
       List<FieldError> wrong,
       LocalDate today) {
-    boolean manages = view.caller().runs() && !view.caller().closed();
+    boolean manages = view.caller().inBusinessUnit() && !view.caller().closed();
     boolean open = view.action().state().isOpen();
     List<Update> words = said(view);
     ActionLine line = ActionLine.of(view, today);

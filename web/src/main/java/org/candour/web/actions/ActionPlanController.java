@@ -78,8 +78,8 @@ public class ActionPlanController {
   public Response add(MultivaluedMap<String, String> form, @Context SecurityContext security) {
     CaseView view = openAsBusinessUnit(security);
     FormData formData = new FormData(form);
-    AddActionsForm filled = new AddActionsForm(formData);
-    List<FieldError> wrong = filled.errors();
+    AddActionsForm addActionsForm = new AddActionsForm(formData);
+    List<FieldError> wrong = addActionsForm.errors();
     if (!wrong.isEmpty()) {
       return show(422, view, formData, wrong);
     }
@@ -89,9 +89,9 @@ public class ActionPlanController {
             .execute(
                 view.caller().who(),
                 reference,
-                filled.command(),
+                addActionsForm.command(),
                 CommandOptionFields.options(formData)),
-        now ->
+        caseView ->
             PageResponses.redirectTo(
                 CaseHeader.url(view.caller(), view.reference()) + "/actions",
                 FlashMessage.RECORDED),
@@ -100,7 +100,7 @@ public class ActionPlanController {
                 status,
                 openAsBusinessUnit(security),
                 formData,
-                reasons.stream().map(filled::errors).toList()));
+                reasons.stream().map(addActionsForm::errors).toList()));
   }
 
   private Response show(int status, CaseView view, FormData formData, List<FieldError> wrong) {
@@ -125,7 +125,7 @@ public class ActionPlanController {
    */
   private CaseView openAsBusinessUnit(SecurityContext security) {
     CaseView view = open(security);
-    if (!view.caller().runs() || view.assessment().reviews().isEmpty()) {
+    if (!view.caller().inBusinessUnit() || view.assessment().reviews().isEmpty()) {
       throw new NotFoundException();
     }
     return view;

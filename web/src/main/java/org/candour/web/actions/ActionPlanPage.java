@@ -30,7 +30,7 @@ public record ActionPlanPage(
   static ActionPlanPage of(CaseView view, List<ActionView> actions, LocalDate today) {
     String base = CaseHeader.url(view.caller(), view.reference()) + "/actions";
     String add =
-        view.caller().runs()
+        view.caller().inBusinessUnit()
                 && !view.caller().closed()
                 && view.assessment().mistake().isEmpty()
                 && !view.assessment().reviews().isEmpty()

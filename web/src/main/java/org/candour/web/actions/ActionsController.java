@@ -66,14 +66,14 @@ public class ActionsController {
       @QueryParam("done") @Nullable String done,
       @Context SecurityContext security) {
     Caller caller = callers.requireCaller(partnership, security);
-    ActionSearchCriteria wanted = ActionFilterParams.of(agency, type, which, text);
+    ActionSearchCriteria criteria = ActionFilterParams.of(agency, type, which, text);
     return pages.show(
         "actions/actions.vm",
         Page.of(caller, MenuSection.ACTIONS, "Actions").withBanner(FlashMessage.textFor(done)),
         ActionsPage.of(
-            casework.actions().list(caller.who(), wanted, Math.max(1, page)),
+            casework.actions().list(caller.who(), criteria, Math.max(1, page)),
             caller,
-            wanted,
+            criteria,
             LondonTime.dayOf(casework.now())));
   }
 
@@ -82,7 +82,7 @@ public class ActionsController {
   public Response remind(MultivaluedMap<String, String> form, @Context SecurityContext security) {
     Caller caller = callers.requireCaller(partnership, security);
     FormData formData = new FormData(form);
-    if (!caller.runs() || !formData.is("do", "remind")) {
+    if (!caller.inBusinessUnit() || !formData.is("do", "remind")) {
       throw new NotFoundException();
     }
     casework
@@ -119,15 +119,15 @@ public class ActionsController {
   @Path("board")
   public Response board(@Context SecurityContext security) {
     Caller caller = callers.requireCaller(partnership, security);
-    ActionSearchCriteria wanted = ActionFilterParams.of(agency, type, which, text);
+    ActionSearchCriteria criteria = ActionFilterParams.of(agency, type, which, text);
     return pages.show(
         "actions/board.vm",
         Page.of(caller, MenuSection.ACTIONS, "Board report")
             .withBreadcrumbs(ActionsPage.link(caller)),
         BoardReportPage.of(
-            casework.actions().listAll(caller.who(), wanted),
+            casework.actions().listAll(caller.who(), criteria),
             caller,
-            wanted,
+            criteria,
             LondonTime.dayOf(casework.now())));
   }
 }

@@ -37,34 +37,37 @@ public record ActionsPage(
     String key) {
 
   static ActionsPage of(
-      ListRows.Page<ActionView> page, Caller caller, ActionSearchCriteria wanted, LocalDate today) {
+      ListRows.Page<ActionView> page,
+      Caller caller,
+      ActionSearchCriteria criteria,
+      LocalDate today) {
     String base = base(caller);
-    String query = ActionFilterParams.toQueryString(wanted);
+    String query = ActionFilterParams.toQueryString(criteria);
     return new ActionsPage(
         base,
         picks(
             "Any organisation",
             caller.framework().agencies().values().stream()
-                .map(a -> new Pick(a.id(), a.name(), a.id().equals(wanted.agency())))),
+                .map(a -> new Pick(a.id(), a.name(), a.id().equals(criteria.agency())))),
         picks(
             "Any type of review",
             caller.framework().reviews().values().stream()
-                .map(t -> new Pick(t.id(), t.name(), t.id().equals(wanted.type())))),
+                .map(t -> new Pick(t.id(), t.name(), t.id().equals(criteria.type())))),
         Arrays.stream(ProgressFilter.values())
             .map(
                 progressFilter ->
                     new Pick(
                         progressFilter.code(),
                         progressFilter.label(),
-                        progressFilter == wanted.which()))
+                        progressFilter == criteria.which()))
             .toList(),
-        wanted.text(),
-        !wanted.equals(ActionSearchCriteria.open()),
+        criteria.text(),
+        !criteria.equals(ActionSearchCriteria.open()),
         page.rows().stream().map(actionView -> ActionLine.of(actionView, today)).toList(),
         Pager.of(page, base + query + "&page="),
-        base + "/board" + ActionFilterParams.toQueryString(wanted.forABoard()),
+        base + "/board" + ActionFilterParams.toQueryString(criteria.forABoard()),
         base + "/file" + query,
-        caller.runs()
+        caller.inBusinessUnit()
             && !caller.closed()
             && page.rows().stream().anyMatch(actionView -> actionView.action().isOverdue(today)),
         UUID.randomUUID().toString());

@@ -20,7 +20,7 @@ import org.candour.web.form.FormData;
  * The submitted form that adds a recommendation and several actions at once. It has a fixed number
  * of slots, and empty slots are ignored.
  */
-record AddActionsForm(FormData said) {
+record AddActionsForm(FormData formData) {
   static final String RECOMMENDATION = "recommendation";
   static final String RECOMMENDS = "recommends";
 
@@ -37,14 +37,14 @@ record AddActionsForm(FormData said) {
   static final int ROOM = 6;
 
   private boolean filled(int number) {
-    return !said.text(WHAT + number).isEmpty()
-        || !said.text(OWNER + number).isEmpty()
+    return !formData.text(WHAT + number).isEmpty()
+        || !formData.text(OWNER + number).isEmpty()
         || hasDate(number);
   }
 
   private boolean hasDate(int number) {
-    DateInput day = DateInput.read(BY + number, said);
-    return day.when().isPresent() || day.wrong().isPresent();
+    DateInput day = DateInput.read(BY + number, formData);
+    return day.when().isPresent() || day.errors().isPresent();
   }
 
   private IntStream filledSlots() {
@@ -52,9 +52,9 @@ record AddActionsForm(FormData said) {
   }
 
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.validate(said));
-    wrong.addAll(CommandOptionFields.checkLength(RECOMMENDS, said));
-    if (said.text(RECOMMENDS).isEmpty() && filledSlots().findAny().isEmpty()) {
+    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.validate(formData));
+    wrong.addAll(CommandOptionFields.checkLength(RECOMMENDS, formData));
+    if (formData.text(RECOMMENDS).isEmpty() && filledSlots().findAny().isEmpty()) {
       wrong.add(FieldError.input(WHAT + 1, "Enter a recommendation or an action"));
     }
     filledSlots().forEach(number -> wrong.addAll(errors(number)));
@@ -62,15 +62,16 @@ record AddActionsForm(FormData said) {
   }
 
   private List<FieldError> errors(int number) {
-    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength(WHAT + number, said));
-    if (said.text(WHAT + number).isEmpty()) {
+    List<FieldError> wrong =
+        new ArrayList<>(CommandOptionFields.checkLength(WHAT + number, formData));
+    if (formData.text(WHAT + number).isEmpty()) {
       wrong.add(FieldError.input(WHAT + number, "Enter what needs to be done"));
     }
-    if (said.text(OWNER + number).isEmpty()) {
+    if (formData.text(OWNER + number).isEmpty()) {
       wrong.add(FieldError.input(OWNER + number, "Select an owner"));
     }
-    DateInput.read(BY + number, said)
-        .wrong()
+    DateInput.read(BY + number, formData)
+        .errors()
         .ifPresent(w -> wrong.add(FieldError.input(BY + number, "The due date " + w)));
     if (!hasDate(number)) {
       wrong.add(FieldError.input(BY + number, "Enter the due date"));
@@ -79,7 +80,7 @@ record AddActionsForm(FormData said) {
   }
 
   CaseCommand command() {
-    String from = said.text(FROM);
+    String from = formData.text(FROM);
     int end = from.indexOf('/');
     return new ActionCommand.AgreeActions(
         end < 0 ? from : from.substring(0, end),
@@ -90,13 +91,13 @@ record AddActionsForm(FormData said) {
   }
 
   private Optional<String> text(String name) {
-    return Optional.of(said.text(name)).filter(text -> !text.isEmpty());
+    return Optional.of(formData.text(name)).filter(text -> !text.isEmpty());
   }
 
   private Stream<Agreed> agreed(int number) {
-    ActionOwner owner = ActionOwner.parse(said.text(OWNER + number));
-    return DateInput.read(BY + number, said).when().map(EventTime::day).stream()
-        .map(day -> new Agreed(said.text(WHAT + number), owner.agency(), owner.person(), day));
+    ActionOwner owner = ActionOwner.parse(formData.text(OWNER + number));
+    return DateInput.read(BY + number, formData).when().map(EventTime::day).stream()
+        .map(day -> new Agreed(formData.text(WHAT + number), owner.agency(), owner.person(), day));
   }
 
   /**

@@ -33,7 +33,7 @@ public record AddActionsPage(
     String recommends,
     List<Entry> actions,
     CommandOptionFields terms,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
 
   /** The slot for one action. */
   public record Entry(

@@ -26,7 +26,7 @@ public record BoardReportPage(String name, String says, List<Part> parts, String
   public record Part(String from, String recommendation, List<ActionLine> actions) {}
 
   static BoardReportPage of(
-      List<ActionView> actions, Caller caller, ActionSearchCriteria wanted, LocalDate today) {
+      List<ActionView> actions, Caller caller, ActionSearchCriteria criteria, LocalDate today) {
     Map<List<String>, List<ActionLine>> parts = new LinkedHashMap<>();
     for (ActionView view : actions) {
       ActionLine line = ActionLine.of(view, today);
@@ -44,7 +44,7 @@ public record BoardReportPage(String name, String says, List<Part> parts, String
         caller.framework().name(),
         (actions.size() == 1 ? "1 action" : actions.size() + " actions")
             + " ("
-            + wanted.which().label().toLowerCase(java.util.Locale.UK)
+            + criteria.which().label().toLowerCase(java.util.Locale.UK)
             + "), "
             + (overdue == 0 ? "none" : overdue)
             + " overdue, on "
@@ -53,6 +53,6 @@ public record BoardReportPage(String name, String says, List<Part> parts, String
         parts.entrySet().stream()
             .map(e -> new Part(e.getKey().get(0), e.getKey().get(1), e.getValue()))
             .toList(),
-        ActionsPage.base(caller) + "/file" + ActionFilterParams.toQueryString(wanted));
+        ActionsPage.base(caller) + "/file" + ActionFilterParams.toQueryString(criteria));
   }
 }

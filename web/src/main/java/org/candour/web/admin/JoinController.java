@@ -41,10 +41,10 @@ public class JoinController {
   private static final int GONE = 410;
   private static final int REFUSED = 422;
 
-  @Inject InvitationLinkService joining;
+  @Inject InvitationLinkService invitationLinks;
   @Inject PageResponses pages;
   @Inject SessionService sessions;
-  @Inject OidcLogin broker;
+  @Inject OidcLogin oidc;
   @Inject Instance<DemoSignIns> demoUsers;
 
   @PathParam("opened")
@@ -58,21 +58,21 @@ public class JoinController {
   @RateLimited(RateLimit.SIGN_IN)
   public Response show(@Context HttpServletRequest request, @Context SecurityContext security) {
     if (security.getUserPrincipal() == null) {
-      return show(joining.find(id, secret), GONE, false);
+      return show(invitationLinks.find(id, secret), GONE, false);
     }
     PersonId person = PageCallerResolver.person(security);
-    return respond(joining.find(id, secret, person, profile(person, request)), GONE);
+    return respond(invitationLinks.find(id, secret, person, profile(person, request)), GONE);
   }
 
   @POST
   @RateLimited(RateLimit.SIGN_IN)
   public Response join(@Context HttpServletRequest request, @Context SecurityContext security) {
     PersonId person = PageCallerResolver.person(security);
-    InvitationDetails invited = joining.join(id, secret, person, profile(person, request));
-    if (invited.standing() == Standing.WAITING) {
+    InvitationDetails invited = invitationLinks.join(id, secret, person, profile(person, request));
+    if (invited.status() == Standing.WAITING) {
       return PageResponses.redirectTo(Urls.of("join", id, secret));
     }
-    if (invited.standing() == Standing.OPEN) {
+    if (invited.status() == Standing.OPEN) {
       return invited.first()
           ? PageResponses.redirectTo(Urls.of("p", id, "policy", "tasks"))
           : PageResponses.redirectTo(
@@ -89,7 +89,7 @@ public class JoinController {
     }
     return SessionCookie.in(request)
         .flatMap(sessions::ticket)
-        .map(broker::profile)
+        .map(oidc::profile)
         .orElse(AccountProfile.UNKNOWN);
   }
 
@@ -98,7 +98,7 @@ public class JoinController {
    * the page.
    */
   private Response respond(InvitationDetails invited, int otherwise) {
-    return invited.standing() == Standing.IN
+    return invited.status() == Standing.IN
         ? PageResponses.redirectTo(Urls.of("p", id, "work"))
         : show(invited, otherwise, true);
   }
@@ -106,9 +106,7 @@ public class JoinController {
   private Response show(InvitationDetails invited, int otherwise, boolean signedIn) {
     JoinPage page = JoinPage.of(invited, Urls.of("join", id, secret), signedIn);
     return pages.show(
-        invited.standing() == Standing.OPEN || invited.standing() == Standing.WAITING
-            ? 200
-            : otherwise,
+        invited.status() == Standing.OPEN || invited.status() == Standing.WAITING ? 200 : otherwise,
         "admin/join.vm",
         Page.plain(page.title()),
         page);

@@ -32,10 +32,10 @@ public record JoinPage(
           + " confirm it before you get access.";
 
   static JoinPage of(InvitationDetails invited, String here, boolean signedIn) {
-    boolean open = invited.standing() == Standing.OPEN;
+    boolean open = invited.status() == Standing.OPEN;
     // Offer sign-in on a used link: its user continues from there, and anyone else's attempt is
     // recorded.
-    boolean signsIn = invited.standing() == Standing.USED && !signedIn;
+    boolean signsIn = invited.status() == Standing.USED && !signedIn;
     return new JoinPage(
         title(invited),
         open
@@ -67,7 +67,7 @@ public record JoinPage(
   }
 
   private static String title(InvitationDetails invited) {
-    return switch (invited.standing()) {
+    return switch (invited.status()) {
       case OPEN -> (invited.first() ? "Set up " : "Join ") + invited.partnership();
       case USED -> "This link has already been used";
       case IN -> "Your account is ready";

@@ -95,7 +95,7 @@ record NewPartnershipForm(TenantAdminService adminService, FormData submitted) {
     Map<String, String> all = new LinkedHashMap<>();
     adminService.templates().stream()
         .flatMap(t -> t.framework().posts().values().stream())
-        .filter(Post::runs)
+        .filter(Post::inBusinessUnit)
         .forEach(post -> all.put(post.id(), post.name()));
     return all;
   }

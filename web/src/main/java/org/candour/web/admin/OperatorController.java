@@ -47,7 +47,7 @@ public class OperatorController {
 
   @Inject OperatorAccessService operating;
   @Inject PageResponses pages;
-  @Inject PageClock now;
+  @Inject PageClock clock;
 
   @Context
   @SuppressWarnings("NullAway.Init")
@@ -58,7 +58,7 @@ public class OperatorController {
     return pages.show(
         "admin/partnerships.vm",
         Page.plain(TITLE).withBanner(FlashMessage.textFor(done)),
-        PartnershipsPage.of(adminService().all(), now.instant()));
+        PartnershipsPage.of(adminService().all(), clock.instant()));
   }
 
   @GET

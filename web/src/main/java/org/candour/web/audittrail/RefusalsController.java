@@ -40,7 +40,7 @@ public class RefusalsController {
     Caller caller = callers.requireCaller(partnership, security);
     ListRows.Page<RefusedCommandView> refused =
         casework
-            .record()
+            .auditTrail()
             .refusals(caller.who(), Math.max(1, page))
             .orElseThrow(NotFoundException::new);
     return pages.show(

@@ -19,7 +19,7 @@ import org.candour.web.common.savedforms.SavedForms;
 @ApplicationScoped
 public class BrowserSessionService {
   @Inject SessionService sessions;
-  @Inject SavedForms kept;
+  @Inject SavedForms savedForms;
 
   /**
    * Ends any previous session and starts one with a fresh secret, which prevents session fixation.
@@ -33,7 +33,7 @@ public class BrowserSessionService {
     before.ifPresent(sessions::end);
     Secret secret = sessions.begin(person, ticket);
     String next =
-        kept.of(person, request).isEmpty() ? to : SavedFormsController.ADDRESS + "?to=" + to;
+        savedForms.of(person, request).isEmpty() ? to : SavedFormsController.ADDRESS + "?to=" + to;
     Response.ResponseBuilder response =
         Response.seeOther(URI.create(next))
             .header(HttpHeaders.SET_COOKIE, SessionCookie.of(secret));

@@ -38,7 +38,7 @@ public class HomePageController {
   @Inject Casework casework;
   @Inject ScrutinyStatisticsService scrutiny;
   @Inject OperatorAccessService operating;
-  @Inject SavedForms kept;
+  @Inject SavedForms savedForms;
   @Inject PageResponses pages;
 
   @GET
@@ -47,7 +47,7 @@ public class HomePageController {
       @Context HttpServletRequest request,
       @Context SecurityContext security) {
     PersonId person = PageCallerResolver.person(security);
-    if (later.isEmpty() && !kept.of(person, request).isEmpty()) {
+    if (later.isEmpty() && !savedForms.of(person, request).isEmpty()) {
       return PageResponses.redirectTo(SavedFormsController.ADDRESS);
     }
     List<Membership> all = casework.partnerships().of(person);
@@ -62,17 +62,17 @@ public class HomePageController {
             Page.plain("Choose a partnership"),
             new Choices(
                 all.stream().map(m -> Link.to(m.name(), landingUrl(m, person))).toList(),
-                scrutiny.scrutinises(person),
+                scrutiny.scrutineer(person),
                 operates));
   }
 
   /**
    * The destinations available to the user.
    *
-   * @param scrutinises whether the user may compare partnerships
-   * @param operates whether the user is an operator, who opens and closes partnerships
+   * @param scrutineer whether the user may compare partnerships
+   * @param operator whether the user is an operator, who opens and closes partnerships
    */
-  public record Choices(List<Link> partnerships, boolean scrutinises, boolean operates) {}
+  public record Choices(List<Link> partnerships, boolean scrutineer, boolean operator) {}
 
   /** An agency contact with one request goes straight to it. */
   private String landingUrl(Membership in, PersonId person) {

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public class OidcLoginController {
   private static final Logger LOG = Logger.getLogger(OidcLoginController.class.getName());
 
-  @Inject OidcLogin broker;
+  @Inject OidcLogin oidc;
   @Inject BrowserSessionService sessions;
   @Inject PageResponses pages;
 
@@ -49,8 +49,7 @@ public class OidcLoginController {
   public Response redirectToProvider(@QueryParam("to") @Nullable String to) {
     requireProvider();
     try {
-      OidcLogin.LoginRedirect departure =
-          broker.startLogin(SignInController.safeRedirectTarget(to));
+      OidcLogin.LoginRedirect departure = oidc.startLogin(SignInController.safeRedirectTarget(to));
       return Response.seeOther(departure.address())
           .header(HttpHeaders.SET_COOKIE, departure.cookie())
           .build();
@@ -66,7 +65,7 @@ public class OidcLoginController {
     requireProvider();
     try {
       OidcLogin.LoginResult arrival =
-          broker.completeLogin(request.getQueryString(), cookies(request));
+          oidc.completeLogin(request.getQueryString(), cookies(request));
       return sessions
           .begin(
               request,
@@ -86,7 +85,7 @@ public class OidcLoginController {
   }
 
   private void requireProvider() {
-    if (!broker.isConfigured()) {
+    if (!oidc.isConfigured()) {
       throw new NotFoundException();
     }
   }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public class SavedFormsController {
   static final String ADDRESS = "/kept";
 
-  @Inject SavedForms kept;
+  @Inject SavedForms savedForms;
   @Inject PageResponses pages;
 
   @GET
@@ -41,7 +41,7 @@ public class SavedFormsController {
       @QueryParam("to") @Nullable String to,
       @Context HttpServletRequest request,
       @Context SecurityContext security) {
-    List<SavedForm> all = kept.of(PageCallerResolver.person(security), request);
+    List<SavedForm> all = savedForms.of(PageCallerResolver.person(security), request);
     return all.isEmpty()
         ? PageResponses.redirectTo(SignInController.safeRedirectTarget(to))
         : pages.show(
@@ -59,7 +59,7 @@ public class SavedFormsController {
       @Context SecurityContext security) {
     PersonId person = PageCallerResolver.person(security);
     try {
-      kept.delete(new PartnershipId(text(partnership)), person, text(id));
+      savedForms.delete(new PartnershipId(text(partnership)), person, text(id));
     } catch (IllegalArgumentException notOne) {
       throw new NotFoundException(notOne);
     }

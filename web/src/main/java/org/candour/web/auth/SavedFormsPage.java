@@ -51,7 +51,7 @@ public record SavedFormsPage(List<SavedFormRow> forms, String to) {
         form.partnership().value(),
         form.id(),
         form.title().isBlank() ? "a form" : form.title(),
-        LondonTime.format(form.keptAt()),
+        LondonTime.format(form.savedAt()),
         LondonTime.format(form.until()),
         resumeUrl(form),
         SavedForms.texts(form),

@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
 @PublicPage
 public class SessionTimeoutResource {
   @Inject SessionLimits limits;
-  @Inject PageClock now;
-  @Inject RejectionLog watch;
+  @Inject PageClock clock;
+  @Inject RejectionLog rejections;
 
   @GET
   @Produces(MediaType.TEXT_PLAIN)
   public String left(@Context HttpServletRequest request) {
-    return Long.toString(SessionExpiryView.of(request, limits, now.sessionInstant()).left());
+    return Long.toString(SessionExpiryView.of(request, limits, clock.sessionInstant()).left());
   }
 
   /**
@@ -47,7 +47,7 @@ public class SessionTimeoutResource {
   public String keepAlive(
       @FormParam("csrf") @Nullable String token, @Context HttpServletRequest request) {
     if (!CsrfCookie.ofThisService().isValid(request, token)) {
-      watch.recordRejection(Rejection.FORM);
+      rejections.recordRejection(Rejection.FORM);
       throw new ForbiddenException();
     }
     return left(request);

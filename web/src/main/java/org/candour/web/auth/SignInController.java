@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 @PublicPage
 public class SignInController {
-  @Inject Instance<DemoSignIns> invented;
-  @Inject OidcLogin broker;
+  @Inject Instance<DemoSignIns> demoSignIns;
+  @Inject OidcLogin oidc;
   @Inject BrowserSessionService sessions;
   @Inject PageResponses pages;
 
@@ -42,13 +42,13 @@ public class SignInController {
   public Response form(@QueryParam("to") @Nullable String to) {
     List<DemoSignIns.Person> people = demonstration().map(DemoSignIns::people).orElse(List.of());
     return pages.show(
-        people.isEmpty() || broker.isConfigured() ? "auth/sign-in.vm" : "auth/demo.vm",
+        people.isEmpty() || oidc.isConfigured() ? "auth/sign-in.vm" : "auth/demo.vm",
         Page.plain("Sign in"),
         SignInPage.of(
             people,
             demonstration().map(DemoSignIns::roles).orElse(List.of()),
             safeRedirectTarget(to),
-            broker.isConfigured()));
+            oidc.isConfigured()));
   }
 
   @POST
@@ -73,8 +73,8 @@ public class SignInController {
   }
 
   private Optional<DemoSignIns> demonstration() {
-    return invented.isResolvable()
-        ? Optional.of(invented.get()).filter(DemoSignIns::demonstration)
+    return demoSignIns.isResolvable()
+        ? Optional.of(demoSignIns.get()).filter(DemoSignIns::demonstration)
         : Optional.empty();
   }
 

@@ -11,9 +11,9 @@ import org.candour.http.DemoSignIns.Role;
 /**
  * View model for the sign-in page: the demo users by partnership and the URL to return to.
  *
- * @param broker whether sign-in through an OIDC provider is configured
+ * @param oidcConfigured whether sign-in through an OIDC provider is configured
  */
-public record SignInPage(List<Card> cards, List<Group> groups, String to, boolean broker) {
+public record SignInPage(List<Card> cards, List<Group> groups, String to, boolean oidcConfigured) {
   /** The demo users of one partnership. */
   public record Group(String id, String name, List<Person> people) {}
 

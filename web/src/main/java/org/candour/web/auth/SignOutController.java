@@ -31,7 +31,7 @@ public class SignOutController {
    */
   private static final String CLEAR_SITE_DATA = "\"cache\", \"storage\"";
 
-  @Inject OidcLogin broker;
+  @Inject OidcLogin oidc;
   @Inject SessionService sessions;
   @Inject BrowserSessionService sessioning;
   @Inject PageResponses pages;
@@ -53,8 +53,7 @@ public class SignOutController {
     return ticket
         .map(
             t ->
-                broker
-                    .logoutUrl(t)
+                oidc.logoutUrl(t)
                     .map(
                         logoutUrl ->
                             Response.fromResponse(

@@ -64,7 +64,7 @@ public record CalendarPage(
   }
 
   private static Row row(Closure closure, ClosureView view, Caller caller) {
-    EntryMetadata entryMetadata = closure.asked().orElse(closure.entry()).stamp();
+    EntryMetadata entryMetadata = closure.asked().orElse(closure.entry()).metadata();
     String name =
         view.names()
             .getOrDefault(entryMetadata.by().person().value(), entryMetadata.by().capacity());

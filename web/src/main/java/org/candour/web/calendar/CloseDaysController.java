@@ -64,27 +64,27 @@ public class CloseDaysController {
     if (stage == FormStage.CHECK) {
       return OutcomePage.of(
           casework.closures().forecastImpact(form.caller().who(), form.command()),
-          foretold ->
+          impact ->
               pages.show(
                   "calendar/close-check.vm",
                   CalendarUrls.below(form.caller(), TITLE),
-                  form.page(foretold, scheduledMeetings(form.caller(), foretold))),
+                  form.page(impact, scheduledMeetings(form.caller(), impact))),
           (status, reasons) -> showRefusal(status, form, reasons));
     }
     return OutcomePage.of(
         casework
             .closures()
             .execute(form.caller().who(), form.command(), CommandOptionFields.options(formData)),
-        done -> PageResponses.redirectTo(CalendarUrls.all(form.caller()), FlashMessage.RECORDED),
+        view -> PageResponses.redirectTo(CalendarUrls.all(form.caller()), FlashMessage.RECORDED),
         (status, reasons) -> showRefusal(status, form, reasons));
   }
 
-  private List<Link> scheduledMeetings(Caller caller, ClosureImpact foretold) {
+  private List<Link> scheduledMeetings(Caller caller, ClosureImpact impact) {
     return AffectedMeetings.links(
         caller,
         casework.lists().meetings(caller.who()),
         casework.now(),
-        (body, day) -> !day.isBefore(foretold.from()) && !day.isAfter(foretold.until()));
+        (body, day) -> !day.isBefore(impact.from()) && !day.isAfter(impact.until()));
   }
 
   private Response showRefusal(int status, CloseDaysForm form, List<Reason> reasons) {
@@ -94,7 +94,7 @@ public class CloseDaysController {
   /** Resolves the caller, responding with 404 if they may not close days. */
   private Caller enter(SecurityContext security) {
     Caller caller = callers.requireCaller(partnership, security);
-    if (!caller.runs()) {
+    if (!caller.inBusinessUnit()) {
       throw new NotFoundException();
     }
     return caller;

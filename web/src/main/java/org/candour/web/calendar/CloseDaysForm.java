@@ -29,12 +29,12 @@ record CloseDaysForm(Caller caller, FormData submitted) {
   List<FieldError> errors() {
     List<FieldError> wrong = new ArrayList<>();
     DateInput from = DateInput.read(FROM, submitted);
-    from.wrong().ifPresent(w -> wrong.add(FieldError.input(FROM, "The start date " + w)));
-    if (from.when().isEmpty() && from.wrong().isEmpty()) {
+    from.errors().ifPresent(w -> wrong.add(FieldError.input(FROM, "The start date " + w)));
+    if (from.when().isEmpty() && from.errors().isEmpty()) {
       wrong.add(FieldError.input(FROM, "Enter the start date"));
     }
     DateInput.read(UNTIL, submitted)
-        .wrong()
+        .errors()
         .ifPresent(w -> wrong.add(FieldError.input(UNTIL, "The end date " + w)));
     if (submitted.text(NAME).isEmpty()) {
       wrong.add(FieldError.input(NAME, "Enter a reason for the closure"));
@@ -60,12 +60,12 @@ record CloseDaysForm(Caller caller, FormData submitted) {
   }
 
   /** Builds the preview of the deadlines that would move. */
-  CloseDaysPage page(ClosureImpact foretold, List<Link> meetings) {
+  CloseDaysPage page(ClosureImpact impact, List<Link> meetings) {
     return page(
-        CalendarUrls.formatDays(foretold.from(), foretold.until()),
-        foretold.second(),
+        CalendarUrls.formatDays(impact.from(), impact.until()),
+        impact.second(),
         meetings,
-        ClosureImpactSection.of(foretold, caller),
+        ClosureImpactSection.of(impact, caller),
         List.of());
   }
 

@@ -79,7 +79,7 @@ public class ClosureController {
             .closures()
             .execute(
                 caller.who(), command(closure, formData), CommandOptionFields.options(formData)),
-        done ->
+        view ->
             PageResponses.redirectTo(
                 CalendarUrls.all(caller),
                 answers ? FlashMessage.RECORDED : FlashMessage.TAKEN_BACK),
@@ -123,7 +123,7 @@ public class ClosureController {
   private Response show(int status, Caller caller, FormData formData, List<FieldError> wrong) {
     ClosureView view = view(caller);
     Closure closure = closure(view);
-    ClosureImpact foretold =
+    ClosureImpact impact =
         casework.closures().forecastImpact(caller.who(), place).orElseThrow(NotFoundException::new);
     return pages.show(
         status,
@@ -134,6 +134,6 @@ public class ClosureController {
                     ? "Approve a change to non-working days"
                     : "Remove non-working days")
             .failing(!wrong.isEmpty()),
-        ClosurePage.of(closure, view, foretold, caller, formData, wrong));
+        ClosurePage.of(closure, view, impact, caller, formData, wrong));
   }
 }

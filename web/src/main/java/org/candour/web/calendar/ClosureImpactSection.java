@@ -45,22 +45,22 @@ public record ClosureImpactSection(
       String reference,
       String href,
       String step,
-      String owes,
+      String responsibleParty,
       String from,
       String to,
       String rule) {
     Row staying(boolean law) {
       String why = law ? "Unchanged: set by law" : "Unchanged: set by national guidance";
-      return new Row(reference, href, step, owes, from, why, rule);
+      return new Row(reference, href, step, responsibleParty, from, why, rule);
     }
   }
 
-  static ClosureImpactSection of(ClosureImpact foretold, Caller caller) {
+  static ClosureImpactSection of(ClosureImpact impact, Caller caller) {
     List<Group> groups = new ArrayList<>();
     Predicate<ClosureImpact.Moved> law = ClosureImpactSection::isLaw;
     addGroup(
         groups,
-        foretold,
+        impact,
         caller,
         "freed",
         "No longer overdue",
@@ -69,17 +69,17 @@ public record ClosureImpactSection(
         Change.NO_LONGER_OVERDUE);
     addGroup(
         groups,
-        foretold,
+        impact,
         caller,
         "late",
         "Will become overdue",
         "",
         law.negate(),
         Change.BECOMES_OVERDUE);
-    addGroup(groups, foretold, caller, "moved", "New due date", "", law.negate(), Change.MOVES);
+    addGroup(groups, impact, caller, "moved", "New due date", "", law.negate(), Change.MOVES);
     addGroup(
         groups,
-        foretold,
+        impact,
         caller,
         "law",
         "Deadlines set by law",
@@ -87,10 +87,10 @@ public record ClosureImpactSection(
             + " days apply to them.",
         law,
         Change.values());
-    addUnmovedGroup(groups, foretold, caller);
+    addUnmovedGroup(groups, impact, caller);
     return new ClosureImpactSection(
-        says(foretold),
-        foretold.outOfOrder().stream()
+        says(impact),
+        impact.outOfOrder().stream()
             .limit(MAX_ROWS)
             .map(
                 misplaced ->
@@ -99,12 +99,12 @@ public record ClosureImpactSection(
                         href(misplaced.reference(), caller),
                         misplaced.steps().says()))
             .toList(),
-        Math.max(0, foretold.outOfOrder().size() - MAX_ROWS),
+        Math.max(0, impact.outOfOrder().size() - MAX_ROWS),
         groups);
   }
 
-  private static void addUnmovedGroup(List<Group> groups, ClosureImpact foretold, Caller caller) {
-    List<ClosureImpact.Moved> moveds = foretold.stay();
+  private static void addUnmovedGroup(List<Group> groups, ClosureImpact impact, Caller caller) {
+    List<ClosureImpact.Moved> moveds = impact.stay();
     if (!moveds.isEmpty()) {
       groups.add(
           new Group(
@@ -125,7 +125,7 @@ public record ClosureImpactSection(
 
   private static void addGroup(
       List<Group> groups,
-      ClosureImpact foretold,
+      ClosureImpact impact,
       Caller caller,
       String id,
       String title,
@@ -133,7 +133,7 @@ public record ClosureImpactSection(
       Predicate<ClosureImpact.Moved> which,
       Change... changes) {
     List<ClosureImpact.Moved> moveds =
-        foretold.moved().stream()
+        impact.moved().stream()
             .filter(which)
             .filter(moved -> List.of(changes).contains(moved.date().change()))
             .toList();
@@ -148,16 +148,16 @@ public record ClosureImpactSection(
     }
   }
 
-  private static String says(ClosureImpact foretold) {
-    if (foretold.moved().isEmpty()) {
+  private static String says(ClosureImpact impact) {
+    if (impact.moved().isEmpty()) {
       return "No deadlines will change in any live case.";
     }
-    int dates = foretold.moved().size();
+    int dates = impact.moved().size();
     return (dates == 1 ? "1 deadline will change, in " : dates + " deadlines will change, in ")
-        + foretold.affectedCases()
+        + impact.affectedCases()
         + " of "
-        + foretold.cases()
-        + (foretold.cases() == 1 ? " live case." : " live cases.");
+        + impact.cases()
+        + (impact.cases() == 1 ? " live case." : " live cases.");
   }
 
   private static Row row(ClosureImpact.Moved moved, Caller caller) {

@@ -45,11 +45,11 @@ public record ClosurePage(
   static ClosurePage of(
       Closure closure,
       ClosureView view,
-      ClosureImpact foretold,
+      ClosureImpact impact,
       Caller caller,
       FormData formData,
       List<FieldError> wrong) {
-    EntryMetadata asked = closure.asked().orElse(closure.entry()).stamp();
+    EntryMetadata asked = closure.asked().orElse(closure.entry()).metadata();
     return new ClosurePage(
         CalendarUrls.closure(caller, closure.place()),
         CalendarUrls.all(caller),
@@ -58,12 +58,12 @@ public record ClosurePage(
         view.names().getOrDefault(asked.by().person().value(), asked.by().capacity())
             + ", "
             + LondonTime.format(LondonTime.dayOf(asked.recorded())),
-        foretold.opens(),
+        impact.opens(),
         closure.asked().isPresent(),
         view.isRequestedByViewer(closure),
-        foretold.second(),
+        impact.second(),
         CalendarUrls.appointApproverUrl(view, caller),
-        ClosureImpactSection.of(foretold, caller),
+        ClosureImpactSection.of(impact, caller),
         formData.text(ClosureController.REASON),
         FieldError.messageFor(ClosureController.REASON, wrong),
         formData.text(ClosureController.ANSWER),

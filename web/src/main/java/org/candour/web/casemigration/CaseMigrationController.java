@@ -71,7 +71,8 @@ public class CaseMigrationController {
     Caller caller = callers.requireCaller(partnership, security);
     FormData formData = new FormData(sent);
     VersionView view = version(caller);
-    if (!caller.runs() && !(view.approves() && DRY_RUN_ACTIONS.contains(formData.text("do")))) {
+    if (!caller.inBusinessUnit()
+        && !(view.approves() && DRY_RUN_ACTIONS.contains(formData.text("do")))) {
       throw new NotFoundException();
     }
     return switch (formData.text("do")) {
@@ -146,7 +147,7 @@ public class CaseMigrationController {
   private Response show(
       int status, Caller caller, int page, Set<String> ticked, List<Reason> against) {
     VersionView view = version(caller);
-    if (!caller.runs() && !caller.scrutinises() && !view.approves()) {
+    if (!caller.inBusinessUnit() && !caller.scrutineer() && !view.approves()) {
       throw new NotFoundException();
     }
     CaseMigrationPage.PageContext asked =
@@ -154,12 +155,13 @@ public class CaseMigrationController {
             version,
             base(caller),
             UUID.randomUUID().toString(),
-            caller.runs(),
-            caller.runs() || view.approves(),
+            caller.inBusinessUnit(),
+            caller.inBusinessUnit() || view.approves(),
             whyUnavailable(view, caller),
             page,
             ticked,
-            ErrorSummary.of(against.stream().map(why -> FieldError.of(why, "cases")).toList()));
+            ErrorSummary.of(
+                against.stream().map(reason -> FieldError.of(reason, "cases")).toList()));
     return pages.show(
         status,
         "casemigration/moves.vm",

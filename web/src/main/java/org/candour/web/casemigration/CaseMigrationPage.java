@@ -25,7 +25,7 @@ public record CaseMigrationPage(
     int version,
     String action,
     String key,
-    boolean runs,
+    boolean inBusinessUnit,
     boolean canDryRun,
     boolean moves,
     String unavailableReason,
@@ -56,7 +56,7 @@ public record CaseMigrationPage(
       int version,
       String base,
       String key,
-      boolean runs,
+      boolean inBusinessUnit,
       boolean canDryRun,
       String unavailableReason,
       int page,
@@ -74,9 +74,13 @@ public record CaseMigrationPage(
         asked.version(),
         address,
         asked.key(),
-        asked.runs(),
+        asked.inBusinessUnit(),
         asked.canDryRun(),
-        asked.runs() && tried && !moving && asked.unavailableReason().isEmpty() && able > 0,
+        asked.inBusinessUnit()
+            && tried
+            && !moving
+            && asked.unavailableReason().isEmpty()
+            && able > 0,
         asked.unavailableReason(),
         DryRunChangeLine.cases(able),
         trial.map(view -> DryRunPage.of(view, asked.base())).orElseGet(DryRunPage::none),

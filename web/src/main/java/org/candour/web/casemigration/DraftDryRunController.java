@@ -50,7 +50,12 @@ public class DraftDryRunController {
    * @param sound whether it has no validation errors, so that it can be run
    */
   public record DraftDryRunPage(
-      String title, String draft, boolean runs, boolean changed, boolean sound, DryRunPage trial) {}
+      String title,
+      String draft,
+      boolean inBusinessUnit,
+      boolean changed,
+      boolean sound,
+      DryRunPage trial) {}
 
   @GET
   public Response show(@Context SecurityContext security) {
@@ -65,7 +70,7 @@ public class DraftDryRunController {
         new DraftDryRunPage(
             draft.draft().title(),
             draftUrl(),
-            caller.runs(),
+            caller.inBusinessUnit(),
             tried.filter(view -> !view.textHash().equals(text(draft).sha256())).isPresent(),
             new FrameworkReader().read(text(draft).array()).framework().isPresent(),
             tried.map(view -> DryRunPage.of(view, base)).orElseGet(DryRunPage::none)));
@@ -92,7 +97,7 @@ public class DraftDryRunController {
    * one.
    */
   private DraftView draft(Caller caller) {
-    if (!caller.runs() && !caller.scrutinises()) {
+    if (!caller.inBusinessUnit() && !caller.scrutineer()) {
       throw new NotFoundException();
     }
     return casework

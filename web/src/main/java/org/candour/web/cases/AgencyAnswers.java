@@ -17,33 +17,33 @@ import org.candour.web.common.Badge;
 public record AgencyAnswers(String title, String href, List<Row> rows) {
   public record Row(String agency, Badge badge) {}
 
-  static AgencyAnswers ofInvolved(StepStatus standing, Framework framework, String here) {
-    return new AgencyAnswers("Agencies involved", here + "/agencies", rows(standing, framework));
+  static AgencyAnswers ofInvolved(StepStatus status, Framework framework, String here) {
+    return new AgencyAnswers("Agencies involved", here + "/agencies", rows(status, framework));
   }
 
-  static AgencyAnswers ofEvery(StepStatus standing, Framework framework) {
-    return new AgencyAnswers(standing.step().name(), "", rows(standing, framework));
+  static AgencyAnswers ofEvery(StepStatus status, Framework framework) {
+    return new AgencyAnswers(status.step().name(), "", rows(status, framework));
   }
 
   /** Returns the names of the agencies that have not answered. */
-  static Stream<String> waiting(StepStatus standing, Framework framework) {
-    return standing.agencies().stream()
-        .filter(agency -> !standing.byAgency().containsKey(agency))
+  static Stream<String> waiting(StepStatus status, Framework framework) {
+    return status.agencies().stream()
+        .filter(agency -> !status.byAgency().containsKey(agency))
         .map(agency -> FrameworkNames.agency(framework, agency));
   }
 
-  private static List<Row> rows(StepStatus standing, Framework framework) {
-    return standing.agencies().stream().map(a -> row(a, standing, framework)).toList();
+  private static List<Row> rows(StepStatus status, Framework framework) {
+    return status.agencies().stream().map(a -> row(a, status, framework)).toList();
   }
 
-  private static Row row(String agency, StepStatus standing, Framework framework) {
-    Map<String, String> answers = standing.byAgency();
+  private static Row row(String agency, StepStatus status, Framework framework) {
+    Map<String, String> answers = status.byAgency();
     String answer = answers.get(agency);
     return new Row(
         FrameworkNames.agency(framework, agency),
         answer == null
-            ? new Badge(Badge.Look.REST, standing.overtaken() ? "Not received" : "Outstanding")
-            : new Badge(Badge.Look.DONE, label(standing.step(), answer)));
+            ? new Badge(Badge.Look.REST, status.overtaken() ? "Not received" : "Outstanding")
+            : new Badge(Badge.Look.DONE, label(status.step(), answer)));
   }
 
   private static String label(Step step, String answer) {

@@ -67,18 +67,18 @@ public record AgencyRequestCard(
 
   public static AgencyRequestCard of(ReturnView request) {
     CaseView view = request.inCase();
-    ReturnLocator at = request.at();
+    ReturnLocator locator = request.at();
     Instant now = view.assessment().about();
     LocalDate today = LondonTime.dayOf(now);
     Optional<Instant> due =
-        request.standing().due().stream()
+        request.status().due().stream()
             .filter(StepDeadline::isOpen)
             .flatMap(deadline -> deadline.dueBefore().stream())
             .min(Comparator.naturalOrder());
     boolean overdue = due.filter(before -> !now.isBefore(before)).isPresent();
     String href =
-        CaseHeader.stepsUrl(CaseHeader.url(view.caller(), at.reference()), at.review())
-            + Urls.of(at.step(), "return", at.agency());
+        CaseHeader.stepsUrl(CaseHeader.url(view.caller(), locator.reference()), locator.review())
+            + Urls.of(locator.step(), "return", locator.agency());
     Step.Obligation duty = request.duty();
     return new AgencyRequestCard(
         request.agencyName(),
@@ -123,7 +123,9 @@ public record AgencyRequestCard(
 
   private static String needed(ReturnView request) {
     long chronologies =
-        request.asks().stream().filter(ask -> ask.field().kind() == FieldKind.CHRONOLOGY).count();
+        request.asks().stream()
+            .filter(question -> question.field().kind() == FieldKind.CHRONOLOGY)
+            .count();
     long questions = request.asks().size() - chronologies;
     List<String> parts = new ArrayList<>();
     if (questions > 0) {

@@ -36,7 +36,7 @@ public class CaseAccessLogController {
       @Context SecurityContext security) {
     ListRows.Page<ListRows.AccessLogRow> rows =
         casework
-            .record()
+            .auditTrail()
             .accessLog(
                 PageCallerResolver.tenantUser(partnership, security), reference, Math.max(1, page))
             .orElseThrow(NotFoundException::new);

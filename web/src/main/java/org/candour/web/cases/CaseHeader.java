@@ -44,9 +44,9 @@ public record CaseHeader(
    * @param why the reason given
    * @param instead the reference of the case that it duplicates; empty if there is none
    * @param href the URL of that case; empty if the user has no access to it
-   * @param takeBack the URL where the business unit withdraws the notice; empty for other users
+   * @param withdraw the URL where the business unit withdraws the notice; empty for other users
    */
-  public record Mistake(String says, String why, String instead, String href, String takeBack) {
+  public record Mistake(String says, String why, String instead, String href, String withdraw) {
     static Mistake of(CaseView view, String base) {
       return view.assessment()
           .mistake()
@@ -57,12 +57,12 @@ public record CaseHeader(
                       why(view, openedByMistake),
                       openedByMistake.instead().orElse(""),
                       "",
-                      takeBack(view, base, openedByMistake)))
+                      withdraw(view, base, openedByMistake)))
           .orElseGet(() -> new Mistake("", "", "", "", ""));
     }
 
-    private static String takeBack(CaseView view, String base, OpenedByMistake openedByMistake) {
-      return view.caller().runs() && view.erased().isEmpty()
+    private static String withdraw(CaseView view, String base, OpenedByMistake openedByMistake) {
+      return view.caller().inBusinessUnit() && view.erased().isEmpty()
           ? base
               + Urls.of("history", Long.toString(openedByMistake.place()), "correct")
               + "?field="
@@ -102,7 +102,9 @@ public record CaseHeader(
         CaseTab.links(view, base, activeTab),
         Mistake.of(view, base),
         view.erased().map(LondonTime::format).orElse(""),
-        caller.runs() && view.assessment().mistake().isEmpty() ? base + "/set-aside" : "");
+        caller.inBusinessUnit() && view.assessment().mistake().isEmpty()
+            ? base + "/set-aside"
+            : "");
   }
 
   /** Returns a copy that links to the duplicated case, if the user has access to it. */
@@ -121,7 +123,7 @@ public record CaseHeader(
                 mistake.why(),
                 mistake.instead(),
                 cases + Urls.of(mistake.instead()),
-                mistake.takeBack()),
+                mistake.withdraw()),
             erased,
             setAside)
         : this;

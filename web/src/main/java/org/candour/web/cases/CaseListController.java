@@ -37,7 +37,7 @@ public class CaseListController {
   @Inject Casework casework;
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
-  @Inject PageClock now;
+  @Inject PageClock clock;
 
   @GET
   public Response list(
@@ -85,6 +85,6 @@ public class CaseListController {
             caller,
             wanted,
             filter,
-            now.instant()));
+            clock.instant()));
   }
 }

@@ -22,7 +22,7 @@ import org.candour.web.common.Urls;
  * @param searchPager pages by form when there is a text, which must stay out of URLs
  * @param sheetLabel says whether the spreadsheet has every page
  * @param sheet the URL of the spreadsheet download
- * @param runs whether the user is in the business unit
+ * @param inBusinessUnit whether the user is in the business unit
  */
 public record CaseListPage(
     String base,
@@ -36,7 +36,7 @@ public record CaseListPage(
     List<String> notSearched,
     String sheet,
     String sheetLabel,
-    boolean runs) {
+    boolean inBusinessUnit) {
   /**
    * One case.
    *
@@ -71,7 +71,7 @@ public record CaseListPage(
         base,
         text,
         CaseListFilters.of(caller, filter),
-        page.rows().stream().map(r -> row(r, base, caller.runs(), now)).toList(),
+        page.rows().stream().map(r -> row(r, base, caller.inBusinessUnit(), now)).toList(),
         Pager.of(page, base + "/cases?" + CaseListFilters.query(filter) + "page="),
         FormPager.of(results.longerList()),
         results.meetings().rows().stream().map(meeting -> link(meeting, base)).toList(),
@@ -79,7 +79,7 @@ public record CaseListPage(
         results.notSearched(),
         base + "/spreadsheets/cases?" + spreadsheetQuery(page.rows(), text, filter),
         onlyThisPage ? "Download this page as a spreadsheet" : "Download as a spreadsheet",
-        caller.runs());
+        caller.inBusinessUnit());
   }
 
   private static Link link(SearchResults.MeetingMatch match, String base) {

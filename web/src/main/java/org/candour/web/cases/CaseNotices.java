@@ -23,7 +23,7 @@ public record CaseNotices(CaseView view, String base) {
               base + "/steps#again"));
     }
     view.assessment().open().stream()
-        .filter(due -> due.nobody().isPresent() && due.dueBefore().isPresent())
+        .filter(due -> due.unassignedReason().isPresent() && due.dueBefore().isPresent())
         .map(
             due ->
                 Sentence.capitalise(due.owesName())
@@ -33,7 +33,7 @@ public record CaseNotices(CaseView view, String base) {
     if (!pages.withheldReasons().isEmpty()) {
       notices.add(Link.to("Some information is hidden from you for now", base + "/steps#unseen"));
     }
-    int requests = view.keeping().waiting();
+    int requests = view.accessManagement().waiting();
     if (requests > 0) {
       notices.add(
           Link.to(

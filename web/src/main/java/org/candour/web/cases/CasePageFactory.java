@@ -75,11 +75,11 @@ public record CasePageFactory(CaseView view) {
 
   /** Returns at most this many entries, newest first. */
   public List<HistoryItem> latestEvents(int count) {
-    CaseEntryFormatter words = view.words();
+    CaseEntryFormatter formatter = view.words();
     return view.history().stream()
         .sorted(Comparator.comparing(JournalEntry::place).reversed())
         .limit(count)
-        .map(e -> new HistoryItem(words.of(e), links(e)))
+        .map(e -> new HistoryItem(formatter.of(e), links(e)))
         .toList();
   }
 
@@ -111,7 +111,7 @@ public record CasePageFactory(CaseView view) {
             .basedOnSitting()
             .filter(
                 sitting ->
-                    (caller().runs() && awaitingConfirmation().contains(entry.place()))
+                    (caller().inBusinessUnit() && awaitingConfirmation().contains(entry.place()))
                         || sitting.present().stream().anyMatch(a -> a.person().equals(person)))
             .isPresent();
     return asked

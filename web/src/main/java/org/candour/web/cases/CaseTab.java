@@ -64,7 +64,7 @@ enum CaseTab {
 
   private static boolean isScrutinised(CaseView view) {
     return !view.isLimited()
-        && (view.caller().scrutinises()
+        && (view.caller().scrutineer()
             || view.history().stream().anyMatch(entry -> entry.what() instanceof ScrutinyEvent));
   }
 }

@@ -44,14 +44,14 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
    * scrutineer's note and an answer to a decision can be corrected only by their author.
    */
   public boolean mayBeCorrectedBy(Caller caller) {
-    boolean own = entry.stamp().by().person().equals(caller.who().person());
+    boolean own = entry.metadata().by().person().equals(caller.who().person());
     return !NOTHING_TO_CORRECT.contains(entry.what().getClass())
         && !(entry.what() instanceof FamilyEvent)
         && !corrected().withdrawn()
         && view.erased().isEmpty()
         && (entry.what() instanceof ScrutinyEvent.ScrutinyNoted
-            ? own && caller.scrutinises()
-            : own || (caller.runs() && !view.answered().contains(entry.place())));
+            ? own && caller.scrutineer()
+            : own || (caller.inBusinessUnit() && !view.answered().contains(entry.place())));
   }
 
   /** Whether the entry may be withdrawn. The opening of a review may not. */

@@ -16,16 +16,16 @@ import org.candour.web.common.ReasonView;
 /**
  * A deadline and how it was calculated.
  *
- * @param owes who is responsible, with a note if the role is vacant
- * @param nobody that note alone; empty if the role is filled
+ * @param responsibleParty who is responsible, with a note if the role is vacant
+ * @param unassignedReason that note alone; empty if the role is filled
  * @param day the formatted date; empty until there is one
  * @param says the starting point and the calculation
  * @param notes caveats about the date
  */
 public record DeadlineView(
     String name,
-    String owes,
-    String nobody,
+    String responsibleParty,
+    String unassignedReason,
     String day,
     Badge badge,
     String says,
@@ -35,8 +35,8 @@ public record DeadlineView(
   static DeadlineView of(StepDeadline due, Instant now) {
     return new DeadlineView(
         due.stepName(),
-        owes(due, due.owesName()),
-        due.nobody().orElse(""),
+        responsibleParty(due, due.owesName()),
+        due.unassignedReason().orElse(""),
         day(due),
         Badge.of(due, now),
         due.says(),
@@ -45,9 +45,9 @@ public record DeadlineView(
   }
 
   /** Returns the responsible party, with a note if the role is vacant. */
-  static String owes(StepDeadline due, String name) {
+  static String responsibleParty(StepDeadline due, String name) {
     return name
-        + due.nobody()
+        + due.unassignedReason()
             .map(
                 says ->
                     " (" + says.substring(0, 1).toLowerCase(Locale.UK) + says.substring(1) + ")")
@@ -61,21 +61,21 @@ public record DeadlineView(
         deadlineView ->
             alike
                 .computeIfAbsent(deadlineView.owedBy(""), same -> new ArrayList<>())
-                .add(deadlineView.owes()));
+                .add(deadlineView.responsibleParty()));
     return alike.entrySet().stream()
         .map(group -> group.getKey().owedBy(Sentence.and(group.getValue())))
         .toList();
   }
 
   private DeadlineView owedBy(String others) {
-    return new DeadlineView(name, others, nobody, day, badge, says, notes, rule);
+    return new DeadlineView(name, others, unassignedReason, day, badge, says, notes, rule);
   }
 
   /**
    * Formats the last day, or the time for a limit counted in hours. Empty until there is a date.
    */
   static String day(StepDeadline due) {
-    return due.reckoning()
+    return due.calculation()
         .filter(r -> r.limit().endsAtExactTime() && due.extendedFrom().isEmpty())
         .map(DeadlineCalculation::date)
         .or(() -> due.day().map(LondonTime::format))
@@ -92,7 +92,7 @@ public record DeadlineView(
     if (due.target()) {
       notes.add("This is a target date, so the task is not overdue if it passes.");
     }
-    due.reckoning()
+    due.calculation()
         .filter(DeadlineCalculation::assumed)
         .ifPresent(
             r -> notes.add("The time is not known, so we have counted from the start of the day."));

@@ -29,15 +29,15 @@ public record HistoryItem(FormattedEntry words, Links links) {
 
   /** A flag that the entry received when it was validated. */
   public record Note(String label, String colour, String says) {
-    static Note of(EntryFlag mark) {
+    static Note of(EntryFlag flag) {
       String colour =
-          switch (mark.kind()) {
+          switch (flag.kind()) {
             case LATE -> "yellow";
             case BREACH -> "red";
             case OVERRIDDEN -> "purple";
             case NOTE -> "grey";
           };
-      return new Note(FormattedEntry.flagLabel(mark.kind()), colour, mark.says());
+      return new Note(FormattedEntry.flagLabel(flag.kind()), colour, flag.says());
     }
   }
 
@@ -56,7 +56,7 @@ public record HistoryItem(FormattedEntry words, Links links) {
   }
 
   public boolean report() {
-    return words.entry().stamp().basis() == EntryBasis.REPORT;
+    return words.entry().metadata().basis() == EntryBasis.REPORT;
   }
 
   public List<Note> notes() {

@@ -22,7 +22,7 @@ public record ManageCasePage(CaseHeader head, List<Option> options) {
               "Correct or add to the details given in the referral.",
               base + "/facts"));
     }
-    if (view.keeping().keeps()) {
+    if (view.accessManagement().canManage()) {
       options.add(
           new Option(
               "Who can see this case",
@@ -41,7 +41,7 @@ public record ManageCasePage(CaseHeader head, List<Option> options) {
               "Start a different type of review about the same person.",
               base + "/reviews/open"));
     }
-    if (view.caller().runs()) {
+    if (view.caller().inBusinessUnit()) {
       options.add(
           new Option(
               "Retention and legal holds",

@@ -11,7 +11,7 @@ import org.candour.web.common.Badge;
 /** A deadline on the timeline, with its start date and the date on which it was met, if any. */
 record Milestone(
     String name,
-    String owes,
+    String responsibleParty,
     Badge badge,
     Optional<LocalDate> from,
     Optional<LocalDate> opens,
@@ -24,9 +24,9 @@ record Milestone(
         due.state() == StepDeadline.State.MET || due.state() == StepDeadline.State.MET_LATE;
     return new Milestone(
         due.stepName(),
-        DeadlineView.owes(due, due.owesName()),
+        DeadlineView.responsibleParty(due, due.owesName()),
         Badge.of(due, now),
-        due.reckoning().map(r -> r.anchor().day()),
+        due.calculation().map(r -> r.anchor().day()),
         due.opens().map(r -> r.day()),
         due.day(),
         due.closed(),

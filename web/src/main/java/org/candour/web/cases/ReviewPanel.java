@@ -94,7 +94,7 @@ public record ReviewPanel(
                         && (review.type().isOfCase()
                             || version.reviews().contains(review.review())))
             .reduce((first, later) -> later)
-            .map(entry -> ", since " + LondonTime.format(entry.stamp().happened().day()))
+            .map(entry -> ", since " + LondonTime.format(entry.metadata().happened().day()))
             .orElse("");
     return view.framework().name() + ", version " + review.version() + " of its policy" + since;
   }
@@ -135,7 +135,7 @@ public record ReviewPanel(
                 new Finished(
                     s.step().doneName(),
                     s.outcomeLabel().filter(label -> !label.equals("Done")).orElse(""),
-                    s.answering()
+                    s.history()
                         .silence()
                         .map(silent -> silent.why().says())
                         .or(() -> s.met().map(w -> w.words()))

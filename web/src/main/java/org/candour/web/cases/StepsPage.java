@@ -28,14 +28,14 @@ public record StepsPage(
   public record Recorded(String what, String href) {}
 
   /** Describes the dated deadlines whose responsible role is vacant, in one sentence per role. */
-  public List<String> nobody() {
+  public List<String> unassignedReason() {
     Map<String, List<String>> left = new LinkedHashMap<>();
     Stream.concat(itself.stream(), reviews.stream())
         .flatMap(review -> review.deadlines().stream())
-        .filter(due -> !due.nobody().isEmpty() && !due.day().isEmpty())
+        .filter(due -> !due.unassignedReason().isEmpty() && !due.day().isEmpty())
         .forEach(
             due ->
-                left.computeIfAbsent(due.owes(), owes -> new ArrayList<>())
+                left.computeIfAbsent(due.responsibleParty(), owes -> new ArrayList<>())
                     .add("“" + due.name() + "”"));
     return left.entrySet().stream()
         .map(

@@ -14,7 +14,8 @@ import org.candour.web.common.Badge;
 /** View model of a case's deadlines, as a chart and as a table. */
 public record TimelinePage(
     CaseHeader head, String summary, boolean drawn, TimelineChart picture, List<Row> rows) {
-  public record Row(String name, String owes, Badge badge, String due, String from, String met) {}
+  public record Row(
+      String name, String responsibleParty, Badge badge, String due, String from, String met) {}
 
   static TimelinePage of(CaseView view, CaseHeader head) {
     Instant now = view.assessment().about();
@@ -39,7 +40,7 @@ public record TimelinePage(
   private static Optional<WorkingCalendar> calendar(CaseView view) {
     return view.assessment().all().stream()
         .flatMap(r -> r.due().stream())
-        .map(StepDeadline::reckoning)
+        .map(StepDeadline::calculation)
         .flatMap(Optional::stream)
         .map(r -> r.calendar())
         .findFirst();
@@ -48,7 +49,7 @@ public record TimelinePage(
   private static Row row(Milestone m) {
     return new Row(
         m.name(),
-        m.owes(),
+        m.responsibleParty(),
         m.badge(),
         formatDay(m.due(), "No date yet") + m.closed().map(why -> " (" + why + ")").orElse(""),
         formatDay(m.from(), "Not yet"),

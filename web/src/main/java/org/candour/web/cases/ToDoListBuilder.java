@@ -98,7 +98,7 @@ public record ToDoListBuilder(ReviewStatus review, CaseView view, String here, I
    */
   private boolean atMeeting(Offer offer) {
     boolean settles = offer.act() == Act.SETTLE_DISAGREEMENT;
-    return (offer.act() == Act.DECIDE || (settles && view.caller().runs()))
+    return (offer.act() == Act.DECIDE || (settles && view.caller().inBusinessUnit()))
         && review
             .step(offer.step())
             .flatMap(s -> s.takenBy(view.assessment().facts()))
@@ -201,7 +201,7 @@ public record ToDoListBuilder(ReviewStatus review, CaseView view, String here, I
     return step.filter(
             status ->
                 offer.act() == Act.DO
-                    && view.caller().runs()
+                    && view.caller().inBusinessUnit()
                     && status.state() == StepStatus.State.OPEN)
         .flatMap(status -> returnsToRequest(status))
         .map(
@@ -231,7 +231,7 @@ public record ToDoListBuilder(ReviewStatus review, CaseView view, String here, I
    */
   private boolean answersForAgency(Offer offer, Optional<StepStatus> step) {
     return offer.act() == Act.DO
-        && !view.caller().runs()
+        && !view.caller().inBusinessUnit()
         && !review.type().isOfCase()
         && step.filter(s -> s.step().owner() instanceof Owner.ByAgency).isPresent();
   }

@@ -48,7 +48,7 @@ public record Badge(Look look, String words) {
                   : "Completed " + due.late(now).map(by -> by + " ").orElse("") + "late");
       case MISSED -> new Badge(Look.RISK, "Missed");
       case NOT_YET_RUNNING ->
-          new Badge(Look.REST, due.reckoning().isPresent() ? "Cannot start yet" : "No date yet");
+          new Badge(Look.REST, due.calculation().isPresent() ? "Cannot start yet" : "No date yet");
       case NO_LONGER_ASKED -> new Badge(Look.REST, "No longer needed");
       case OPEN, OVERDUE ->
           due.dueBefore()

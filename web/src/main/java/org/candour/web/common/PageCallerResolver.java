@@ -36,10 +36,10 @@ public class PageCallerResolver {
 
   /** Returns the caller's view of a case, for a request that reads more than the case itself. */
   public CaseView openCase(
-      String partnership, String reference, ReadKind what, SecurityContext security) {
+      String partnership, String reference, ReadKind kind, SecurityContext security) {
     return casework
         .cases()
-        .view(tenantUser(partnership, security), reference, what)
+        .view(tenantUser(partnership, security), reference, kind)
         .orElseThrow(NotFoundException::new);
   }
 

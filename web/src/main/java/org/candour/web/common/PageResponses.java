@@ -32,7 +32,7 @@ public class PageResponses {
   }
 
   /** Redirects to a page that shows the given flash message. */
-  public static Response redirectTo(String address, FlashMessage done) {
-    return redirectTo(address + (address.indexOf('?') < 0 ? "?" : "&") + "done=" + done.code());
+  public static Response redirectTo(String address, FlashMessage message) {
+    return redirectTo(address + (address.indexOf('?') < 0 ? "?" : "&") + "done=" + message.code());
   }
 }

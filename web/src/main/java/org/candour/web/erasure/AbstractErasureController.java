@@ -72,7 +72,7 @@ public abstract class AbstractErasureController<V> {
     return pages.show(
         next.status(),
         next.template(),
-        layout(view).failing(!next.wrong().isEmpty()),
+        layout(view).failing(!next.errors().isEmpty()),
         form.page(
             next, command -> casework.erasure().preview(caller(view).who(), scope(), command)));
   }

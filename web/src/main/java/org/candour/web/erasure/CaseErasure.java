@@ -43,7 +43,7 @@ record CaseErasure(CaseView view, Caller caller) {
         CaseHeader.name(view),
         entry.place(),
         view.words().title(entry),
-        "Entry " + entry.place() + ", " + entry.stamp().happened().words(),
+        "Entry " + entry.place() + ", " + entry.metadata().happened().words(),
         "The answer will be treated as not known. Deadlines counted from it may be"
             + " removed, but decisions will not change.",
         "If an answer is wrong, correct it instead.",

@@ -61,9 +61,9 @@ public record ErasureForm(Subject subject, List<Answer> all, FormData submitted)
   }
 
   /** The page to show next. */
-  public record NextPage(int status, String template, List<FieldError> wrong) {
+  public record NextPage(int status, String template, List<FieldError> errors) {
     public NextPage {
-      wrong = List.copyOf(wrong);
+      errors = List.copyOf(errors);
     }
 
     public static NextPage first() {
@@ -103,7 +103,7 @@ public record ErasureForm(Subject subject, List<Answer> all, FormData submitted)
   /** As a page shows it. Only the confirmation page asks for the preview. */
   public ErasurePage page(
       NextPage next, Function<ErasureCommand.Erase, Optional<ErasureImpact>> preview) {
-    List<FieldError> wrong = next.wrong();
+    List<FieldError> wrong = next.errors();
     ImpactSummary impact =
         next.template().equals(CHECK)
             ? ImpactSummary.of(preview.apply(command()).orElseThrow(NotFoundException::new))

@@ -77,7 +77,7 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
 
   List<FieldError> errors() {
     List<FieldError> errors = new ArrayList<>(conflicts());
-    errors.addAll(FormAnswers.read(PREFIX, merge().editedFields(), submitted).wrong());
+    errors.addAll(FormAnswers.read(PREFIX, merge().editedFields(), submitted).errors());
     return errors;
   }
 

@@ -76,7 +76,9 @@ public record FamilyPage(
   }
 
   static boolean canChange(CaseView view) {
-    return view.caller().runs() && view.erased().isEmpty() && view.assessment().mistake().isEmpty();
+    return view.caller().inBusinessUnit()
+        && view.erased().isEmpty()
+        && view.assessment().mistake().isEmpty();
   }
 
   static String addUrl(CaseView view) {

@@ -41,7 +41,7 @@ record AttachmentTargetOptions(FilesView view, String picked) {
   /** Encodes a file's target as a form value. */
   static String value(FileView file) {
     return file.of()
-        .map(of -> of.review() + "/" + of.step() + file.agency().map("/"::concat).orElse(""))
+        .map(key -> key.review() + "/" + key.step() + file.agency().map("/"::concat).orElse(""))
         .orElse("");
   }
 
@@ -69,7 +69,8 @@ record AttachmentTargetOptions(FilesView view, String picked) {
         .filter(action -> action.review().equals(review.review()))
         .filter(
             action ->
-                caseView.caller().runs() || caseView.caller().agencies().contains(action.agency()))
+                caseView.caller().inBusinessUnit()
+                    || caseView.caller().agencies().contains(action.agency()))
         .forEach(
             action ->
                 places.add(
@@ -86,13 +87,15 @@ record AttachmentTargetOptions(FilesView view, String picked) {
     if (!agencies.isEmpty()) {
       return agencies.stream()
           .filter(
-              agency -> caseView.caller().runs() || caseView.caller().agencies().contains(agency))
+              agency ->
+                  caseView.caller().inBusinessUnit()
+                      || caseView.caller().agencies().contains(agency))
           .map(
               agency -> option(value + "/" + agency, describe(step, Optional.of(agency), caseView)))
           .toList();
     }
     boolean available =
-        caseView.caller().runs()
+        caseView.caller().inBusinessUnit()
             || picked.equals(value)
             || caseView.theirs().stream()
                 .anyMatch(
@@ -117,7 +120,7 @@ record AttachmentTargetOptions(FilesView view, String picked) {
   /** Describes a file's target; empty for the case or the meeting as a whole. */
   String describe(FileView file) {
     return view.inCase()
-        .flatMap(caseView -> file.of().map(of -> describe(of, file.agency(), caseView)))
+        .flatMap(caseView -> file.of().map(key -> describe(key, file.agency(), caseView)))
         .orElse("");
   }
 
@@ -125,16 +128,16 @@ record AttachmentTargetOptions(FilesView view, String picked) {
     return "Action " + ActionView.number(action);
   }
 
-  private static String describe(ReviewStepKey of, Optional<String> agency, CaseView caseView) {
-    if (caseView.assessment().plan().action(of.step(), of.review()).isPresent()) {
-      return describe(of.step());
+  private static String describe(ReviewStepKey key, Optional<String> agency, CaseView caseView) {
+    if (caseView.assessment().plan().action(key.step(), key.review()).isPresent()) {
+      return describe(key.step());
     }
-    return of.step().equals(Paper.REFERRAL)
+    return key.step().equals(Paper.REFERRAL)
         ? "The referral"
         : caseView
             .assessment()
-            .review(of.review())
-            .flatMap(review -> review.step(of.step()))
+            .review(key.review())
+            .flatMap(review -> review.step(key.step()))
             .map(step -> describe(step, agency, caseView))
             .orElse("A task in this case");
   }

@@ -61,7 +61,7 @@ public class FileUploadHandler {
   @Inject AttachmentService attachments;
   @Inject TemplateRenderer templates;
   @Inject SessionLimits limits;
-  @Inject PageClock now;
+  @Inject PageClock clock;
   @Inject HttpServletRequest request;
 
   /** The form's other fields, the accepted files and the errors. */
@@ -78,7 +78,7 @@ public class FileUploadHandler {
    * @param where maps the form's {@code to} field to the attachment target
    */
   public Response handle(
-      TenantUser who,
+      TenantUser user,
       @Nullable MediaType type,
       InputStream body,
       Function<String, AttachmentTarget> where)
@@ -95,16 +95,16 @@ public class FileUploadHandler {
     if (request.getContentLengthLong() > MultipartReader.MOST) {
       result.errors().add(TOO_LARGE);
       readFieldsOnly(parts, result);
-      return respond(who, where.apply(result.field("to")), result);
+      return respond(user, where.apply(result.field("to")), result);
     }
     try {
-      if (!attachAllIfTokenValid(who, parts, where, result)) {
+      if (!attachAllIfTokenValid(user, parts, where, result)) {
         return Response.status(Response.Status.FORBIDDEN).build();
       }
     } catch (MultipartReader.FormTooLargeException e) { // The request had no Content-Length.
       result.errors().add(TOO_LARGE);
     }
-    return respond(who, where.apply(result.field("to")), result);
+    return respond(user, where.apply(result.field("to")), result);
   }
 
   /**
@@ -140,7 +140,7 @@ public class FileUploadHandler {
    * token.
    */
   private boolean attachAllIfTokenValid(
-      TenantUser who,
+      TenantUser user,
       MultipartReader parts,
       Function<String, AttachmentTarget> where,
       UploadResult result)
@@ -153,7 +153,7 @@ public class FileUploadHandler {
       if (!file.get()
           .fileName()
           .equals(Optional.of(""))) { // An empty file input has an empty file name.
-        attachFile(who, where.apply(result.field("to")), file.get(), result);
+        attachFile(user, where.apply(result.field("to")), file.get(), result);
       }
       file = nextFile(parts, result);
     }
@@ -161,7 +161,7 @@ public class FileUploadHandler {
   }
 
   private void attachFile(
-      TenantUser who, AttachmentTarget where, MultipartReader.Part part, UploadResult result)
+      TenantUser user, AttachmentTarget target, MultipartReader.Part part, UploadResult result)
       throws IOException {
     String name = part.fileName().orElse("");
     Optional<Long> replaces =
@@ -173,13 +173,13 @@ public class FileUploadHandler {
         Optional.of(result.field("key"))
             .filter(formKey -> formKey.matches("[a-z0-9-]{8,60}"))
             .map(formKey -> formKey + "-" + number);
-    CommandOptions terms =
+    CommandOptions options =
         new CommandOptions(
             EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), key);
     Outcome<FileView> outcome =
-        attachments.attach(who, where, new IncomingFile(name, part.content(), replaces), terms);
+        attachments.attach(user, target, new IncomingFile(name, part.content(), replaces), options);
     if (outcome instanceof Outcome.Done<FileView> done) {
-      result.accepted().add(done.now().name());
+      result.accepted().add(done.result().name());
     } else {
       OutcomePage.refusalReasons(outcome)
           .forEach(reason -> result.errors().add(FieldError.of(reason, FILES)));
@@ -190,35 +190,36 @@ public class FileUploadHandler {
    * Returns the redirect URL. A user who attached to their agency's return goes back to that
    * return.
    */
-  private static String redirectUrl(FilesView view, FilesPageLayout frame, AttachmentTarget where) {
-    return Optional.of(where)
+  private static String redirectUrl(
+      FilesView view, FilesPageLayout layout, AttachmentTarget target) {
+    return Optional.of(target)
         .filter(AttachmentTarget.InCase.class::isInstance)
         .map(AttachmentTarget.InCase.class::cast)
         .filter(inCase -> inCase.agency().filter(view.caller().agencies()::contains).isPresent())
-        .filter(inCase -> !view.caller().runs())
+        .filter(inCase -> !view.caller().inBusinessUnit())
         .flatMap(
             inCase ->
                 inCase
                     .of()
                     .map(
-                        of ->
-                            frame.parentUrl()
-                                + Urls.of("reviews", of.review(), "steps", of.step())
+                        key ->
+                            layout.parentUrl()
+                                + Urls.of("reviews", key.review(), "steps", key.step())
                                 + Urls.of("return", inCase.agency().orElse(""))))
-        .orElse(frame.address());
+        .orElse(layout.address());
   }
 
-  private Response respond(TenantUser who, AttachmentTarget where, UploadResult result) {
+  private Response respond(TenantUser user, AttachmentTarget target, UploadResult result) {
     if (result.accepted().isEmpty() && result.errors().isEmpty()) {
       result.errors().add(FieldError.input(FILES, "Select at least one file"));
     }
-    FilesView view = attachments.list(who, where).orElseThrow(NotFoundException::new);
-    FilesPageLayout frame = FilesPageLayout.of(view);
+    FilesView view = attachments.list(user, target).orElseThrow(NotFoundException::new);
+    FilesPageLayout layout = FilesPageLayout.of(view);
     if (result.errors().isEmpty()) {
-      return PageResponses.redirectTo(redirectUrl(view, frame, where), FlashMessage.ATTACHED);
+      return PageResponses.redirectTo(redirectUrl(view, layout, target), FlashMessage.ATTACHED);
     }
     FilesPage page =
-        FilesPage.of(view, frame, result.field("to"))
+        FilesPage.of(view, layout, result.field("to"))
             .replacing(result.field("replaces"))
             .withUploadResult(result.accepted(), result.errors());
     String html =
@@ -226,13 +227,13 @@ public class FileUploadHandler {
             "files/files.vm",
             Map.of(
                 "page",
-                frame.page().failing(true),
+                layout.page().failing(true),
                 "view",
                 page,
                 "csrf",
                 new CsrfField(TOKEN, result.field(TOKEN)),
                 "session",
-                SessionExpiryView.of(request, limits, now.sessionInstant()),
+                SessionExpiryView.of(request, limits, clock.sessionInstant()),
                 "sandbox",
                 SandboxBanner.of(request)));
     // Close the connection, because unread body bytes would be parsed as the next request.

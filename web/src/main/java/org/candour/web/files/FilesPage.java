@@ -140,7 +140,7 @@ public record FilesPage(
         !erased && view.replaceable().contains(file.place())
             ? layout.address() + "?replaces=" + file.place()
             : "",
-        view.caller().runs() && !erased ? layout.eraseUrl(file.place()) : "",
+        view.caller().inBusinessUnit() && !erased ? layout.eraseUrl(file.place()) : "",
         file.earlier().stream().map(earlier -> line(earlier, view, layout)).toList());
   }
 

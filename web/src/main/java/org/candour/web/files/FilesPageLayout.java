@@ -33,11 +33,11 @@ record FilesPageLayout(
 
   private static FilesPageLayout of(FilesView view, MeetingView meeting) {
     String base =
-        MeetingPage.address(view.caller(), meeting.standing().body(), meeting.standing().meeting());
+        MeetingPage.address(view.caller(), meeting.status().body(), meeting.status().meeting());
     return new FilesPageLayout(
         MeetingPage.subpage(view.caller(), meeting, TITLE),
         List.of(),
-        meeting.standing().bodyName() + ", " + meeting.standing().startsAt().words(),
+        meeting.status().bodyName() + ", " + meeting.status().startsAt().words(),
         base + PATH,
         base);
   }

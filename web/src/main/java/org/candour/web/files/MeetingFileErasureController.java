@@ -51,7 +51,7 @@ public class MeetingFileErasureController extends AbstractErasureController<File
         .list(
             PageCallerResolver.tenantUser(partnership, security),
             new AttachmentTarget.AtMeeting(body, meeting))
-        .filter(view -> view.caller().runs())
+        .filter(view -> view.caller().inBusinessUnit())
         .orElseThrow(NotFoundException::new);
   }
 
@@ -86,17 +86,17 @@ public class MeetingFileErasureController extends AbstractErasureController<File
         view.at(place)
             .filter(fileView -> fileView.state() != FileView.State.ERASED)
             .orElseThrow(NotFoundException::new);
-    FilesPageLayout frame = FilesPageLayout.of(view);
+    FilesPageLayout layout = FilesPageLayout.of(view);
     return new ErasureForm(
         new Subject(
-            frame.of(),
+            layout.of(),
             place,
             file.name(),
             "Attached on " + LondonTime.format(file.attached()),
             "The history will still show who attached a file and when.",
             "To correct a mistake in the file, attach a new version instead.",
-            frame.eraseUrl(place),
-            frame.address(),
+            layout.eraseUrl(place),
+            layout.address(),
             ""),
         List.of(new Answer(place, AttachedFile.NAME, "File", file.name())),
         formData);

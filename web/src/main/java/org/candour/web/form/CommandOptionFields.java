@@ -100,9 +100,9 @@ public record CommandOptionFields(
     if (formData.is("basis", "report")) {
       DateInput dated = DateInput.read(HAPPENED, formData);
       dated
-          .wrong()
+          .errors()
           .ifPresent(w -> wrong.add(FieldError.input(HAPPENED, "The date it happened " + w)));
-      if (dated.when().isEmpty() && dated.wrong().isEmpty()) {
+      if (dated.when().isEmpty() && dated.errors().isEmpty()) {
         wrong.add(FieldError.input(HAPPENED, "Enter when it happened"));
       }
     }

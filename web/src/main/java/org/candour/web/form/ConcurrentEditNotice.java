@@ -43,11 +43,11 @@ public record ConcurrentEditNotice(
    */
   public static boolean isDoubleSubmit(CaseView view, ReviewStepKey step, FormData formData) {
     return last(view, step)
-        .filter(entry -> entry.stamp().by().person().equals(view.caller().who().person()))
+        .filter(entry -> entry.metadata().by().person().equals(view.caller().who().person()))
         .filter(
             entry ->
                 entry
-                        .stamp()
+                        .metadata()
                         .recorded()
                         .isAfter(view.assessment().knownAt().minus(DOUBLE_SUBMIT_WINDOW))
                     && unrecorded(entry, formData).isEmpty())
@@ -63,7 +63,7 @@ public record ConcurrentEditNotice(
       String href,
       FormData formData) {
     return of(view, step, href, formData)
-        .map(quicker -> pages.show(CONFLICT, "form/quicker.vm", page.failing(true), quicker));
+        .map(notice -> pages.show(CONFLICT, "form/quicker.vm", page.failing(true), notice));
   }
 
   static Optional<ConcurrentEditNotice> of(
@@ -73,12 +73,12 @@ public record ConcurrentEditNotice(
 
   private static ConcurrentEditNotice of(
       JournalEntry entry, CaseView view, String href, FormData formData) {
-    boolean own = entry.stamp().by().person().equals(view.caller().who().person());
-    String name = view.names().getOrDefault(entry.stamp().by().person().value(), "Another user");
+    boolean own = entry.metadata().by().person().equals(view.caller().who().person());
+    String name = view.names().getOrDefault(entry.metadata().by().person().value(), "Another user");
     return new ConcurrentEditNotice(
         own ? "You" : name,
         view.words().title(entry),
-        LondonTime.format(entry.stamp().recorded()),
+        LondonTime.format(entry.metadata().recorded()),
         href,
         unrecorded(entry, formData));
   }

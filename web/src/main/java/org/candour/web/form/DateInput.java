@@ -18,9 +18,9 @@ import org.candour.domain.time.OnDate;
  * time.
  *
  * @param when the parsed value; empty if all fields are blank or the input is invalid
- * @param wrong the error text, worded to follow the field's name
+ * @param errors the error text, worded to follow the field's name
  */
-public record DateInput(Optional<EventTime> when, Optional<String> wrong) {
+public record DateInput(Optional<EventTime> when, Optional<String> errors) {
   private static final Pattern TIME = Pattern.compile("(\\d{1,2})(?:[:. ](\\d{2}))?\\s*(am|pm)?");
   private static final Pattern HOURS_ALONE = Pattern.compile("(\\d{1,2})(\\d{2})");
   private static final Pattern TIME_SUFFIX = Pattern.compile("\\s*(o['’]?\\s?clock)?[.\\s]*$");

@@ -20,7 +20,7 @@ import org.candour.engine.cases.FactDateOrderValidator;
  * @param typed the ids of the facts entered in the form
  */
 public record DateWarnings(
-    String beginning, Framework framework, Facts facts, Set<String> typed, FormData said) {
+    String beginning, Framework framework, Facts facts, Set<String> typed, FormData formData) {
   /** The hidden field that identifies the dates already warned about. */
   private static final String SURE = "sure";
 
@@ -32,8 +32,8 @@ public record DateWarnings(
   }
 
   /** Returns the warnings, unless the user has already seen them for these dates. */
-  public List<FieldError> wrong() {
-    return said.is(SURE, asked())
+  public List<FieldError> errors() {
+    return formData.is(SURE, asked())
         ? List.of()
         : violations().stream()
             .map(

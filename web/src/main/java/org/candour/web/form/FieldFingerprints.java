@@ -58,8 +58,8 @@ public record FieldFingerprints(Map<String, String> marks) {
   }
 
   /** Whether the submitted value equals the displayed one, including when both are blank. */
-  boolean matches(String field, ParsedField reading) {
-    return reading.wrong().isEmpty() && fingerprint(reading).equals(of(field));
+  boolean matches(String field, ParsedField parsed) {
+    return parsed.errors().isEmpty() && fingerprint(parsed).equals(of(field));
   }
 
   /** Whether the field has the same fingerprint in both sets. */
@@ -71,8 +71,8 @@ public record FieldFingerprints(Map<String, String> marks) {
     return Optional.ofNullable(marks.get(field));
   }
 
-  private static Optional<String> fingerprint(ParsedField reading) {
-    return reading
+  private static Optional<String> fingerprint(ParsedField parsed) {
+    return parsed
         .value()
         .map(value -> value.toString().replace("\r\n", "\n"))
         .map(text -> ByteString.utf8(text).sha256().hex().substring(0, LENGTH));

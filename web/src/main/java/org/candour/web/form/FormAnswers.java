@@ -10,7 +10,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 
 /** A form's parsed answers to a list of fields, with any errors, in framework order. */
-public record FormAnswers(Map<String, Value> values, List<FieldError> wrong) {
+public record FormAnswers(Map<String, Value> values, List<FieldError> errors) {
   /** The name prefix of fields that hold case facts. */
   public static final String FACT = "fact-";
 
@@ -23,10 +23,10 @@ public record FormAnswers(Map<String, Value> values, List<FieldError> wrong) {
     List<FieldError> wrong = new ArrayList<>();
     for (Field field : fields) {
       String name = prefix + field.id();
-      ParsedField reading = ParsedField.of(name, field, formData);
-      reading.value().ifPresent(v -> values.put(field.id(), v));
-      reading.wrong().ifPresent(w -> wrong.add(FieldError.input(name, w)));
-      reading.value().flatMap(field::validate).ifPresent(put(wrong, name));
+      ParsedField parsed = ParsedField.of(name, field, formData);
+      parsed.value().ifPresent(v -> values.put(field.id(), v));
+      parsed.errors().ifPresent(w -> wrong.add(FieldError.input(name, w)));
+      parsed.value().flatMap(field::validate).ifPresent(put(wrong, name));
     }
     return new FormAnswers(values, wrong);
   }
@@ -34,11 +34,11 @@ public record FormAnswers(Map<String, Value> values, List<FieldError> wrong) {
   /** Parses the answers to the given questions and validates them against their rules. */
   public static FormAnswers of(List<PathwayQuestion> asks, FormData formData) {
     FormAnswers read = read(ANSWER, asks.stream().map(PathwayQuestion::field).toList(), formData);
-    List<FieldError> wrong = new ArrayList<>(read.wrong());
-    for (PathwayQuestion ask : asks) {
-      String name = ANSWER + ask.field().id();
+    List<FieldError> wrong = new ArrayList<>(read.errors());
+    for (PathwayQuestion question : asks) {
+      String name = ANSWER + question.field().id();
       if (FieldError.messageFor(name, wrong).isEmpty()) {
-        ask.validate(read.values()).ifPresent(put(wrong, name));
+        question.validate(read.values()).ifPresent(put(wrong, name));
       }
     }
     return new FormAnswers(read.values(), wrong);

@@ -19,7 +19,7 @@ import org.candour.domain.form.Field;
  * @param stored the current values
  */
 public record FormMerge(
-    String beginning, List<Field> fields, Map<String, Value> stored, FormData said) {
+    String beginning, List<Field> fields, Map<String, Value> stored, FormData formData) {
   private static final List<String> FIELD_SUFFIXES =
       List.of("", "-day", "-month", "-year", "-time", "-unknown", "-none");
 
@@ -32,7 +32,7 @@ public record FormMerge(
    * values are assumed.
    */
   private FieldFingerprints original() {
-    return FieldFingerprints.from(said).orElseGet(this::current);
+    return FieldFingerprints.from(formData).orElseGet(this::current);
   }
 
   /** Returns the fields that the user edited. */
@@ -48,9 +48,9 @@ public record FormMerge(
     FieldFingerprints now = current();
     Map<String, Value> changes = new LinkedHashMap<>();
     for (Field field : editedFields()) {
-      ParsedField reading = parse(field);
-      if (!now.matches(field.id(), reading)) {
-        reading.value().ifPresent(value -> changes.put(field.id(), value));
+      ParsedField parsed = parse(field);
+      if (!now.matches(field.id(), parsed)) {
+        parsed.value().ifPresent(value -> changes.put(field.id(), value));
       }
     }
     return changes;
@@ -118,7 +118,7 @@ public record FormMerge(
    */
   public FormData forRedisplay() {
     MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
-    form.putAll(said.fields());
+    form.putAll(formData.fields());
     List<Field> touched = editedFields();
     List<Field> others = fields.stream().filter(field -> !touched.contains(field)).toList();
     others.forEach(field -> names(beginning + field.id(), field).forEach(form::remove));
@@ -132,11 +132,11 @@ public record FormMerge(
   }
 
   private ParsedField parse(Field field) {
-    return ParsedField.of(beginning + field.id(), field, said);
+    return ParsedField.of(beginning + field.id(), field, formData);
   }
 
   private boolean isSent(Field field) {
-    return names(beginning + field.id(), field).anyMatch(said.fields()::containsKey);
+    return names(beginning + field.id(), field).anyMatch(formData.fields()::containsKey);
   }
 
   private Stream<String> names(String name, Field field) {
@@ -144,7 +144,7 @@ public record FormMerge(
         FIELD_SUFFIXES.stream().map(name::concat),
         field.parts().isEmpty()
             ? Stream.empty()
-            : IntStream.rangeClosed(1, RepeatingGroupRows.slotCount(name, field, said, 0))
+            : IntStream.rangeClosed(1, RepeatingGroupRows.slotCount(name, field, formData, 0))
                 .boxed()
                 .flatMap(
                     number ->

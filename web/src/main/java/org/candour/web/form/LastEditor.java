@@ -9,7 +9,7 @@ public record LastEditor(CaseView view) {
     return view.history().stream()
         .filter(entry -> entry.what().answers().containsKey(fact))
         .reduce((earlier, later) -> later)
-        .map(entry -> entry.stamp().by().person())
+        .map(entry -> entry.metadata().by().person())
         .map(
             person ->
                 person.equals(view.caller().who().person())

@@ -29,7 +29,7 @@ public final class OutcomePage {
       Function<T, Response> onSuccess,
       BiFunction<Integer, List<Reason>, Response> onFailure) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return onSuccess.apply(done.now());
+      return onSuccess.apply(done.result());
     }
     return onFailure.apply(
         outcome instanceof Outcome.Refused<T> ? REFUSED : CHANGED, refusalReasons(outcome));

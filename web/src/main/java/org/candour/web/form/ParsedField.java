@@ -10,9 +10,9 @@ import org.candour.domain.form.FieldKind;
  * The result of parsing one form field.
  *
  * @param value the value; empty if the field was left blank
- * @param wrong the error message if the input was invalid
+ * @param errors the error message if the input was invalid
  */
-public record ParsedField(Optional<Value> value, Optional<String> wrong) {
+public record ParsedField(Optional<Value> value, Optional<String> errors) {
   /** The form value for "not known". */
   public static final String NOT_KNOWN = "not-known";
 
@@ -26,7 +26,7 @@ public record ParsedField(Optional<Value> value, Optional<String> wrong) {
     return new ParsedField(Optional.empty(), Optional.empty());
   }
 
-  static ParsedField wrong(String says) {
+  static ParsedField errors(String says) {
     return new ParsedField(Optional.empty(), Optional.of(says));
   }
 
@@ -57,7 +57,7 @@ public record ParsedField(Optional<Value> value, Optional<String> wrong) {
   private static ParsedField conflict(Field field, String firstAnswer, String other) {
     String which =
         firstAnswer.startsWith("“") ? "For “" + field.label() + "” " : "“" + field.label() + "” ";
-    return wrong(
+    return errors(
         which + firstAnswer + ", and “" + other + "” is also selected. Remove one of them");
   }
 
@@ -76,7 +76,7 @@ public record ParsedField(Optional<Value> value, Optional<String> wrong) {
     if (parts.year().isEmpty() || (parts.month().isEmpty() && !parts.day().isEmpty())) {
       return (parts.day() + parts.month() + parts.year()).isEmpty()
           ? empty()
-          : wrong("“" + field.label() + "” must have a year, and a month if it has a day");
+          : errors("“" + field.label() + "” must have a year, and a month if it has a day");
     }
     boolean whole = !parts.day().isEmpty();
     String month = parts.month().isEmpty() ? "1" : parts.month();
@@ -92,8 +92,8 @@ public record ParsedField(Optional<Value> value, Optional<String> wrong) {
   }
 
   private static ParsedField moment(Field field, DateInput dated) {
-    return dated.wrong().isPresent()
-        ? wrong("“" + field.label() + "” " + dated.wrong().get())
+    return dated.errors().isPresent()
+        ? errors("“" + field.label() + "” " + dated.errors().get())
         : dated.when().map(w -> of(new Value.Moment(w))).orElse(empty());
   }
 
@@ -108,7 +108,7 @@ public record ParsedField(Optional<Value> value, Optional<String> wrong) {
         .kind()
         .read(text)
         .map(ParsedField::of)
-        .orElseGet(() -> wrong(formatMessage(field)));
+        .orElseGet(() -> errors(formatMessage(field)));
   }
 
   /** Whether "not known" is one of the buttons and no framework option has the same id. */

@@ -49,12 +49,12 @@ final class RepeatingGroupRows {
     for (int number = 1; number <= slotCount(group, field, formData, 0); number++) {
       Map<String, Value> row = new LinkedHashMap<>();
       for (GroupSubfield part : field.parts()) {
-        ParsedField reading =
+        ParsedField parsed =
             ParsedField.of(prefix(group, number) + part.field().id(), part.field(), formData);
-        if (reading.wrong().isPresent()) {
-          return reading;
+        if (parsed.errors().isPresent()) {
+          return parsed;
         }
-        reading.value().ifPresent(value -> row.put(part.field().id(), value));
+        parsed.value().ifPresent(value -> row.put(part.field().id(), value));
       }
       if (!row.isEmpty()) {
         rows.add(row);
@@ -87,7 +87,7 @@ final class RepeatingGroupRows {
     return field.parts().stream()
         .map(GroupSubfield::field)
         .map(part -> ParsedField.of(name + part.id(), part, formData))
-        .anyMatch(reading -> reading.value().isPresent() || reading.wrong().isPresent());
+        .anyMatch(parsed -> parsed.value().isPresent() || parsed.errors().isPresent());
   }
 
   private static Question question(String name, GroupSubfield part, FormData formData) {

@@ -62,7 +62,7 @@ public class MailController {
     }
     return OutcomePage.of(
         casework.mail().execute(caller.who(), command.get(), CommandOptionFields.options(formData)),
-        done ->
+        view ->
             PageResponses.redirectTo(
                 MailPage.address(caller),
                 command.get() instanceof MailCommand.SendAgain

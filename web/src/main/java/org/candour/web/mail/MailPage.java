@@ -25,10 +25,10 @@ public record MailPage(
     String from,
     String address,
     boolean daily,
-    boolean runs,
+    boolean inBusinessUnit,
     List<Row> notSent,
     List<Link> unreached,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
   private static final String HOW = "how";
   private static final String MAIL = "mail";
 
@@ -92,7 +92,7 @@ public record MailPage(
         from,
         view.address().orElse(""),
         view.daily(),
-        view.runs(),
+        view.inBusinessUnit(),
         view.notSent().stream().map(notSent -> row(notSent, base)).toList(),
         view.unreached().stream()
             .map(unreached -> person(unreached.person().value(), unreached.name(), base))

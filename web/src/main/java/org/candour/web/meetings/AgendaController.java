@@ -65,19 +65,20 @@ public class AgendaController {
     CaseView view = open(security);
     Caller caller = view.caller();
     FormData formData = new FormData(form);
-    AgendaForm filled = requireForm(view, formData);
-    if (!filled.errors().isEmpty()) {
-      return show(422, view, formData, filled.errors());
+    AgendaForm agendaForm = requireForm(view, formData);
+    if (!agendaForm.errors().isEmpty()) {
+      return show(422, view, formData, agendaForm.errors());
     }
-    if (filled.proposed().needsConfirmation(formData)) {
+    if (agendaForm.proposed().needsConfirmation(formData)) {
       return show(200, view, formData, List.of());
     }
     return OutcomePage.of(
-        addItem(caller.who(), filled, CommandOptionFields.options(formData)),
-        now ->
+        addItem(caller.who(), agendaForm, CommandOptionFields.options(formData)),
+        meetingView ->
             PageResponses.redirectTo(
-                MeetingPage.address(now.caller(), filled.body(), now.standing().meeting()),
-                filled.isNewMeeting() ? FlashMessage.BOOKED : FlashMessage.LISTED),
+                MeetingPage.address(
+                    meetingView.caller(), agendaForm.body(), meetingView.status().meeting()),
+                agendaForm.isNewMeeting() ? FlashMessage.BOOKED : FlashMessage.LISTED),
         (status, reasons) -> showRefusal(status, security, formData, reasons));
   }
 
@@ -85,16 +86,16 @@ public class AgendaController {
    * Adds the item. A new meeting is created together with its item, so that a refusal leaves no
    * empty meeting behind.
    */
-  private Outcome<MeetingView> addItem(TenantUser who, AgendaForm filled, CommandOptions terms) {
-    return filled.isNewMeeting()
+  private Outcome<MeetingView> addItem(TenantUser user, AgendaForm form, CommandOptions options) {
+    return form.isNewMeeting()
         ? casework
             .meetings()
             .call(
-                who,
-                new NewMeetingCommand.CallMeeting(filled.body(), filled.startsAt(), filled.mode()),
-                filled.item(),
-                terms)
-        : casework.meetings().execute(who, filled.body(), filled.meeting(), filled.item(), terms);
+                user,
+                new NewMeetingCommand.CallMeeting(form.body(), form.startsAt(), form.mode()),
+                form.item(),
+                options)
+        : casework.meetings().execute(user, form.body(), form.meeting(), form.item(), options);
   }
 
   private Response showRefusal(

@@ -39,7 +39,7 @@ record AgendaForm(
     Owner.OfBody owner,
     List<MeetingRow> meetings,
     Map<LocalDate, List<String>> notes,
-    FormData said) {
+    FormData formData) {
   private static final String NEW = "new";
   private static final String STARTS = "starts";
 
@@ -83,16 +83,17 @@ record AgendaForm(
     Set<LocalDate> days =
         Stream.concat(
                 meetings.stream().map(MeetingRow::startsAt),
-                DateInput.read(STARTS, said).when().stream())
+                DateInput.read(STARTS, formData).when().stream())
             .map(EventTime::day)
             .collect(Collectors.toSet());
-    return new AgendaForm(view, caller, review, step, owner, meetings, proposed.apply(days), said);
+    return new AgendaForm(
+        view, caller, review, step, owner, meetings, proposed.apply(days), formData);
   }
 
   /** Returns the warnings about a new meeting's date. */
   MeetingDateWarnings proposed() {
     Optional<EventTime> when =
-        isNewMeeting() ? DateInput.read(STARTS, said).when() : Optional.empty();
+        isNewMeeting() ? DateInput.read(STARTS, formData).when() : Optional.empty();
     return MeetingDateWarnings.of(when, when.map(this::notes).orElse(List.of()));
   }
 
@@ -121,11 +122,11 @@ record AgendaForm(
                     new AgendaPage.Meeting(
                         m.meeting(),
                         m.startsAt().words(),
-                        said.is("meeting", m.meeting()),
+                        formData.is("meeting", m.meeting()),
                         notes(m.startsAt())))
             .toList(),
         isNewMeeting(),
-        Parts.of(STARTS, said),
+        Parts.of(STARTS, formData),
         FieldError.messageFor(STARTS, wrong),
         proposed(),
         ChallengeView.of(
@@ -133,20 +134,20 @@ record AgendaForm(
             caller,
             view.reference(),
             ChallengeView.mayAnswer(view)),
-        said.is("mode", "remote"),
+        formData.is("mode", "remote"),
         FieldError.messageFor("meeting", wrong),
-        CommandOptionFields.of(said, wrong.stream().anyMatch(FieldError::yields), "", wrong),
+        CommandOptionFields.of(formData, wrong.stream().anyMatch(FieldError::yields), "", wrong),
         ErrorSummary.of(wrong));
   }
 
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.validate(said));
-    wrong.addAll(ScheduleMeetingForm.validateMode(said));
-    if (!isNewMeeting() && meetings.stream().noneMatch(m -> said.is("meeting", m.meeting()))) {
+    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.validate(formData));
+    wrong.addAll(ScheduleMeetingForm.validateMode(formData));
+    if (!isNewMeeting() && meetings.stream().noneMatch(m -> formData.is("meeting", m.meeting()))) {
       wrong.add(FieldError.input("meeting", "Select a meeting"));
     }
     if (isNewMeeting()) {
-      wrong.addAll(ScheduleMeetingForm.validateStart(said));
+      wrong.addAll(ScheduleMeetingForm.validateStart(formData));
     }
     return wrong;
   }
@@ -159,7 +160,7 @@ record AgendaForm(
 
   /** Whether a new meeting is to be scheduled. */
   boolean isNewMeeting() {
-    return meetings.isEmpty() || said.is("meeting", NEW);
+    return meetings.isEmpty() || formData.is("meeting", NEW);
   }
 
   String body() {
@@ -167,15 +168,15 @@ record AgendaForm(
   }
 
   String meeting() {
-    return said.text("meeting");
+    return formData.text("meeting");
   }
 
   EventTime startsAt() {
-    return DateInput.read(STARTS, said).when().orElseThrow();
+    return DateInput.read(STARTS, formData).when().orElseThrow();
   }
 
   MeetingMode mode() {
-    return said.is("mode", "remote") ? MeetingMode.REMOTE : MeetingMode.IN_ROOM;
+    return formData.is("mode", "remote") ? MeetingMode.REMOTE : MeetingMode.IN_ROOM;
   }
 
   AgendaCommand.ListItem item() {

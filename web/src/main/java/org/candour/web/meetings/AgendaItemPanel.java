@@ -73,7 +73,7 @@ public record AgendaItemPanel(
     Optional<MeetingView.CaseLabel> label = Optional.ofNullable(view.cases().get(item.caseId()));
     String reference = label.map(MeetingView.CaseLabel::reference).orElse("");
     Optional<Constitution> constitution =
-        Optional.ofNullable(view.framework().bodies().get(view.standing().body()));
+        Optional.ofNullable(view.framework().bodies().get(view.status().body()));
     Optional<Rule> rule = constitution.flatMap(Constitution::quorumRule);
     String here = address + Urls.of("items", item.item());
     return new AgendaItemPanel(
@@ -106,7 +106,7 @@ public record AgendaItemPanel(
         invited(item, view, true),
         invited(item, view, false),
         label
-            .map(l -> ChallengeView.of(l.challenges(), caller, reference, caller.runs()))
+            .map(l -> ChallengeView.of(l.challenges(), caller, reference, caller.inBusinessUnit()))
             .orElse(List.of()));
   }
 
@@ -116,8 +116,8 @@ public record AgendaItemPanel(
 
   /** Until then the quorum cannot be judged, so it is not shown as a failure. */
   private static boolean isUnderWay(MeetingView view, ItemStanding item, Instant now) {
-    MeetingStatus meeting = view.standing();
-    return !meeting.calledOff()
+    MeetingStatus meeting = view.status();
+    return !meeting.cancelled()
         && meeting.attended()
         && !now.isBefore(meeting.startsAt().start())
         && item.concluded().isEmpty();
@@ -165,7 +165,7 @@ public record AgendaItemPanel(
   }
 
   private static List<Pick> present(ItemStanding item, MeetingView view) {
-    return view.standing().present().stream()
+    return view.status().present().stream()
         .map(Attendee::person)
         .distinct()
         .filter(
@@ -180,7 +180,7 @@ public record AgendaItemPanel(
   }
 
   private static List<String> aside(ItemStanding item, MeetingView view) {
-    return view.standing().present().stream()
+    return view.status().present().stream()
         .map(Attendee::person)
         .distinct()
         .filter(

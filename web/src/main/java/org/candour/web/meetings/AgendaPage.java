@@ -29,8 +29,8 @@ public record AgendaPage(
     List<ChallengeView> challenges,
     boolean remote,
     String meetingError,
-    CommandOptionFields manner,
-    ErrorSummary wrong) {
+    CommandOptionFields commandOptions,
+    ErrorSummary errors) {
   /**
    * A meeting that is already scheduled.
    *

@@ -74,9 +74,9 @@ public class ArrivalController {
                 meeting,
                 command,
                 CommandOptionFields.options(formData)),
-        done ->
+        view ->
             PageResponses.redirectTo(
-                MeetingPage.address(done.caller(), body, meeting), FlashMessage.WITHDRAWN),
+                MeetingPage.address(view.caller(), body, meeting), FlashMessage.WITHDRAWN),
         (status, reasons) ->
             show(status, open(security), reasons.stream().map(r -> FieldError.of(r, "")).toList()));
   }
@@ -91,7 +91,7 @@ public class ArrivalController {
         "meetings/withdraw.vm",
         MeetingPage.subpage(caller, view, "Withdraw an arrival").failing(!wrong.isEmpty()),
         new ArrivalPage(
-            view.standing().bodyName() + ", " + view.standing().startsAt().words(),
+            view.status().bodyName() + ", " + view.status().startsAt().words(),
             arrival.name(),
             arrival.says(),
             arrivals.decidedCases(),

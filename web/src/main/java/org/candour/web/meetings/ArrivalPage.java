@@ -17,4 +17,4 @@ public record ArrivalPage(
     String back,
     String seen,
     String key,
-    ErrorSummary wrong) {}
+    ErrorSummary errors) {}

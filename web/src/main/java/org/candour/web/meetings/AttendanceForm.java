@@ -21,7 +21,7 @@ import org.candour.web.form.FormData;
  * The submitted attendance of a meeting. It is compared with the recorded attendance to derive the
  * commands to execute.
  */
-record AttendanceForm(MeetingView view, FormData said) {
+record AttendanceForm(MeetingView view, FormData formData) {
   static final String WHERE = "where-";
   static final String AS = "as-";
   static final String AWAY = "away";
@@ -36,10 +36,11 @@ record AttendanceForm(MeetingView view, FormData said) {
 
   private Stream<Change> change(Candidate candidate) {
     String control = WHERE + candidate.person();
-    String where = said.text(control);
+    String where = formData.text(control);
     PersonId person = new PersonId(candidate.person());
     Optional<Attendee> here = findPresent(view, person);
-    if (!PLACES.contains(where) || isUnchanged(here, where, said.text(AS + candidate.person()))) {
+    if (!PLACES.contains(where)
+        || isUnchanged(here, where, formData.text(AS + candidate.person()))) {
       return Stream.empty();
     }
     if (where.equals(AWAY)) {
@@ -58,8 +59,8 @@ record AttendanceForm(MeetingView view, FormData said) {
 
   private Stream<FieldError> validate(Candidate candidate) {
     String control = WHERE + candidate.person();
-    String where = said.text(control);
-    String as = said.text(AS + candidate.person());
+    String where = formData.text(control);
+    String as = formData.text(AS + candidate.person());
     boolean place = where.isEmpty() || PLACES.contains(where);
     boolean known =
         as.isEmpty() || Stream.of(AttendanceClass.values()).anyMatch(c -> c.name().equals(as));
@@ -76,7 +77,7 @@ record AttendanceForm(MeetingView view, FormData said) {
   private AttendanceCommand.Arrive arrival(PersonId person, String where, Candidate candidate) {
     return new AttendanceCommand.Arrive(
         person,
-        attendanceClass(said.text(AS + candidate.person()), candidate),
+        attendanceClass(formData.text(AS + candidate.person()), candidate),
         mode(where),
         Optional.empty());
   }
@@ -115,7 +116,7 @@ record AttendanceForm(MeetingView view, FormData said) {
   }
 
   static Optional<Attendee> findPresent(MeetingView view, PersonId person) {
-    return view.standing().present().stream().filter(a -> a.person().equals(person)).findFirst();
+    return view.status().present().stream().filter(a -> a.person().equals(person)).findFirst();
   }
 
   /**
@@ -123,10 +124,10 @@ record AttendanceForm(MeetingView view, FormData said) {
    * meeting.
    */
   CommandOptions terms() {
-    return said.is("basis", "report")
+    return formData.is("basis", "report")
         ? new CommandOptions(
             EntryBasis.REPORT,
-            Optional.of(view.standing().startsAt()),
+            Optional.of(view.status().startsAt()),
             Optional.empty(),
             Optional.empty(),
             Optional.empty())

@@ -24,9 +24,9 @@ public record ChairPanel(String current, List<String> says, List<Choice> people,
 
   static ChairPanel of(MeetingView view, FormData formData, List<FieldError> wrong) {
     return new ChairPanel(
-        view.standing().chair().map(person -> name(view, person)).orElse(""),
+        view.status().chair().map(person -> name(view, person)).orElse(""),
         says(view),
-        view.standing().present().stream()
+        view.status().present().stream()
             .map(Attendee::person)
             .distinct()
             .map(person -> choice(view, person, formData))
@@ -36,16 +36,16 @@ public record ChairPanel(String current, List<String> says, List<Choice> people,
 
   private static List<String> says(MeetingView view) {
     List<String> distinct =
-        view.standing().items().stream().map(ItemStanding::chair).distinct().toList();
+        view.status().items().stream().map(ItemStanding::chair).distinct().toList();
     return distinct.size() < 2
         ? distinct
-        : view.standing().items().stream().map(i -> title(view, i) + ": " + i.chair()).toList();
+        : view.status().items().stream().map(i -> title(view, i) + ": " + i.chair()).toList();
   }
 
   private static Choice choice(MeetingView view, PersonId person, FormData formData) {
     boolean picked =
         formData.text(FIELD).isEmpty()
-            ? view.standing().chair().filter(person::equals).isPresent()
+            ? view.status().chair().filter(person::equals).isPresent()
             : formData.is(FIELD, person.value());
     return new Choice(person.value(), name(view, person), may(view, person), picked);
   }
@@ -54,7 +54,7 @@ public record ChairPanel(String current, List<String> says, List<Choice> people,
     if (!view.undeclaredCases(person).isEmpty()) {
       return "Must declare any interests first";
     }
-    List<ItemStanding> all = view.standing().items();
+    List<ItemStanding> all = view.status().items();
     List<ItemStanding> may = all.stream().filter(i -> i.mayChair().contains(person)).toList();
     if (may.isEmpty()) {
       return all.isEmpty() ? "" : "Cannot chair any item on this agenda";

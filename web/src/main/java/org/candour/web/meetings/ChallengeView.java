@@ -20,7 +20,7 @@ public record ChallengeView(String since, String text, String href, boolean answ
    * Whether the user may answer a challenge: the business unit, or a user with a decision to take.
    */
   public static boolean mayAnswer(CaseView view) {
-    return view.caller().runs()
+    return view.caller().inBusinessUnit()
         || view.theirs().stream()
             .anyMatch(
                 assignedTask ->

@@ -33,7 +33,7 @@ record MeetingArrivals(MeetingView view, String address) {
   }
 
   private boolean at(Arrived arrived) {
-    return arrived.meeting().equals(view.standing().meeting());
+    return arrived.meeting().equals(view.status().meeting());
   }
 
   private Row row(JournalEntry entry, Arrived arrived) {
@@ -41,13 +41,13 @@ record MeetingArrivals(MeetingView view, String address) {
     return new Row(
         entry.place(),
         view.names().getOrDefault(id, id),
-        MeetingPageFactory.label(arrived.as()) + ", arrived " + entry.stamp().happened().words(),
+        MeetingPageFactory.label(arrived.as()) + ", arrived " + entry.metadata().happened().words(),
         address + Urls.of("arrivals", Long.toString(entry.place()), "withdraw"));
   }
 
   /** Returns the cases with a decision that depends on the attendance. */
   List<String> decidedCases() {
-    return view.standing().items().stream()
+    return view.status().items().stream()
         .filter(i -> i.concluded().isPresent())
         .map(ItemStanding::caseId)
         .distinct()

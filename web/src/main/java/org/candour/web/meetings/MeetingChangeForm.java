@@ -18,7 +18,7 @@ import org.candour.web.form.FormData;
 import org.candour.web.form.Question.Parts;
 
 /** The form that reschedules or cancels a meeting. */
-record MeetingChangeForm(Kind kind, MeetingView view, FormData said) {
+record MeetingChangeForm(Kind kind, MeetingView view, FormData formData) {
   private static final String STARTS = "starts";
   private static final String REASON = "reason";
 
@@ -56,29 +56,29 @@ record MeetingChangeForm(Kind kind, MeetingView view, FormData said) {
 
   MeetingChangePage page(List<FieldError> wrong, Casework casework) {
     String meeting =
-        MeetingPage.address(view.caller(), view.standing().body(), view.standing().meeting());
+        MeetingPage.address(view.caller(), view.status().body(), view.status().meeting());
     return new MeetingChangePage(
         kind == Kind.MOVE,
         kind.title,
-        view.standing().bodyName() + ", " + view.standing().startsAt().words(),
+        view.status().bodyName() + ", " + view.status().startsAt().words(),
         meeting + "/" + kind.path,
         meeting,
-        view.standing().items().stream()
+        view.status().items().stream()
             .filter(item -> item.concluded().isEmpty())
             .flatMap(item -> Optional.ofNullable(view.cases().get(item.caseId())).stream())
             .map(label -> label.title() + ": " + label.stepName())
             .toList(),
-        Parts.of(STARTS, said),
+        Parts.of(STARTS, formData),
         FieldError.messageFor(STARTS, wrong),
         MeetingDateWarnings.of(day(), kind == Kind.MOVE ? notes(casework) : List.of()),
-        said.text(REASON),
+        formData.text(REASON),
         FieldError.messageFor(REASON, wrong),
-        CommandOptionFields.of(said, wrong.stream().anyMatch(FieldError::yields), "", wrong),
+        CommandOptionFields.of(formData, wrong.stream().anyMatch(FieldError::yields), "", wrong),
         ErrorSummary.of(wrong));
   }
 
   private Optional<EventTime> day() {
-    return kind == Kind.MOVE ? DateInput.read(STARTS, said).when() : Optional.empty();
+    return kind == Kind.MOVE ? DateInput.read(STARTS, formData).when() : Optional.empty();
   }
 
   private List<String> notes(Casework casework) {
@@ -89,33 +89,33 @@ record MeetingChangeForm(Kind kind, MeetingView view, FormData said) {
                     .meetings()
                     .dateWarnings(
                         view.caller().who(),
-                        view.standing().body(),
-                        view.standing().meeting(),
+                        view.status().body(),
+                        view.status().meeting(),
                         when.day()))
         .orElse(List.of());
   }
 
   /** Whether the new date has warnings that the user has not yet seen. */
   boolean needsConfirmation(Casework casework) {
-    return MeetingDateWarnings.of(day(), notes(casework)).needsConfirmation(said);
+    return MeetingDateWarnings.of(day(), notes(casework)).needsConfirmation(formData);
   }
 
   List<FieldError> validate() {
-    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.validate(said));
+    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.validate(formData));
     if (kind == Kind.CALL_OFF) {
-      wrong.addAll(CommandOptionFields.checkLength(REASON, said));
-      if (said.text(REASON).isEmpty()) {
+      wrong.addAll(CommandOptionFields.checkLength(REASON, formData));
+      if (formData.text(REASON).isEmpty()) {
         wrong.add(FieldError.input(REASON, "Enter a reason for cancelling the meeting"));
       }
       return wrong;
     }
-    wrong.addAll(ScheduleMeetingForm.validateStart(said));
+    wrong.addAll(ScheduleMeetingForm.validateStart(formData));
     return wrong;
   }
 
   MeetingCommand command() {
     return kind == Kind.MOVE
         ? new ScheduleCommand.MoveMeeting(day().orElseThrow())
-        : new ScheduleCommand.CallOffMeeting(said.text(REASON));
+        : new ScheduleCommand.CallOffMeeting(formData.text(REASON));
   }
 }

@@ -23,5 +23,5 @@ public record MeetingChangePage(
     MeetingDateWarnings proposed,
     String reason,
     String reasonError,
-    CommandOptionFields manner,
-    ErrorSummary wrong) {}
+    CommandOptionFields commandOptions,
+    ErrorSummary errors) {}

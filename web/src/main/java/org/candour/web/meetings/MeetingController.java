@@ -53,7 +53,7 @@ public class MeetingController {
   @Inject Casework casework;
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
-  @Inject PageClock now;
+  @Inject PageClock clock;
   @Inject PackService packs;
   @Inject EmailAvailability email;
 
@@ -104,14 +104,14 @@ public class MeetingController {
     Caller caller = view.caller();
     FormData formData = new FormData(form);
     AttendanceForm attendance = new AttendanceForm(view, formData);
-    CommandOptions terms = attendance.terms();
+    CommandOptions options = attendance.terms();
     List<FieldError> wrong = new ArrayList<>(attendance.validate());
     if (!wrong.isEmpty()) {
       return showErrors(422, security, formData, wrong);
     }
     for (AttendanceForm.Change change : attendance.changes()) {
       OutcomePage.refusalReasons(
-              casework.meetings().execute(caller.who(), body, meeting, change.command(), terms))
+              casework.meetings().execute(caller.who(), body, meeting, change.command(), options))
           .forEach(r -> wrong.add(FieldError.of(r, change.control())));
     }
     return wrong.isEmpty()
@@ -146,8 +146,8 @@ public class MeetingController {
                       + " before taking the chair")));
     }
     MeetingCommand command = new AttendanceCommand.TakeChair(person.get());
-    CommandOptions terms = new AttendanceForm(view, formData).terms();
-    return record(security, formData, command, terms, FlashMessage.CHAIR, ChairPanel.FIELD);
+    CommandOptions options = new AttendanceForm(view, formData).terms();
+    return record(security, formData, command, options, FlashMessage.CHAIR, ChairPanel.FIELD);
   }
 
   @POST
@@ -239,8 +239,8 @@ public class MeetingController {
       SecurityContext security,
       FormData formData,
       MeetingCommand command,
-      CommandOptions terms,
-      FlashMessage done,
+      CommandOptions options,
+      FlashMessage message,
       String control) {
     return OutcomePage.of(
         casework
@@ -250,8 +250,8 @@ public class MeetingController {
                 body,
                 meeting,
                 command,
-                terms),
-        after -> PageResponses.redirectTo(url(after.caller()), done),
+                options),
+        after -> PageResponses.redirectTo(url(after.caller()), message),
         (status, reasons) ->
             showErrors(
                 status,
@@ -279,9 +279,9 @@ public class MeetingController {
       @Context SecurityContext security) {
     MeetingChangeForm.Kind kind = MeetingChangeForm.Kind.of(change);
     FormData formData = new FormData(form);
-    MeetingChangeForm filled = new MeetingChangeForm(kind, open(security), formData);
-    List<FieldError> wrong = filled.validate();
-    if (!wrong.isEmpty() || filled.needsConfirmation(casework)) {
+    MeetingChangeForm meetingChangeForm = new MeetingChangeForm(kind, open(security), formData);
+    List<FieldError> wrong = meetingChangeForm.validate();
+    if (!wrong.isEmpty() || meetingChangeForm.needsConfirmation(casework)) {
       return showChangeForm(wrong.isEmpty() ? 200 : 422, kind, security, formData, wrong);
     }
     return OutcomePage.of(
@@ -291,7 +291,7 @@ public class MeetingController {
                 PageCallerResolver.tenantUser(partnership, security),
                 body,
                 meeting,
-                filled.command(),
+                meetingChangeForm.command(),
                 CommandOptionFields.options(formData)),
         after ->
             PageResponses.redirectTo(
@@ -336,11 +336,11 @@ public class MeetingController {
   private MeetingPage page(MeetingView view, FormData formData, List<FieldError> wrong) {
     PackStatus pack = packs.status(view.caller().who(), new PackTarget.OfMeeting(body, meeting));
     return new MeetingPageFactory(view, view.caller(), formData)
-        .page(wrong, now.instant(), pack, emailWarning(view));
+        .page(wrong, clock.instant(), pack, emailWarning(view));
   }
 
   private String emailWarning(MeetingView view) {
-    if (!view.caller().runs()) {
+    if (!view.caller().inBusinessUnit()) {
       return "";
     }
     if (!email.isEnabled(view.caller())) {

@@ -39,7 +39,7 @@ public class MeetingListController {
   @Inject Casework casework;
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
-  @Inject PageClock now;
+  @Inject PageClock clock;
 
   @GET
   public Response list(
@@ -51,7 +51,7 @@ public class MeetingListController {
         MeetingListPage.of(
             casework.lists().meetings(caller.who()),
             caller,
-            now.instant(),
+            clock.instant(),
             !casework.meetings().bookableBodies(caller.who()).isEmpty()));
   }
 
@@ -73,27 +73,32 @@ public class MeetingListController {
       @Context SecurityContext security) {
     Caller caller = callers.requireCaller(partnership, security);
     FormData formData = new FormData(form);
-    ScheduleMeetingForm filled = new ScheduleMeetingForm(formData, caller);
-    if (!filled.errors().isEmpty()) {
-      return show(422, caller, formData, filled.errors());
+    ScheduleMeetingForm scheduleMeetingForm = new ScheduleMeetingForm(formData, caller);
+    if (!scheduleMeetingForm.errors().isEmpty()) {
+      return show(422, caller, formData, scheduleMeetingForm.errors());
     }
-    if (filled.proposed(casework).needsConfirmation(formData)) {
+    if (scheduleMeetingForm.proposed(casework).needsConfirmation(formData)) {
       return show(200, caller, formData, List.of());
     }
     return OutcomePage.of(
         casework
             .meetings()
-            .call(caller.who(), filled.body(), filled.startsAt(), filled.mode(), filled.terms()),
+            .call(
+                caller.who(),
+                scheduleMeetingForm.body(),
+                scheduleMeetingForm.startsAt(),
+                scheduleMeetingForm.mode(),
+                scheduleMeetingForm.terms()),
         meeting -> {
-          String id = meeting.standing().meeting();
-          if (!filled.link().isEmpty()) {
-            MeetingCommand link = new ScheduleCommand.LinkMeeting(filled.link());
+          String id = meeting.status().meeting();
+          if (!scheduleMeetingForm.link().isEmpty()) {
+            MeetingCommand link = new ScheduleCommand.LinkMeeting(scheduleMeetingForm.link());
             casework
                 .meetings()
-                .execute(caller.who(), filled.body(), id, link, CommandOptions.now());
+                .execute(caller.who(), scheduleMeetingForm.body(), id, link, CommandOptions.now());
           }
           return PageResponses.redirectTo(
-              MeetingPage.address(caller, filled.body(), id), FlashMessage.CALLED);
+              MeetingPage.address(caller, scheduleMeetingForm.body(), id), FlashMessage.CALLED);
         },
         (status, reasons) ->
             show(
@@ -105,14 +110,14 @@ public class MeetingListController {
 
   private Response show(int status, Caller caller, FormData formData, List<FieldError> wrong) {
     String list = Urls.of("p", caller.who().partnership().value(), "meetings");
-    ScheduleMeetingForm filled = new ScheduleMeetingForm(formData, caller);
+    ScheduleMeetingForm form = new ScheduleMeetingForm(formData, caller);
     return pages.show(
         status,
         "meetings/call.vm",
         Page.of(caller, MenuSection.MEETINGS, "Book a meeting")
             .withBreadcrumbs(Link.to("Meetings", list))
             .failing(!wrong.isEmpty()),
-        filled.page(
-            wrong, filled.proposed(casework), casework.meetings().bookableBodies(caller.who())));
+        form.page(
+            wrong, form.proposed(casework), casework.meetings().bookableBodies(caller.who())));
   }
 }

@@ -62,7 +62,7 @@ public record MeetingPage(
     List<String> left,
     List<MeetingArrivals.Row> arrivals,
     ChairPanel chair,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
   /**
    * A person who may attend.
    *
@@ -88,14 +88,14 @@ public record MeetingPage(
     return Page.of(
             caller,
             MenuSection.MEETINGS,
-            view.standing().bodyName() + ", " + view.standing().startsAt().words())
+            view.status().bodyName() + ", " + view.status().startsAt().words())
         .withBreadcrumbs(list(caller));
   }
 
   /** Returns the layout of a subpage of a meeting. */
   public static Page subpage(Caller caller, MeetingView view, String title) {
-    String own = address(caller, view.standing().body(), view.standing().meeting());
-    return subpage(caller, Link.to(view.standing().bodyName(), own), title);
+    String own = address(caller, view.status().body(), view.status().meeting());
+    return subpage(caller, Link.to(view.status().bodyName(), own), title);
   }
 
   /** Returns the layout of a subpage of the linked meeting. */

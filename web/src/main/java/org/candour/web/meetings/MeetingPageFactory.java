@@ -26,7 +26,7 @@ import org.candour.web.form.Question.Pick;
 import org.candour.web.meetings.bodies.BodyPage;
 
 /** Builds the view model of a meeting. */
-record MeetingPageFactory(MeetingView view, Caller caller, FormData said) {
+record MeetingPageFactory(MeetingView view, Caller caller, FormData formData) {
 
   /**
    * Builds the page.
@@ -34,28 +34,29 @@ record MeetingPageFactory(MeetingView view, Caller caller, FormData said) {
    * @param emailWarning who is not emailed about this meeting; empty if everyone is
    */
   MeetingPage page(List<FieldError> wrong, Instant now, PackStatus pack, String emailWarning) {
-    MeetingStatus standing = view.standing();
-    String address = MeetingPage.address(caller, standing.body(), standing.meeting());
+    MeetingStatus status = view.status();
+    String address = MeetingPage.address(caller, status.body(), status.meeting());
     List<MeetingPage.Person> others = people(false);
     return new MeetingPage(
-        standing.bodyName(),
-        standing.startsAt().words(),
+        status.bodyName(),
+        status.startsAt().words(),
         view.closed().orElse(""),
-        standing.mode() == MeetingMode.REMOTE
+        status.mode() == MeetingMode.REMOTE
             ? "Online only"
             : "In person, with the option to join online",
         address,
-        calledOff(),
+        cancelled(),
         view.mayChange(),
-        !now.isBefore(standing.startsAt().start()),
-        !now.isBefore(LondonTime.startOf(standing.startsAt().day())),
-        !now.isBefore(LondonTime.endOf(standing.startsAt().day())),
-        view.keeps() && (caller.runs() || !caller.scrutinises()),
+        !now.isBefore(status.startsAt().start()),
+        !now.isBefore(LondonTime.startOf(status.startsAt().day())),
+        !now.isBefore(LondonTime.endOf(status.startsAt().day())),
+        view.canManage() && (caller.inBusinessUnit() || !caller.scrutineer()),
         view.files(),
-        view.keeps() && !standing.calledOff() && !now.isBefore(standing.startsAt().start()),
-        caller.runs(),
+        view.canManage() && !status.cancelled() && !now.isBefore(status.startsAt().start()),
+        caller.inBusinessUnit(),
         PapersPanel.of(
-            view.keeps() || view.cases().values().stream().anyMatch(MeetingView.CaseLabel::opens)
+            view.canManage()
+                    || view.cases().values().stream().anyMatch(MeetingView.CaseLabel::opens)
                 ? pack
                 : PackStatus.NONE,
             caller,
@@ -63,18 +64,18 @@ record MeetingPageFactory(MeetingView view, Caller caller, FormData said) {
         DeclarationLinks.forCases(caller, view.undeclaredCases(caller.who().person()), address),
         undeclared(address),
         emailWarning,
-        RsvpPanel.of(view, said, wrong, now),
-        standing.items().stream()
+        RsvpPanel.of(view, formData, wrong, now),
+        status.items().stream()
             .map(i -> AgendaItemPanel.of(i, view, caller, address, now))
             .toList(),
         BodyPage.items(view.agenda()),
-        BodyPage.url(caller, standing.body()),
+        BodyPage.url(caller, status.body()),
         people(true),
         others,
         (int) others.stream().filter(person -> !person.where().equals(AttendanceForm.AWAY)).count(),
-        standing.left().stream().map(a -> name(a.person())).distinct().toList(),
+        status.left().stream().map(a -> name(a.person())).distinct().toList(),
         new MeetingArrivals(view, address).list(),
-        ChairPanel.of(view, said, wrong),
+        ChairPanel.of(view, formData, wrong),
         ErrorSummary.of(wrong));
   }
 
@@ -89,7 +90,7 @@ record MeetingPageFactory(MeetingView view, Caller caller, FormData said) {
                             new MeetingPage.Undeclared(
                                 name(person),
                                 label.reference(),
-                                caller.runs() && !caller.closed()
+                                caller.inBusinessUnit() && !caller.closed()
                                     ? DeclarationLinks.onBehalfOf(
                                         caller, person, label.reference(), address)
                                     : "")))
@@ -97,7 +98,7 @@ record MeetingPageFactory(MeetingView view, Caller caller, FormData said) {
   }
 
   /** Returns the reason why the meeting was cancelled, or empty if it was not. */
-  private String calledOff() {
+  private String cancelled() {
     return view.history().stream()
         .map(JournalEntry::what)
         .filter(MeetingCalledOff.class::isInstance)
@@ -144,7 +145,7 @@ record MeetingPageFactory(MeetingView view, Caller caller, FormData said) {
   }
 
   private String where(Candidate candidate, Optional<Attendee> here) {
-    String sent = said.text(AttendanceForm.WHERE + candidate.person());
+    String sent = formData.text(AttendanceForm.WHERE + candidate.person());
     if (!sent.isEmpty()) {
       return sent;
     }
@@ -152,14 +153,17 @@ record MeetingPageFactory(MeetingView view, Caller caller, FormData said) {
         .orElse(AttendanceForm.AWAY);
   }
 
-  private Pick pick(AttendanceClass as, Candidate candidate, Optional<Attendee> here) {
-    String sent = said.text(AttendanceForm.AS + candidate.person());
+  private Pick pick(AttendanceClass attendanceClass, Candidate candidate, Optional<Attendee> here) {
+    String sent = formData.text(AttendanceForm.AS + candidate.person());
     AttendanceClass now = here.map(Attendee::as).orElse(AttendanceForm.defaultClass(candidate));
-    return new Pick(as.name(), label(as), sent.isEmpty() ? as == now : as.name().equals(sent));
+    return new Pick(
+        attendanceClass.name(),
+        label(attendanceClass),
+        sent.isEmpty() ? attendanceClass == now : attendanceClass.name().equals(sent));
   }
 
-  static String label(AttendanceClass as) {
-    return switch (as) {
+  static String label(AttendanceClass attendanceClass) {
+    return switch (attendanceClass) {
       case MEMBER -> "Member";
       case DEPUTY -> "Deputy";
       case IN_ATTENDANCE -> "In attendance";

@@ -38,7 +38,7 @@ public final class MeetingTaskLinks {
     if (task.kind() == MeetingTask.Kind.BOOKING) {
       return bookingUrl(view, review, task.decision());
     }
-    if (!view.caller().runs()) {
+    if (!view.caller().inBusinessUnit()) {
       return Optional.empty();
     }
     return view.meetings().stream()

@@ -13,7 +13,7 @@ import org.candour.web.common.Link;
 public record PapersPanel(String status, Link next) {
   static PapersPanel of(PackStatus pack, Caller caller, String meetingUrl) {
     String packs = meetingUrl + "/packs";
-    boolean prepares = caller.runs() && !caller.closed();
+    boolean prepares = caller.inBusinessUnit() && !caller.closed();
     if (pack.packs() == 0) {
       return new PapersPanel(
           prepares

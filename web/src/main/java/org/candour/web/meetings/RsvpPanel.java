@@ -45,8 +45,8 @@ public record RsvpPanel(
   public record Row(String name, String seats, String says, String colour) {}
 
   static RsvpPanel of(MeetingView view, FormData formData, List<FieldError> wrong, Instant now) {
-    boolean unit = view.caller().runs();
-    boolean over = !now.isBefore(LondonTime.endOf(view.standing().startsAt().day()));
+    boolean unit = view.caller().inBusinessUnit();
+    boolean over = !now.isBefore(LondonTime.endOf(view.status().startsAt().day()));
     List<Invitee> invitees =
         view.caller().closed() || (over && !unit)
             ? List.of()
@@ -54,11 +54,11 @@ public record RsvpPanel(
     return new RsvpPanel(
         formData.text(LINK).isEmpty() ? view.link() : formData.text(LINK),
         FieldError.messageFor(LINK, wrong),
-        view.keeps() && !view.caller().scrutinises() && !view.caller().closed(),
-        view.keeps()
+        view.canManage() && !view.caller().scrutineer() && !view.caller().closed(),
+        view.canManage()
             ? view.expected().stream().map(invitee -> row(view, invitee)).toList()
             : List.of(),
-        view.keeps() && !over ? summary(view.expected()) : "",
+        view.canManage() && !over ? summary(view.expected()) : "",
         invitees.stream()
             .map(
                 invitee ->

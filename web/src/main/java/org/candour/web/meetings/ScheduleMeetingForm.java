@@ -23,7 +23,7 @@ import org.candour.web.form.Question.Parts;
 import org.candour.web.form.Question.Pick;
 
 /** The form that schedules a meeting of a body. */
-record ScheduleMeetingForm(FormData said, Caller caller) {
+record ScheduleMeetingForm(FormData formData, Caller caller) {
   private static final String STARTS = "starts";
 
   static FormData prefilled(String body) {
@@ -34,7 +34,7 @@ record ScheduleMeetingForm(FormData said, Caller caller) {
 
   /** Returns the warnings about the meeting's date. */
   MeetingDateWarnings proposed(Casework casework) {
-    Optional<EventTime> when = DateInput.read(STARTS, said).when();
+    Optional<EventTime> when = DateInput.read(STARTS, formData).when();
     return MeetingDateWarnings.of(
         when,
         when.map(w -> casework.meetings().dateWarnings(caller.who(), w.day())).orElse(List.of()));
@@ -46,13 +46,13 @@ record ScheduleMeetingForm(FormData said, Caller caller) {
         caller.framework().bodies().values().stream()
             .map(c -> c.body())
             .filter(b -> bookable.contains(b.id()))
-            .map(b -> new Pick(b.id(), b.name(), said.is("body", b.id())))
+            .map(b -> new Pick(b.id(), b.name(), formData.is("body", b.id())))
             .toList(),
         FieldError.messageFor("body", wrong),
-        Parts.of(STARTS, said),
+        Parts.of(STARTS, formData),
         FieldError.messageFor(STARTS, wrong),
         proposed,
-        said.is("mode", "remote"),
+        formData.is("mode", "remote"),
         link(),
         FieldError.messageFor(RsvpPanel.LINK, wrong),
         UUID.randomUUID().toString(),
@@ -64,8 +64,8 @@ record ScheduleMeetingForm(FormData said, Caller caller) {
     if (caller.framework().body(body()).isEmpty()) {
       wrong.add(FieldError.input("body", "Select the group that is meeting"));
     }
-    wrong.addAll(validateStart(said));
-    wrong.addAll(validateMode(said));
+    wrong.addAll(validateStart(formData));
+    wrong.addAll(validateMode(formData));
     if (!link().isEmpty() && !JoiningLink.isValid(link())) {
       wrong.add(FieldError.input(RsvpPanel.LINK, JoiningLink.ASKS));
     }
@@ -74,14 +74,14 @@ record ScheduleMeetingForm(FormData said, Caller caller) {
 
   /** Returns the URL for joining online; empty if there is none yet. */
   String link() {
-    return said.text(RsvpPanel.LINK);
+    return formData.text(RsvpPanel.LINK);
   }
 
   /** Validates the start time. */
   static List<FieldError> validateStart(FormData formData) {
     DateInput starts = DateInput.read(STARTS, formData);
     return starts
-        .wrong()
+        .errors()
         .map(w -> List.of(FieldError.input(STARTS, "The start of the meeting " + w)))
         .orElseGet(
             () ->
@@ -103,19 +103,19 @@ record ScheduleMeetingForm(FormData said, Caller caller) {
   }
 
   String body() {
-    return said.text("body");
+    return formData.text("body");
   }
 
   EventTime startsAt() {
-    return DateInput.read(STARTS, said).when().orElseThrow();
+    return DateInput.read(STARTS, formData).when().orElseThrow();
   }
 
   MeetingMode mode() {
-    return said.is("mode", "remote") ? MeetingMode.REMOTE : MeetingMode.IN_ROOM;
+    return formData.is("mode", "remote") ? MeetingMode.REMOTE : MeetingMode.IN_ROOM;
   }
 
   CommandOptions terms() {
     return new CommandOptions(
-        EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), said.key());
+        EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), formData.key());
   }
 }

@@ -16,4 +16,4 @@ public record ScheduleMeetingPage(
     String link,
     String linkError,
     String key,
-    ErrorSummary wrong) {}
+    ErrorSummary errors) {}

@@ -63,7 +63,7 @@ public record MinutesPage(
     List<Link> others,
     String reason,
     String reasonError,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
   /**
    * One section.
    *
@@ -98,7 +98,7 @@ public record MinutesPage(
         view.chairs().stream().map(person -> new Pick(person.id(), person.name(), false)).toList(),
         mayCorrect(view) ? version(address, view.confirmed() + 1) : "",
         view.erases() ? version(address, view.version()) + "/erase" : "",
-        view.caller().runs()
+        view.caller().inBusinessUnit()
             ? StoredDataForm.url(
                 view.caller(), new ErasureScope.Meeting(view.body(), view.meeting()))
             : "",
@@ -114,7 +114,7 @@ public record MinutesPage(
   private static boolean mayCorrect(MinutesView view) {
     return view.state() == State.CONFIRMED
         && view.version() == view.confirmed()
-        && view.caller().runs()
+        && view.caller().inBusinessUnit()
         && !view.caller().closed();
   }
 

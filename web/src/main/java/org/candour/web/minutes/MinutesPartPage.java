@@ -20,4 +20,4 @@ public record MinutesPartPage(
     String seen,
     String meanwhile,
     String error,
-    ErrorSummary wrong) {}
+    ErrorSummary errors) {}

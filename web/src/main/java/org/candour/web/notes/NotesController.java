@@ -75,33 +75,33 @@ public class NotesController {
     if (formData.is("do", "share")) {
       return share(view, notes, formData);
     }
-    PrivateNoteForm filled =
+    PrivateNoteForm privateNoteForm =
         new PrivateNoteForm(formData, findNote(notes, formData.text(PrivateNoteForm.NOTE)));
-    List<FieldError> wrong = filled.validate();
+    List<FieldError> wrong = privateNoteForm.validate();
     if (!wrong.isEmpty()) {
-      return show(422, view, notes, filled.id(), formData, wrong, null);
+      return show(422, view, notes, privateNoteForm.id(), formData, wrong, null);
     }
     return casework
         .notes()
         .save(
             view.caller().who(),
             reference,
-            filled.id(),
-            filled.text(),
-            filled.dueDate(),
-            filled.done())
+            privateNoteForm.id(),
+            privateNoteForm.text(),
+            privateNoteForm.dueDate(),
+            privateNoteForm.done())
         .map(
             kept ->
                 PageResponses.redirectTo(
                     NotesPage.address(view),
-                    filled.removes() ? FlashMessage.NOTE_GONE : FlashMessage.NOTED))
+                    privateNoteForm.removes() ? FlashMessage.NOTE_GONE : FlashMessage.NOTED))
         .orElseGet(
             () ->
                 show(
                     422,
                     view,
                     notes,
-                    filled.id(),
+                    privateNoteForm.id(),
                     formData,
                     List.of(
                         FieldError.input(

@@ -16,37 +16,39 @@ import org.candour.web.form.FormData;
  * The submitted form for one private note: it sets the text and due date, marks the note as done,
  * or removes it.
  */
-record PrivateNoteForm(FormData said, Optional<PrivateNote> before) {
+record PrivateNoteForm(FormData formData, Optional<PrivateNote> before) {
   static final String NOTE = "note";
   static final String TEXT = "text";
   static final String BY = "by";
   private static final String DO = "do";
 
   boolean removes() {
-    return said.is(DO, "remove");
+    return formData.is(DO, "remove");
   }
 
   private boolean writes() {
-    return said.is(DO, "write");
+    return formData.is(DO, "write");
   }
 
   String id() {
-    return said.text(NOTE);
+    return formData.text(NOTE);
   }
 
   String text() {
-    return removes() ? "" : writes() ? said.text(TEXT) : before.map(PrivateNote::text).orElse("");
+    return removes()
+        ? ""
+        : writes() ? formData.text(TEXT) : before.map(PrivateNote::text).orElse("");
   }
 
   Optional<LocalDate> dueDate() {
     return writes()
-        ? DateInput.read(BY, said).when().map(EventTime::day)
+        ? DateInput.read(BY, formData).when().map(EventTime::day)
         : before.flatMap(PrivateNote::by);
   }
 
   /** Whether the task is marked as done. Editing a task reopens it. */
   boolean done() {
-    return said.is(DO, "done");
+    return formData.is(DO, "done");
   }
 
   List<FieldError> validate() {
@@ -57,8 +59,8 @@ record PrivateNoteForm(FormData said, Optional<PrivateNote> before) {
       } else if (TextInput.length(text()) > NoteService.MAX_LENGTH) {
         wrong.add(FieldError.input(TEXT, "Your note must be 10,000 characters or fewer"));
       }
-      DateInput.read(BY, said)
-          .wrong()
+      DateInput.read(BY, formData)
+          .errors()
           .ifPresent(says -> wrong.add(FieldError.input(BY, "The due date " + says)));
     }
     return wrong;

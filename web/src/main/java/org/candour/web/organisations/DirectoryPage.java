@@ -53,7 +53,12 @@ public record DirectoryPage(
     }
     String url = OrganisationsController.url(caller);
     return new DirectoryPage(
-        tabs, url, caller.runs() ? url + "/add" : "", search, view.organisations().size(), groups);
+        tabs,
+        url,
+        caller.inBusinessUnit() ? url + "/add" : "",
+        search,
+        view.organisations().size(),
+        groups);
   }
 
   private static boolean matches(Row row, String search) {

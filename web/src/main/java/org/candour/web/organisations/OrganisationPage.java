@@ -60,7 +60,7 @@ public record OrganisationPage(
         organisation.mailbox().orElse(""),
         organisation.telephone().orElse(""),
         organisation.archived(),
-        caller.runs() && !caller.closed(),
+        caller.inBusinessUnit() && !caller.closed(),
         OrganisationsController.url(caller, organisation.id()),
         view.contactsOf(organisation.id()).stream()
             .map(

@@ -287,7 +287,7 @@ public class OrganisationsController {
 
   private DirectoryView openToChange(SecurityContext security) {
     return Optional.of(open(security))
-        .filter(view -> view.caller().runs())
+        .filter(view -> view.caller().inBusinessUnit())
         .orElseThrow(NotFoundException::new);
   }
 }

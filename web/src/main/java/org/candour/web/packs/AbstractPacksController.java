@@ -55,12 +55,12 @@ public abstract class AbstractPacksController {
     TenantUser user = user(security);
     return OutcomePage.of(
         packs.make(user, target()),
-        done ->
+        view ->
             PageResponses.redirectTo(
-                PackPageLayout.of(done.caller(), target(), done.inCase(), done.atMeeting(), "")
+                PackPageLayout.of(view.caller(), target(), view.inCase(), view.atMeeting(), "")
                         .address()
                     + "/"
-                    + done.packs().size()),
+                    + view.packs().size()),
         (status, reasons) -> listPage(status, user, reasons));
   }
 

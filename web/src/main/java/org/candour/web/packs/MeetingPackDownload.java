@@ -18,7 +18,7 @@ import org.candour.web.common.PageCallerResolver;
 @Path("p/{partnership}/meetings/{body}/{meeting}/packs/{number: [0-9]{1,6}}/pdf")
 @RequestScoped
 public class MeetingPackDownload {
-  @Inject PackService desk;
+  @Inject PackService packs;
 
   /** Returns the parts of the pack that the caller may read. */
   @GET
@@ -28,7 +28,8 @@ public class MeetingPackDownload {
       @PathParam("meeting") String meeting,
       @PathParam("number") int number,
       @Context SecurityContext security) {
-    return desk.open(
+    return packs
+        .open(
             PageCallerResolver.tenantUser(partnership, security),
             new PackTarget.OfMeeting(body, meeting),
             number)

@@ -65,8 +65,8 @@ public class MeetingPacksController extends AbstractPacksController {
     PackDispatch dispatch = dispatch(security);
     FormData formData = new FormData(form);
     FormAnswers answers = FormAnswers.of(dispatch.questions(), formData);
-    if (!answers.wrong().isEmpty()) {
-      return showSendForm(422, dispatch, formData, answers.wrong());
+    if (!answers.errors().isEmpty()) {
+      return showSendForm(422, dispatch, formData, answers.errors());
     }
     // Sending is idempotent, so a double submission needs no key.
     return OutcomePage.of(
@@ -94,7 +94,8 @@ public class MeetingPacksController extends AbstractPacksController {
             .field()
             .filter(
                 field ->
-                    dispatch.questions().stream().anyMatch(ask -> ask.field().id().equals(field)))
+                    dispatch.questions().stream()
+                        .anyMatch(question -> question.field().id().equals(field)))
             .map(field -> FormAnswers.ANSWER + field)
             .orElse(""));
   }

@@ -85,7 +85,7 @@ public record PackPage(
       List<Block> blocks) {}
 
   /** The progress page, if it is asked for and the PDF is still being built; otherwise the pack. */
-  static PackPage of(PackView view, PackPageLayout frame, boolean progress, boolean unsent) {
+  static PackPage of(PackView view, PackPageLayout layout, boolean progress, boolean unsent) {
     boolean waits = view.file().filter(file -> file.state() == State.WAITS).isPresent();
     boolean progressOnly = !view.readable() || (progress && waits);
     String number = view.cover().number();
@@ -95,14 +95,14 @@ public record PackPage(
       String groupHeading = part.group().equals(group) ? "" : part.group();
       group = part.group().isEmpty() ? group : part.group();
       if (part.shown() || part.place().pages() > 0) {
-        sections.add(section(sections.size() + 1, part, groupHeading, number, frame));
+        sections.add(section(sections.size() + 1, part, groupHeading, number, layout));
       }
     }
     return new PackPage(
         view.cover().title(),
         view.cover().marking(),
-        frame.address() + "/" + view.number(),
-        frame.address(),
+        layout.address() + "/" + view.number(),
+        layout.address(),
         view.last() > view.number() ? PacksPage.name(view.last()) : "",
         view.readable(),
         PacksPage.pages(view.pages()),
@@ -112,7 +112,7 @@ public record PackPage(
         progressOnly,
         unsent,
         DeclarationLinks.forCases(
-            view.caller(), frame.undeclared(), frame.address() + "/" + view.number()),
+            view.caller(), layout.undeclared(), layout.address() + "/" + view.number()),
         blocks(view.cover().says(), List.of(), 0, number),
         sections);
   }
@@ -126,7 +126,7 @@ public record PackPage(
   }
 
   private static Section section(
-      int at, Part part, String group, String number, PackPageLayout frame) {
+      int at, Part part, String group, String number, PackPageLayout layout) {
     return new Section(
         at,
         part.key(),
@@ -136,7 +136,7 @@ public record PackPage(
         pages(part.place(), number),
         part.shown(),
         part.partly(),
-        part.file().map(file -> href(part, file, frame)).orElse(""),
+        part.file().map(file -> href(part, file, layout)).orElse(""),
         part.place().unfit().map(UnprintableReason::words).orElse(""),
         part.shown() && !part.caseReference().isEmpty(),
         part.note(),
@@ -144,11 +144,11 @@ public record PackPage(
   }
 
   /** Returns the download URL of the original file in its case or meeting. */
-  private static String href(Part part, FileView file, PackPageLayout frame) {
+  private static String href(Part part, FileView file, PackPageLayout layout) {
     String base =
         part.caseReference().isEmpty()
-            ? frame.above()
-            : frame.above().replaceFirst("^(/p/[^/]+)/.*$", "$1")
+            ? layout.above()
+            : layout.above().replaceFirst("^(/p/[^/]+)/.*$", "$1")
                 + Urls.of("cases", part.caseReference());
     return base + Urls.of("files", file.id());
   }

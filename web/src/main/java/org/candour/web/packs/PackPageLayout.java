@@ -30,11 +30,11 @@ record PackPageLayout(
     boolean canSend) {
   static PackPageLayout of(
       Caller caller,
-      PackTarget of,
+      PackTarget target,
       Optional<CaseView> inCase,
       Optional<MeetingView> atMeeting,
       String title) {
-    if (of instanceof PackTarget.OfMeeting ofMeeting) {
+    if (target instanceof PackTarget.OfMeeting ofMeeting) {
       String above = MeetingPage.address(caller, ofMeeting.body(), ofMeeting.meeting());
       MeetingView meeting = atMeeting.orElseThrow();
       List<String> undeclared = meeting.undeclaredCases(caller.who().person());
@@ -49,13 +49,13 @@ record PackPageLayout(
           above,
           nothingToRead ? undeclared.get(0) : "",
           undeclared,
-          caller.runs() && !caller.closed() && !meeting.standing().calledOff());
+          caller.inBusinessUnit() && !caller.closed() && !meeting.status().cancelled());
     }
     CaseView view = inCase.orElseThrow();
     String above = CaseHeader.url(caller, view.reference());
     return new PackPageLayout(
         CaseHeader.subpage(view, title),
-        above + Urls.of("reviews", ((PackTarget.OfReview) of).review(), "packs"),
+        above + Urls.of("reviews", ((PackTarget.OfReview) target).review(), "packs"),
         above,
         view.toDeclare().isEmpty() ? "" : view.reference(),
         List.of(),

@@ -28,23 +28,23 @@ public record PacksPage(
 
   public record Line(String name, String href, String says) {}
 
-  static PacksPage of(PackListView view, PackPageLayout frame, List<Reason> against) {
+  static PacksPage of(PackListView view, PackPageLayout layout, List<Reason> against) {
     return new PacksPage(
         view.title(),
-        frame.address(),
-        view.packs().stream().map(pack -> line(pack, frame)).toList(),
+        layout.address(),
+        view.packs().stream().map(pack -> line(pack, layout)).toList(),
         view.fresh(),
         view.makes(),
         view.packs().stream().anyMatch(pack -> pack.pages() == 0),
-        frame.canSend()
+        layout.canSend()
             && view.packs().stream().anyMatch(pack -> pack.pages() > 0 && pack.sent().isEmpty()),
         ReasonView.of(against));
   }
 
-  private static Line line(PackListView.Line pack, PackPageLayout frame) {
+  private static Line line(PackListView.Line pack, PackPageLayout layout) {
     return new Line(
         name(pack.number()),
-        frame.address() + "/" + pack.number(),
+        layout.address() + "/" + pack.number(),
         (pack.pages() == 0 ? "Being created. " : pages(pack.pages()) + ". ")
             + "Created "
             + LondonTime.format(pack.made())

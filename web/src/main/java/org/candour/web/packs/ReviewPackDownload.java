@@ -18,7 +18,7 @@ import org.candour.web.common.PageCallerResolver;
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/packs/{number: [0-9]{1,6}}/pdf")
 @RequestScoped
 public class ReviewPackDownload {
-  @Inject PackService desk;
+  @Inject PackService packs;
 
   /** Returns the parts of the pack that the caller may read. */
   @GET
@@ -28,7 +28,8 @@ public class ReviewPackDownload {
       @PathParam("review") String review,
       @PathParam("number") int number,
       @Context SecurityContext security) {
-    return desk.open(
+    return packs
+        .open(
             PageCallerResolver.tenantUser(partnership, security),
             new PackTarget.OfReview(reference, review),
             number)

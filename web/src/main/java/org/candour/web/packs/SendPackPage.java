@@ -40,7 +40,7 @@ public record SendPackPage(
     List<String> notEmailed,
     List<Task> tasks,
     List<Question> questions,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
   /**
    * A task of sending the papers.
    *
@@ -52,7 +52,7 @@ public record SendPackPage(
   static SendPackPage of(
       PackDispatch dispatch, boolean emailEnabled, FormData formData, List<FieldError> wrong) {
     Caller caller = dispatch.meeting().caller();
-    MeetingStatus meeting = dispatch.meeting().standing();
+    MeetingStatus meeting = dispatch.meeting().status();
     String meetingUrl = MeetingPage.address(caller, meeting.body(), meeting.meeting());
     Map<Boolean, List<String>> byEmail =
         dispatch.recipients().stream()
@@ -64,7 +64,7 @@ public record SendPackPage(
         meeting.bodyName() + ", " + meeting.startsAt().words(),
         meetingUrl,
         meetingUrl + "/packs",
-        meeting.calledOff(),
+        meeting.cancelled(),
         dispatch.status().packs(),
         dispatch.status().sent().map(LondonTime::format).orElse(""),
         dispatch.omitted(),
@@ -74,11 +74,11 @@ public record SendPackPage(
         dispatch.tasks().stream().map(task -> task(task, caller)).toList(),
         dispatch.questions().stream()
             .map(
-                ask ->
+                question ->
                     Question.of(
-                        FormAnswers.ANSWER + ask.field().id(),
-                        ask.field(),
-                        ask.rule(),
+                        FormAnswers.ANSWER + question.field().id(),
+                        question.field(),
+                        question.rule(),
                         false,
                         formData,
                         wrong))

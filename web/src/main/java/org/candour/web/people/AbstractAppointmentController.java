@@ -85,7 +85,7 @@ public abstract class AbstractAppointmentController {
     boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
     return OutcomePage.of(
         casework.people().execute(caller.who(), form.command(handsOver), form.terms()),
-        done -> done(done, form, caller),
+        view -> done(view, form, caller),
         (status, reasons) ->
             show(
                 status,
@@ -95,9 +95,9 @@ public abstract class AbstractAppointmentController {
                 reasons.stream().map(form::errors).toList()));
   }
 
-  private Response done(PeopleView now, AppointmentForm form, Caller caller) {
+  private Response done(PeopleView view, AppointmentForm form, Caller caller) {
     return form.invites()
-        ? PendingInvitationController.invitationResponse(now, caller, pages, request)
+        ? PendingInvitationController.invitationResponse(view, caller, pages, request)
         : PageResponses.redirectTo(
             PeopleUrls.person(caller, form.person()), FlashMessage.APPOINTED);
   }

@@ -27,19 +27,19 @@ public record AccountRequestCard(
 
   /** Empty for users outside the business unit. */
   static List<AccountRequestCard> pending(PeopleView view, Caller caller) {
-    return caller.runs()
+    return caller.inBusinessUnit()
         ? view.roster().pendingAccounts().stream().map(request -> of(request, view)).toList()
         : List.of();
   }
 
   private static AccountRequestCard of(AccountRequest request, PeopleView view) {
-    AppointmentFormatter spans = new AppointmentFormatter(view);
+    AppointmentFormatter formatter = new AppointmentFormatter(view);
     Optional<String> invitedAddress = view.roster().address(request.invited());
     return new AccountRequestCard(
         request.place(),
-        spans.name(request.invited()),
+        formatter.name(request.invited()),
         invitedAddress.orElse("Not recorded"),
-        spans.of(request.invited()).stream().map(spans::role).toList(),
+        formatter.of(request.invited()).stream().map(formatter::role).toList(),
         AccountRequestWords.name(request),
         AccountRequestWords.address(request),
         warning(request, invitedAddress),

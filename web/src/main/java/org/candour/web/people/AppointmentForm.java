@@ -33,7 +33,7 @@ import org.candour.web.form.Question.Parts;
 import org.candour.web.form.Question.Pick;
 
 /** The form that appoints one person, and invites them if they are new. */
-record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData said) {
+record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData formData) {
   /** The placeholder id of a person who is not yet known to the partnership. */
   static final PersonId NEWCOMER = InvitedPerson.provisionalId("now");
 
@@ -61,7 +61,7 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
   }
 
   private InviteeFields newcomer() {
-    return new InviteeFields(said);
+    return new InviteeFields(formData);
   }
 
   private String name() {
@@ -70,8 +70,8 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
 
   /** Returns the roles that match the search text. */
   private List<Pick> matchingRoles() {
-    return choices().search(said.text(WHAT)).stream()
-        .map(pick -> new Pick(pick.value(), pick.label(), said.is(WHICH, pick.value())))
+    return choices().search(formData.text(WHAT)).stream()
+        .map(pick -> new Pick(pick.value(), pick.label(), formData.is(WHICH, pick.value())))
         .toList();
   }
 
@@ -87,7 +87,7 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
 
   /** Returns the chosen agency, or else the agency of the post or seat. */
   private String agency() {
-    String chosen = said.text(AGENCY);
+    String chosen = formData.text(AGENCY);
     return chosen.isEmpty() ? choices().owner(selectedRole()).orElse("") : chosen;
   }
 
@@ -96,7 +96,7 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
   }
 
   private Optional<LocalDate> day(String name) {
-    return DateInput.read(name, said).when().map(w -> w.day());
+    return DateInput.read(name, formData).when().map(w -> w.day());
   }
 
   /** Returns the declarations required of a holder of the role. */
@@ -135,22 +135,23 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
         newcomer().telephone(),
         PeopleUrls.people(caller) + (invites() ? "/invite" : "/appoint"),
         invites() ? PeopleUrls.people(caller) : PeopleUrls.person(caller, person),
-        said.text(WHAT),
+        formData.text(WHAT),
         matchingRoles(),
         choices().all(),
-        choices().agencies(said.text(AGENCY)),
-        Parts.of(FROM, said),
-        Parts.of(UNTIL, said),
+        choices().agencies(formData.text(AGENCY)),
+        Parts.of(FROM, formData),
+        Parts.of(UNTIL, formData),
         requiredDeclarations().stream().map(f -> question(f, wrong)).toList(),
         madeBy().orElse(""),
         lines(),
-        said.carried(),
-        CommandOptionFields.of(said, why, "", wrong),
+        formData.carried(),
+        CommandOptionFields.of(formData, why, "", wrong),
         ErrorSummary.of(wrong));
   }
 
   private Question question(Field field, List<FieldError> wrong) {
-    return Question.of(ASK + field.id(), field, Optional.empty(), false, said, wrong).asRequired();
+    return Question.of(ASK + field.id(), field, Optional.empty(), false, formData, wrong)
+        .asRequired();
   }
 
   private List<AnswerLine> lines() {
@@ -173,14 +174,14 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
                 lines.add(
                     new AnswerLine(
                         "Made by " + by, day(MADE).map(LondonTime::format).orElse("Not given"))));
-    if (!said.text("why").isEmpty()) {
-      lines.add(new AnswerLine("Reason", said.text("why")));
+    if (!formData.text("why").isEmpty()) {
+      lines.add(new AnswerLine("Reason", formData.text("why")));
     }
     return lines;
   }
 
   private FormAnswers answers() {
-    return FormAnswers.read(ASK, requiredDeclarations(), said);
+    return FormAnswers.read(ASK, requiredDeclarations(), formData);
   }
 
   /** Validates the role, the agency, the dates and any new person's details. */
@@ -203,7 +204,7 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
   }
 
   private FieldError missingRoleError() {
-    String typed = said.text(WHAT);
+    String typed = formData.text(WHAT);
     int found = matchingRoles().size();
     if (typed.isEmpty()) {
       return FieldError.input(WHAT, "Enter their role");
@@ -215,7 +216,7 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
 
   /** Validates the declarations. */
   List<FieldError> validateDeclarations() {
-    List<FieldError> wrong = new ArrayList<>(answers().wrong());
+    List<FieldError> wrong = new ArrayList<>(answers().errors());
     requiredDeclarations().stream()
         .filter(f -> !answers().values().containsKey(f.id()))
         .filter(f -> FieldError.messageFor(ASK + f.id(), wrong).isEmpty())
@@ -230,8 +231,8 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
   }
 
   private void validateDate(String name, String called, List<FieldError> wrong) {
-    DateInput.read(name, said)
-        .wrong()
+    DateInput.read(name, formData)
+        .errors()
         .ifPresent(w -> wrong.add(FieldError.input(name, called + w)));
   }
 
@@ -293,12 +294,12 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
 
   /** Returns the command options. An appointment made by another party is recorded as a report. */
   CommandOptions terms() {
-    CommandOptions plain = CommandOptionFields.options(said);
+    CommandOptions plain = CommandOptionFields.options(formData);
     return madeBy().isEmpty()
         ? plain
         : new CommandOptions(
             EntryBasis.REPORT,
-            DateInput.read(MADE, said).when(),
+            DateInput.read(MADE, formData).when(),
             plain.why(),
             Optional.empty(),
             plain.key());

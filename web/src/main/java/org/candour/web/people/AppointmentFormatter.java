@@ -28,12 +28,12 @@ record AppointmentFormatter(PeopleView view) {
     return appointment.isActiveAt(view.now()) ? Time.NOW : Time.EARLIER;
   }
 
-  String role(AppointmentStatus held) {
-    return FrameworkNames.holding(view.framework(), held.appointment().holding());
+  String role(AppointmentStatus status) {
+    return FrameworkNames.holding(view.framework(), status.appointment().holding());
   }
 
-  String agency(AppointmentStatus held) {
-    return view.framework().register().agencyName(held.appointment().agency());
+  String agency(AppointmentStatus status) {
+    return view.framework().register().agencyName(status.appointment().agency());
   }
 
   /** Formats the period, as in "Since 1 April 2026, until 31 March 2028". */
@@ -89,7 +89,7 @@ record AppointmentFormatter(PeopleView view) {
                     of(person).stream().map(this::offered).toList()));
   }
 
-  private String offered(AppointmentStatus held) {
-    return role(held) + ", from " + LondonTime.format(held.appointment().from());
+  private String offered(AppointmentStatus status) {
+    return role(status) + ", from " + LondonTime.format(status.appointment().from());
   }
 }

@@ -39,5 +39,5 @@ public record AppointmentPage(
     String madeBy,
     List<AnswerLine> lines,
     List<HiddenField> carried,
-    CommandOptionFields manner,
-    ErrorSummary wrong) {}
+    CommandOptionFields commandOptions,
+    ErrorSummary errors) {}

@@ -55,7 +55,7 @@ public class ContactDetailsController {
             casework
                 .people()
                 .execute(caller.who(), form.command(), CommandOptionFields.options(formData)),
-            done ->
+            view ->
                 PageResponses.redirectTo(
                     PeopleUrls.person(caller, form.person()), FlashMessage.RECORDED),
             (status, reasons) ->

@@ -24,7 +24,7 @@ import org.candour.web.form.Question.Parts;
 import org.candour.web.form.Question.Pick;
 
 /** The form for a person's telephone number and who covers for them. */
-record ContactDetailsForm(PersonId person, PeopleView view, Caller caller, FormData said) {
+record ContactDetailsForm(PersonId person, PeopleView view, Caller caller, FormData formData) {
   private static final String TELEPHONE = "telephone";
   private static final String BY = "by";
   private static final String FROM = "from";
@@ -32,7 +32,7 @@ record ContactDetailsForm(PersonId person, PeopleView view, Caller caller, FormD
 
   /** Whether the form has been submitted. Until then it shows the stored values. */
   private boolean isSubmitted() {
-    return said.fields().containsKey(TELEPHONE);
+    return formData.fields().containsKey(TELEPHONE);
   }
 
   private ContactDetails stored() {
@@ -49,7 +49,7 @@ record ContactDetailsForm(PersonId person, PeopleView view, Caller caller, FormD
   ContactDetailsPage page(List<FieldError> wrong) {
     String by =
         isSubmitted()
-            ? said.text(BY)
+            ? formData.text(BY)
             : currentCover().map(coverPeriod -> coverPeriod.by().value()).orElse("");
     return new ContactDetailsPage(
         new AppointmentFormatter(view).name(person),
@@ -57,7 +57,7 @@ record ContactDetailsForm(PersonId person, PeopleView view, Caller caller, FormD
         person.value(),
         PeopleUrls.people(caller) + "/reach",
         PeopleUrls.person(caller, person),
-        isSubmitted() ? said.text(TELEPHONE) : stored().telephone().orElse(""),
+        isSubmitted() ? formData.text(TELEPHONE) : stored().telephone().orElse(""),
         others(by),
         days(FROM, currentCover().map(CoverPeriod::from)),
         days(UNTIL, currentCover().map(CoverPeriod::until)),
@@ -66,7 +66,7 @@ record ContactDetailsForm(PersonId person, PeopleView view, Caller caller, FormD
 
   private Parts days(String name, Optional<LocalDate> before) {
     return isSubmitted() || before.isEmpty()
-        ? Parts.of(name, said)
+        ? Parts.of(name, formData)
         : new Parts(
             Integer.toString(before.get().getDayOfMonth()),
             Integer.toString(before.get().getMonthValue()),
@@ -94,12 +94,12 @@ record ContactDetailsForm(PersonId person, PeopleView view, Caller caller, FormD
   }
 
   private Optional<LocalDate> day(String name) {
-    return DateInput.read(name, said).when().map(when -> when.day());
+    return DateInput.read(name, formData).when().map(when -> when.day());
   }
 
   List<FieldError> errors() {
     List<FieldError> wrong = new ArrayList<>();
-    if (!said.text(BY).isEmpty()) {
+    if (!formData.text(BY).isEmpty()) {
       validateDate(FROM, "The first day ", "Enter the first day of cover", wrong);
       validateDate(UNTIL, "The last day ", "Enter the last day of cover", wrong);
     }
@@ -107,9 +107,9 @@ record ContactDetailsForm(PersonId person, PeopleView view, Caller caller, FormD
   }
 
   private void validateDate(String name, String called, String missing, List<FieldError> wrong) {
-    DateInput day = DateInput.read(name, said);
-    day.wrong().ifPresent(w -> wrong.add(FieldError.input(name, called + w)));
-    if (day.when().isEmpty() && day.wrong().isEmpty()) {
+    DateInput day = DateInput.read(name, formData);
+    day.errors().ifPresent(w -> wrong.add(FieldError.input(name, called + w)));
+    if (day.when().isEmpty() && day.errors().isEmpty()) {
       wrong.add(FieldError.input(name, missing));
     }
   }
@@ -130,8 +130,9 @@ record ContactDetailsForm(PersonId person, PeopleView view, Caller caller, FormD
   PersonCommand.SayHowToReach command() {
     return new PersonCommand.SayHowToReach(
         person,
-        Optional.of(said.text(TELEPHONE)).filter(number -> !number.isEmpty()),
-        said.person(BY)
+        Optional.of(formData.text(TELEPHONE)).filter(number -> !number.isEmpty()),
+        formData
+            .person(BY)
             .map(by -> new CoverPeriod(by, day(FROM).orElseThrow(), day(UNTIL).orElseThrow())));
   }
 }

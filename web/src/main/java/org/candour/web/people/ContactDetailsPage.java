@@ -21,4 +21,4 @@ public record ContactDetailsPage(
     List<Pick> others,
     Parts from,
     Parts until,
-    ErrorSummary wrong) {}
+    ErrorSummary errors) {}

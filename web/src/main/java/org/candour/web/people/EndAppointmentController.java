@@ -67,11 +67,11 @@ public class EndAppointmentController {
         casework
             .people()
             .execute(caller.who(), form.command(), CommandOptionFields.options(formData)),
-        done ->
+        view ->
             PageResponses.redirectTo(
-                form.held().appointment().person().equals(caller.who().person())
+                form.status().appointment().person().equals(caller.who().person())
                     ? "/"
-                    : PeopleUrls.person(caller, form.held().appointment().person())
+                    : PeopleUrls.person(caller, form.status().appointment().person())
                         + "&ended="
                         + Urls.encode(appointment),
                 FlashMessage.ENDED),
@@ -95,7 +95,7 @@ public class EndAppointmentController {
     return UncoveredWorkSection.of(
         casework
             .lists()
-            .leftVacantBy(caller.who(), form.held().appointment(), form.firstVacantDay()),
+            .leftVacantBy(caller.who(), form.status().appointment(), form.firstVacantDay()),
         caller);
   }
 
@@ -109,7 +109,7 @@ public class EndAppointmentController {
     return view.roster()
         .appointment(appointment)
         .filter(h -> !h.withdrawn())
-        .map(held -> new EndAppointmentForm(held, view, caller, formData))
+        .map(status -> new EndAppointmentForm(status, view, caller, formData))
         .orElseThrow(NotFoundException::new);
   }
 }

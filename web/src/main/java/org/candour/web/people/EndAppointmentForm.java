@@ -26,18 +26,19 @@ import org.candour.web.form.Question.Parts;
 import org.candour.web.form.Question.Pick;
 
 /** The form that ends an appointment. */
-record EndAppointmentForm(AppointmentStatus held, PeopleView view, Caller caller, FormData said) {
+record EndAppointmentForm(
+    AppointmentStatus status, PeopleView view, Caller caller, FormData formData) {
   private static final String WHEN = "when";
   private static final String UNTIL = "until";
   private static final String BECAUSE = "because";
   private static final String REASON = "reason";
 
   private boolean onADay() {
-    return said.is(WHEN, "day");
+    return formData.is(WHEN, "day");
   }
 
   private Optional<Because> because() {
-    return Arrays.stream(Because.values()).filter(b -> said.is(BECAUSE, code(b))).findFirst();
+    return Arrays.stream(Because.values()).filter(b -> formData.is(BECAUSE, code(b))).findFirst();
   }
 
   private static String code(Because because) {
@@ -45,48 +46,50 @@ record EndAppointmentForm(AppointmentStatus held, PeopleView view, Caller caller
   }
 
   private Optional<LocalDate> until() {
-    return onADay() ? DateInput.read(UNTIL, said).when().map(w -> w.day()) : Optional.empty();
+    return onADay() ? DateInput.read(UNTIL, formData).when().map(w -> w.day()) : Optional.empty();
   }
 
   /** Returns the first day without the appointment, from the form or from its recorded end. */
   LocalDate firstVacantDay() {
     LocalDate today = LondonTime.dayOf(view.now());
     Optional<LocalDate> last =
-        held.ended().isPresent() && held.appointment().left().isEmpty()
-            ? held.appointment().until()
+        status.ended().isPresent() && status.appointment().left().isEmpty()
+            ? status.appointment().until()
             : until();
     return last.filter(day -> !day.isBefore(today)).map(day -> day.plusDays(1)).orElse(today);
   }
 
   EndAppointmentPage page(UncoveredWorkSection left, List<FieldError> wrong) {
-    AppointmentFormatter spans = new AppointmentFormatter(view);
+    AppointmentFormatter formatter = new AppointmentFormatter(view);
     return new EndAppointmentPage(
-        spans.name(held.appointment().person()),
-        spans.role(held),
-        PeopleUrls.end(caller, held.id()),
-        PeopleUrls.person(caller, held.appointment().person()),
-        said.text(WHEN),
-        Parts.of(UNTIL, said),
+        formatter.name(status.appointment().person()),
+        formatter.role(status),
+        PeopleUrls.end(caller, status.id()),
+        PeopleUrls.person(caller, status.appointment().person()),
+        formData.text(WHEN),
+        Parts.of(UNTIL, formData),
         Arrays.stream(Because.values())
             .map(
                 b ->
                     new Pick(
                         code(b),
                         PartnershipEntryFormatter.endReasonText(b),
-                        said.is(BECAUSE, code(b))))
+                        formData.is(BECAUSE, code(b))))
             .toList(),
-        said.text(REASON),
-        lines(spans),
+        formData.text(REASON),
+        lines(formatter),
         left,
-        said.carried(),
+        formData.carried(),
         UUID.randomUUID().toString(),
         ErrorSummary.of(wrong));
   }
 
-  private List<AnswerLine> lines(AppointmentFormatter spans) {
+  private List<AnswerLine> lines(AppointmentFormatter formatter) {
     List<AnswerLine> lines = new ArrayList<>();
-    lines.add(new AnswerLine("Person", spans.name(held.appointment().person())));
-    lines.add(new AnswerLine("Role", spans.role(held) + ". " + spans.period(held.appointment())));
+    lines.add(new AnswerLine("Person", formatter.name(status.appointment().person())));
+    lines.add(
+        new AnswerLine(
+            "Role", formatter.role(status) + ". " + formatter.period(status.appointment())));
     lines.add(
         new AnswerLine(
             "Ends",
@@ -94,28 +97,28 @@ record EndAppointmentForm(AppointmentStatus held, PeopleView view, Caller caller
     lines.add(
         new AnswerLine(
             "Reason", because().map(b -> PartnershipEntryFormatter.endReasonText(b)).orElse("")));
-    if (!said.text(REASON).isEmpty()) {
-      lines.add(new AnswerLine("Further details", said.text(REASON)));
+    if (!formData.text(REASON).isEmpty()) {
+      lines.add(new AnswerLine("Further details", formData.text(REASON)));
     }
     return lines;
   }
 
   List<FieldError> errors() {
     List<FieldError> wrong = new ArrayList<>();
-    if (!onADay() && !said.is(WHEN, "now")) {
+    if (!onADay() && !formData.is(WHEN, "now")) {
       wrong.add(FieldError.input(WHEN, "Select when it ends"));
     }
     if (onADay()) {
-      DateInput until = DateInput.read(UNTIL, said);
-      until.wrong().ifPresent(w -> wrong.add(FieldError.input(UNTIL, "The last day " + w)));
-      if (until.when().isEmpty() && until.wrong().isEmpty()) {
+      DateInput until = DateInput.read(UNTIL, formData);
+      until.errors().ifPresent(w -> wrong.add(FieldError.input(UNTIL, "The last day " + w)));
+      if (until.when().isEmpty() && until.errors().isEmpty()) {
         wrong.add(FieldError.input(UNTIL, "Enter the last day"));
       }
     }
     if (because().isEmpty()) {
       wrong.add(FieldError.input(BECAUSE, "Select why it is ending"));
     }
-    if (TextInput.length(said.text(REASON)) > FieldKind.LONGEST_NARRATIVE) {
+    if (TextInput.length(formData.text(REASON)) > FieldKind.LONGEST_NARRATIVE) {
       wrong.add(FieldError.input(REASON, "Further details must be 20,000 characters or fewer"));
     }
     return wrong;
@@ -129,9 +132,9 @@ record EndAppointmentForm(AppointmentStatus held, PeopleView view, Caller caller
 
   AppointmentCommand.EndAppointment command() {
     return new AppointmentCommand.EndAppointment(
-        held.id(),
+        status.id(),
         until(),
         because().orElseThrow(),
-        Optional.of(said.text(REASON)).filter(r -> !r.isEmpty()));
+        Optional.of(formData.text(REASON)).filter(r -> !r.isEmpty()));
   }
 }

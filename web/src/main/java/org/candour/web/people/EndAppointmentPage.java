@@ -26,4 +26,4 @@ public record EndAppointmentPage(
     UncoveredWorkSection left,
     List<HiddenField> carried,
     String key,
-    ErrorSummary wrong) {}
+    ErrorSummary errors) {}

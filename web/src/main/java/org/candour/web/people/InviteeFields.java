@@ -8,22 +8,22 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 
 /** The form fields that describe the person to invite. */
-record InviteeFields(FormData said) {
+record InviteeFields(FormData formData) {
   static final String NAME = "name";
   static final String ADDRESS = "address";
   static final String TELEPHONE = "telephone";
 
   String name() {
-    return said.text(NAME);
+    return formData.text(NAME);
   }
 
   /** Returns the email address, without any display name pasted from an email client. */
   String address() {
-    return WorkEmailAddress.extract(said.text(ADDRESS));
+    return WorkEmailAddress.extract(formData.text(ADDRESS));
   }
 
   String telephone() {
-    return said.text(TELEPHONE);
+    return formData.text(TELEPHONE);
   }
 
   List<FieldError> validate() {

@@ -63,7 +63,7 @@ public class PendingInvitationController {
     PeopleCommand command = command(formData);
     return OutcomePage.of(
         casework.people().execute(caller.who(), command, CommandOptionFields.options(formData)),
-        now -> completed(now, message(command), caller, pages, request),
+        view -> completed(view, message(command), caller, pages, request),
         (status, reasons) ->
             pages.show(
                 status,
@@ -115,17 +115,17 @@ public class PendingInvitationController {
 
   /** Responds to a successful invitation, showing the link if it is not sent by email. */
   static Response invitationResponse(
-      PeopleView now, Caller caller, PageResponses pages, HttpServletRequest request) {
-    return completed(now, FlashMessage.INVITATION_SENT, caller, pages, request);
+      PeopleView view, Caller caller, PageResponses pages, HttpServletRequest request) {
+    return completed(view, FlashMessage.INVITATION_SENT, caller, pages, request);
   }
 
   private static Response completed(
-      PeopleView now,
+      PeopleView view,
       FlashMessage message,
       Caller caller,
       PageResponses pages,
       HttpServletRequest request) {
-    return now.link()
+    return view.link()
         .map(
             link ->
                 pages.show(

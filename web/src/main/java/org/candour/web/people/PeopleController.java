@@ -86,15 +86,15 @@ public class PeopleController {
   private UncoveredWorkSection uncoveredWork(String ended, PeopleView view, Caller caller) {
     return view.roster()
         .appointment(ended)
-        .filter(held -> view.manages() && held.ended().isPresent())
-        .map(held -> new EndAppointmentForm(held, view, caller, FormData.empty()))
+        .filter(status -> view.manages() && status.ended().isPresent())
+        .map(status -> new EndAppointmentForm(status, view, caller, FormData.empty()))
         .map(
             form ->
                 UncoveredWorkSection.of(
                     casework
                         .lists()
                         .leftVacantBy(
-                            caller.who(), form.held().appointment(), form.firstVacantDay()),
+                            caller.who(), form.status().appointment(), form.firstVacantDay()),
                     caller))
         .orElseGet(UncoveredWorkSection::none);
   }
@@ -106,7 +106,7 @@ public class PeopleController {
     FormData formData = new FormData(here.getQueryParameters());
     DateInput on = DateInput.read("on", formData);
     List<FieldError> wrong =
-        on.wrong().map(w -> FieldError.input("on", "The day " + w)).stream().toList();
+        on.errors().map(w -> FieldError.input("on", "The day " + w)).stream().toList();
     Optional<LocalDate> day = on.when().map(w -> w.day());
     return pages.show(
         wrong.isEmpty() ? 200 : 422,
@@ -120,7 +120,7 @@ public class PeopleController {
   public Response history(@Context SecurityContext security) {
     Caller caller = callers.requireCaller(partnership, security);
     PeopleHistory history =
-        casework.record().ofPartnership(caller.who()).orElseThrow(NotFoundException::new);
+        casework.auditTrail().ofPartnership(caller.who()).orElseThrow(NotFoundException::new);
     return pages.show(
         "people/history.vm",
         PeopleUrls.page(caller, "People history"),
@@ -134,7 +134,7 @@ public class PeopleController {
     Caller caller = callers.requireCaller(partnership, security);
     ListRows.Page<ListRows.AccessLogRow> rows =
         casework
-            .record()
+            .auditTrail()
             .accessLog(caller.who(), Math.max(1, page))
             .orElseThrow(NotFoundException::new);
     return pages.show(

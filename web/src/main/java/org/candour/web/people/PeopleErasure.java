@@ -38,7 +38,7 @@ record PeopleErasure(PeopleHistory history, Caller caller) {
         "People",
         entry.place(),
         history.entryFormatter().title(entry),
-        "Entry " + entry.place() + ", " + entry.stamp().happened().words(),
+        "Entry " + entry.place() + ", " + entry.metadata().happened().words(),
         currentAppointmentsNote(entry)
             + "Their roles are kept. A person whose name is erased is shown as “Name erased”. Their sign-in identifier is kept, because the audit trail refers to it.",
         "To correct a mistake, withdraw the entry or change the name instead.",
@@ -55,11 +55,11 @@ record PeopleErasure(PeopleHistory history, Caller caller) {
     if (!(entry.what() instanceof PersonNamed named)) {
       return "";
     }
-    AppointmentFormatter spans = new AppointmentFormatter(history.people());
+    AppointmentFormatter formatter = new AppointmentFormatter(history.people());
     List<String> now =
-        spans.of(history.people().roster().resolve(named.person())).stream()
-            .filter(held -> spans.of(held.appointment()) == AppointmentFormatter.Time.NOW)
-            .map(spans::role)
+        formatter.of(history.people().roster().resolve(named.person())).stream()
+            .filter(status -> formatter.of(status.appointment()) == AppointmentFormatter.Time.NOW)
+            .map(formatter::role)
             .toList();
     return now.isEmpty()
         ? ""
@@ -103,15 +103,16 @@ record PeopleErasure(PeopleHistory history, Caller caller) {
   }
 
   private List<Answer> answers(JournalEntry of) {
-    PartnershipEntryFormatter words = history.entryFormatter();
+    PartnershipEntryFormatter formatter = history.entryFormatter();
     return of.what().answers().entrySet().stream()
         .filter(answer -> EntryErasurePolicy.isErasable(answer.getValue()))
-        .map(answer -> answer(of, answer.getKey(), answer.getValue(), words))
+        .map(answer -> answer(of, answer.getKey(), answer.getValue(), formatter))
         .toList();
   }
 
   private static Answer answer(
-      JournalEntry of, String field, Value value, PartnershipEntryFormatter words) {
-    return new Answer(of.place(), field, words.label(field), words.formatValue(field, value));
+      JournalEntry of, String field, Value value, PartnershipEntryFormatter formatter) {
+    return new Answer(
+        of.place(), field, formatter.label(field), formatter.formatValue(field, value));
   }
 }

@@ -58,7 +58,7 @@ public class PeopleErasureController extends AbstractErasureController<Caller> {
   @Override
   protected ErasureForm buildForm(Caller caller, FormData formData) {
     PeopleHistory history =
-        casework.record().ofPartnership(caller.who()).orElseThrow(NotFoundException::new);
+        casework.auditTrail().ofPartnership(caller.who()).orElseThrow(NotFoundException::new);
     return new PeopleErasure(history, caller)
         .form(place, formData)
         .orElseThrow(NotFoundException::new);

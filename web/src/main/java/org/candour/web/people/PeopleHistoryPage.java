@@ -16,13 +16,13 @@ import org.candour.web.common.Link;
 /** View model of a partnership's journal, newest first. */
 public record PeopleHistoryPage(List<Link> tabs, boolean chainHolds, List<HistoryItem> events) {
   static PeopleHistoryPage of(PeopleHistory history, Caller caller) {
-    PartnershipEntryFormatter words = history.entryFormatter();
+    PartnershipEntryFormatter formatter = history.entryFormatter();
     return new PeopleHistoryPage(
         PeopleUrls.tabs(caller, history.people(), "/history"),
         history.chainHolds(),
         history.entries().stream()
             .sorted(Comparator.comparing(JournalEntry::place).reversed())
-            .map(words::of)
+            .map(formatter::of)
             .map(entry -> new HistoryItem(entry, links(entry, history.people().manages(), caller)))
             .toList());
   }

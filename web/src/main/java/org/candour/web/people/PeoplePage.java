@@ -36,7 +36,7 @@ public record PeoplePage(
     List<AccountRequestCard> accounts,
     List<PendingInvitationRow> invited,
     List<LinkReuse> tried,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
   /** How long an attempt to reuse an invitation link is reported. */
   private static final Duration LINK_REUSE_WINDOW = Duration.ofDays(30);
 
@@ -111,24 +111,25 @@ public record PeoplePage(
         ErrorSummary.of(against));
   }
 
-  private static Row row(PersonId person, AppointmentFormatter spans, Caller caller) {
+  private static Row row(PersonId person, AppointmentFormatter formatter, Caller caller) {
     return new Row(
-        spans.name(person),
+        formatter.name(person),
         PeopleUrls.person(caller, person),
-        of(person, spans, AppointmentFormatter.Time.NOW),
-        of(person, spans, AppointmentFormatter.Time.LATER),
-        of(person, spans, AppointmentFormatter.Time.EARLIER));
+        of(person, formatter, AppointmentFormatter.Time.NOW),
+        of(person, formatter, AppointmentFormatter.Time.LATER),
+        of(person, formatter, AppointmentFormatter.Time.EARLIER));
   }
 
   private static List<Span> of(
-      PersonId person, AppointmentFormatter spans, AppointmentFormatter.Time time) {
-    return spans.of(person).stream()
-        .filter(h -> spans.of(h.appointment()) == time)
-        .map(h -> span(h, spans))
+      PersonId person, AppointmentFormatter formatter, AppointmentFormatter.Time time) {
+    return formatter.of(person).stream()
+        .filter(h -> formatter.of(h.appointment()) == time)
+        .map(h -> span(h, formatter))
         .toList();
   }
 
-  static Span span(AppointmentStatus held, AppointmentFormatter spans) {
-    return new Span(spans.role(held), spans.agency(held), spans.period(held.appointment()));
+  static Span span(AppointmentStatus status, AppointmentFormatter formatter) {
+    return new Span(
+        formatter.role(status), formatter.agency(status), formatter.period(status.appointment()));
   }
 }

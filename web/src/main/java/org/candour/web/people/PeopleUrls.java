@@ -77,7 +77,7 @@ public final class PeopleUrls {
   public static List<Link> tabs(Caller caller, boolean readsHistory, String activeTab) {
     List<Link> tabs = new ArrayList<>();
     tabs.add(tab(caller, "People", "", activeTab));
-    if (caller.runs() || caller.scrutinises()) {
+    if (caller.inBusinessUnit() || caller.scrutineer()) {
       tabs.add(
           new Link(
               "Organisations",

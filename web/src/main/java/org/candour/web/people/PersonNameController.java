@@ -61,7 +61,7 @@ public class PersonNameController {
         casework
             .people()
             .execute(caller.who(), form.command(), CommandOptionFields.options(formData)),
-        done ->
+        view ->
             PageResponses.redirectTo(PeopleUrls.person(caller, form.person()), FlashMessage.NAMED),
         (status, reasons) ->
             show(

@@ -15,7 +15,7 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 
 /** The form that adds or renames a person. */
-record PersonNameForm(PeopleView view, Caller caller, FormData said) {
+record PersonNameForm(PeopleView view, Caller caller, FormData formData) {
   private static final String WHO = "who";
   private static final String NAME = "name";
   private static final String ADDRESS = "address";
@@ -23,12 +23,12 @@ record PersonNameForm(PeopleView view, Caller caller, FormData said) {
 
   /** Returns the person, if they are already known to the partnership. */
   Optional<PersonId> known() {
-    return new AppointmentFormatter(view).person(said.text(WHO));
+    return new AppointmentFormatter(view).person(formData.text(WHO));
   }
 
   PersonNamePage page(List<FieldError> wrong) {
     Optional<PersonId> known = known();
-    boolean renaming = known.isPresent() && !said.is("adding", "yes");
+    boolean renaming = known.isPresent() && !formData.is("adding", "yes");
     String before = known.map(new AppointmentFormatter(view)::name).orElse("");
     return new PersonNamePage(
         PeopleUrls.people(caller) + "/name",
@@ -38,9 +38,9 @@ record PersonNameForm(PeopleView view, Caller caller, FormData said) {
             .orElse(PeopleUrls.people(caller)),
         renaming,
         before,
-        said.text(WHO),
-        said.text(NAME).isEmpty() && renaming ? before : said.text(NAME),
-        said.fields().containsKey(ADDRESS) ? said.text(ADDRESS) : currentEmail(),
+        formData.text(WHO),
+        formData.text(NAME).isEmpty() && renaming ? before : formData.text(NAME),
+        formData.fields().containsKey(ADDRESS) ? formData.text(ADDRESS) : currentEmail(),
         FieldError.messageFor(WHO, wrong),
         FieldError.messageFor(NAME, wrong),
         FieldError.messageFor(ADDRESS, wrong),
@@ -55,18 +55,18 @@ record PersonNameForm(PeopleView view, Caller caller, FormData said) {
 
   List<FieldError> errors() {
     List<FieldError> wrong = new ArrayList<>();
-    if (said.text(NAME).isEmpty()) {
+    if (formData.text(NAME).isEmpty()) {
       wrong.add(FieldError.input(NAME, "Enter the person's name"));
     }
-    if (!said.text(ADDRESS).isEmpty()
-        && !WorkEmailAddress.isValid(WorkEmailAddress.extract(said.text(ADDRESS)))) {
+    if (!formData.text(ADDRESS).isEmpty()
+        && !WorkEmailAddress.isValid(WorkEmailAddress.extract(formData.text(ADDRESS)))) {
       wrong.add(FieldError.input(ADDRESS, WorkEmailAddress.WRONG.replaceFirst("\\.$", "")));
     }
-    if (said.text(WHO).isEmpty()) {
+    if (formData.text(WHO).isEmpty()) {
       wrong.add(FieldError.input(WHO, "Enter their sign-in identifier"));
-    } else if (said.text(WHO).length() > MAX_ID_LENGTH) {
+    } else if (formData.text(WHO).length() > MAX_ID_LENGTH) {
       wrong.add(FieldError.input(WHO, "The sign-in identifier must be 80 characters or fewer"));
-    } else if (said.is("adding", "yes") && known().isPresent()) {
+    } else if (formData.is("adding", "yes") && known().isPresent()) {
       wrong.add(
           FieldError.input(
               WHO,
@@ -84,16 +84,16 @@ record PersonNameForm(PeopleView view, Caller caller, FormData said) {
   }
 
   PersonCommand.NamePerson command() {
-    boolean none = said.text(ADDRESS).isEmpty() && currentEmail().isEmpty();
+    boolean none = formData.text(ADDRESS).isEmpty() && currentEmail().isEmpty();
     return new PersonCommand.NamePerson(
         person(),
-        said.text(NAME),
-        none || !said.fields().containsKey(ADDRESS)
+        formData.text(NAME),
+        none || !formData.fields().containsKey(ADDRESS)
             ? Optional.empty()
-            : Optional.of(said.text(ADDRESS)));
+            : Optional.of(formData.text(ADDRESS)));
   }
 
   PersonId person() {
-    return new PersonId(said.text(WHO));
+    return new PersonId(formData.text(WHO));
   }
 }

@@ -22,4 +22,4 @@ public record PersonNamePage(
     String nameError,
     String addressError,
     String key,
-    ErrorSummary wrong) {}
+    ErrorSummary errors) {}

@@ -59,26 +59,26 @@ public record PersonPage(
   static PersonPage of(PersonId person, PeopleView view, UncoveredWorkSection left, Caller caller) {
     boolean self = caller.who().person().equals(person);
     boolean manages = view.manages();
-    AppointmentFormatter spans = new AppointmentFormatter(view);
+    AppointmentFormatter formatter = new AppointmentFormatter(view);
     boolean waits = InvitedPerson.isProvisional(person);
-    ContactDetails reach = view.roster().contactDetails(person);
+    ContactDetails details = view.roster().contactDetails(person);
     return new PersonPage(
-        spans.name(person),
+        formatter.name(person),
         manages && !waits ? person.value() : "",
         manages ? view.roster().address(person).orElse("") : "",
-        manages || self ? reach.telephone().orElse("") : "",
-        reach
+        manages || self ? details.telephone().orElse("") : "",
+        details
             .cover()
             .filter(coverPeriod -> !coverPeriod.until().isBefore(LondonTime.dayOf(view.now())))
-            .map(coverPeriod -> cover(coverPeriod, spans))
+            .map(coverPeriod -> cover(coverPeriod, formatter))
             .orElse(""),
         (manages || self) && !waits ? PeopleUrls.contactDetails(caller, person) : "",
-        manages ? spans.pendingInvitation(person, caller).stream().toList() : List.of(),
+        manages ? formatter.pendingInvitation(person, caller).stream().toList() : List.of(),
         PeopleUrls.people(caller) + "/invited",
         UUID.randomUUID().toString(),
         manages && !self ? PeopleUrls.appoint(caller, person) : "",
         manages ? PeopleUrls.name(caller, person) : "",
-        caller.runs() ? PeopleUrls.retention(caller, person) : "",
+        caller.inBusinessUnit() ? PeopleUrls.retention(caller, person) : "",
         self,
         left,
         List.of(
@@ -87,20 +87,21 @@ public record PersonPage(
                 waits ? "" : "No current roles.",
                 AppointmentFormatter.Time.NOW,
                 person,
-                spans,
+                formatter,
                 caller),
             section(
                 waits ? "Once they accept" : "Future roles",
                 "",
                 AppointmentFormatter.Time.LATER,
                 person,
-                spans,
+                formatter,
                 caller),
-            section("Past roles", "", AppointmentFormatter.Time.EARLIER, person, spans, caller)));
+            section(
+                "Past roles", "", AppointmentFormatter.Time.EARLIER, person, formatter, caller)));
   }
 
-  private static String cover(CoverPeriod coverPeriod, AppointmentFormatter spans) {
-    return spans.name(coverPeriod.by())
+  private static String cover(CoverPeriod coverPeriod, AppointmentFormatter formatter) {
+    return formatter.name(coverPeriod.by())
         + " covers for them from "
         + LondonTime.format(coverPeriod.from())
         + " until "
@@ -113,27 +114,27 @@ public record PersonPage(
       String none,
       AppointmentFormatter.Time time,
       PersonId person,
-      AppointmentFormatter spans,
+      AppointmentFormatter formatter,
       Caller caller) {
     List<Row> rows = new ArrayList<>();
-    for (AppointmentStatus held : spans.of(person)) {
-      if (spans.of(held.appointment()) == time) {
-        rows.add(row(held, time, spans, caller));
+    for (AppointmentStatus status : formatter.of(person)) {
+      if (formatter.of(status.appointment()) == time) {
+        rows.add(row(status, time, formatter, caller));
       }
     }
     return new Section(title, none, rows);
   }
 
   private static Row row(
-      AppointmentStatus held,
+      AppointmentStatus status,
       AppointmentFormatter.Time time,
-      AppointmentFormatter spans,
+      AppointmentFormatter formatter,
       Caller caller) {
-    boolean may = spans.view().manages();
+    boolean may = formatter.view().manages();
     return new Row(
-        PeoplePage.span(held, spans),
-        held.ended().map(e -> PartnershipEntryFormatter.endReasonText(e.because())).orElse(""),
-        may && time == AppointmentFormatter.Time.NOW ? PeopleUrls.end(caller, held.id()) : "",
-        may ? PeopleUrls.withdraw(caller, held.place()) : "");
+        PeoplePage.span(status, formatter),
+        status.ended().map(e -> PartnershipEntryFormatter.endReasonText(e.because())).orElse(""),
+        may && time == AppointmentFormatter.Time.NOW ? PeopleUrls.end(caller, status.id()) : "",
+        may ? PeopleUrls.withdraw(caller, status.place()) : "");
   }
 }

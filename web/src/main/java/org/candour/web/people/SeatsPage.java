@@ -39,7 +39,7 @@ public record SeatsPage(
     String onError,
     List<BodyPart> bodies,
     List<ReasonView> unheld,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
   /** The seats of one body. */
   public record BodyPart(String id, String name, int vacant, List<SeatRow> seats) {}
 
@@ -131,7 +131,7 @@ public record SeatsPage(
   }
 
   private static List<Link> holders(Predicate<Holding> what, PeopleView view, Caller caller) {
-    AppointmentFormatter spans = new AppointmentFormatter(view);
+    AppointmentFormatter formatter = new AppointmentFormatter(view);
     return held(view)
         .filter(h -> what.test(h.appointment().holding()))
         .map(h -> h.appointment().person())
@@ -139,7 +139,8 @@ public record SeatsPage(
         .map(
             person ->
                 Link.to(
-                    spans.name(person) + (InvitedPerson.isProvisional(person) ? ", invited" : ""),
+                    formatter.name(person)
+                        + (InvitedPerson.isProvisional(person) ? ", invited" : ""),
                     PeopleUrls.person(caller, person)))
         .toList();
   }

@@ -20,7 +20,7 @@ public record UncoveredWorkSection(List<String> seats, List<Row> due) {
    * @param where the case or body, with a full stop; empty if it is the same as the responsible
    *     party
    */
-  public record Row(String name, String href, String where, String owes, String day) {}
+  public record Row(String name, String href, String where, String responsibleParty, String day) {}
 
   static UncoveredWorkSection of(ListRows.LeftVacant left, Caller caller) {
     return new UncoveredWorkSection(

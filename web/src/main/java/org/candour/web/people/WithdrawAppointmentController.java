@@ -77,7 +77,7 @@ public class WithdrawAppointmentController {
                 caller.who(),
                 new AppointmentCommand.WithdrawAppointment(place, reason),
                 CommandOptionFields.options(formData)),
-        done -> PageResponses.redirectTo(PeopleUrls.people(caller), FlashMessage.TAKEN_BACK),
+        view -> PageResponses.redirectTo(PeopleUrls.people(caller), FlashMessage.TAKEN_BACK),
         (status, reasons) ->
             show(
                 status,
@@ -89,7 +89,7 @@ public class WithdrawAppointmentController {
   private Response show(int status, Caller caller, FormData formData, List<FieldError> wrong) {
     PeopleHistory history =
         casework
-            .record()
+            .auditTrail()
             .ofPartnership(caller.who())
             .filter(h -> h.people().manages())
             .orElseThrow(NotFoundException::new);
@@ -110,7 +110,7 @@ public class WithdrawAppointmentController {
             .orElseThrow(NotFoundException::new);
     return new WithdrawAppointmentPage(
         history.entryFormatter().title(entry),
-        "Entry " + place + ", " + entry.stamp().happened().words(),
+        "Entry " + place + ", " + entry.metadata().happened().words(),
         entry.what() instanceof AppointmentEnded,
         PeopleUrls.withdraw(caller, place),
         PeopleUrls.people(caller),

@@ -18,4 +18,4 @@ public record WithdrawAppointmentPage(
     String reasonError,
     String seen,
     String key,
-    ErrorSummary wrong) {}
+    ErrorSummary errors) {}

@@ -22,7 +22,7 @@ public final class ApprovalResponseFormatter {
   }
 
   private static String describe(JournalEntry entry, Map<String, String> names) {
-    String by = entry.stamp().by().person().value();
+    String by = entry.metadata().by().person().value();
     String did =
         entry.what() instanceof PolicyApproved
             ? " approved it on "
@@ -32,7 +32,7 @@ public final class ApprovalResponseFormatter {
     String says =
         names.getOrDefault(by, by)
             + did
-            + LondonTime.format(LondonTime.dayOf(entry.stamp().recorded()));
+            + LondonTime.format(LondonTime.dayOf(entry.metadata().recorded()));
     return entry.what() instanceof PolicyApproved ? says + "." : says + ": “" + reason(entry) + "”";
   }
 

@@ -50,11 +50,11 @@ public class DraftUndoHandler {
         casework.drafts().execute(caller.who(), command, CommandOptionFields.options(formData));
     String home = Urls.of("p", caller.who().partnership().value(), "policy", "draft");
     if (outcome instanceof Outcome.Changed<DraftView> since) {
-      return show(409, caller, conflictPage(caller, since.now(), revision, home));
+      return show(409, caller, conflictPage(caller, since.current(), revision, home));
     }
     return OutcomePage.of(
         outcome,
-        now -> newest(now) == before ? show(422, caller, nothingToUndo(home)) : done.apply(now),
+        view -> newest(view) == before ? show(422, caller, nothingToUndo(home)) : done.apply(view),
         (status, reasons) -> show(status, caller, refused(reasons, home)));
   }
 
@@ -62,16 +62,16 @@ public class DraftUndoHandler {
     return draft.draft().revision();
   }
 
-  private UndoPage conflictPage(Caller caller, DraftView now, int revision, String home) {
+  private UndoPage conflictPage(Caller caller, DraftView view, int revision, String home) {
     return UndoPage.conflict(
-        now,
+        view,
         revision,
         caller.who().person(),
         home,
         number ->
             casework
                 .drafts()
-                .text(caller.who(), now.draft().id(), number)
+                .text(caller.who(), view.draft().id(), number)
                 .orElseThrow(NotFoundException::new));
   }
 
@@ -84,7 +84,7 @@ public class DraftUndoHandler {
     return UndoPage.refused(
         "This change could not be undone",
         reasons.stream()
-            .map(why -> why.says() + why.remedy().map(r -> " " + r).orElse(""))
+            .map(reason -> reason.says() + reason.remedy().map(r -> " " + r).orElse(""))
             .toList(),
         home);
   }

@@ -58,7 +58,7 @@ public class PolicyController {
                 caller,
                 PlainPolicy.of(caller.framework()),
                 policyUrl(caller),
-                caller.runs() ? policyUrl(caller) + "/draft/part" : "",
+                caller.inBusinessUnit() ? policyUrl(caller) + "/draft/part" : "",
                 () -> new PolicyReader.Header(next(caller), actionLinks(caller), update(caller)),
                 () -> warnings(caller))
             .open(Page.of(caller, MenuSection.POLICY, PolicyPage.TITLE), section, query)
@@ -77,7 +77,7 @@ public class PolicyController {
   private List<Link> actionLinks(Caller caller) {
     String policy = policyUrl(caller);
     List<Link> links = new ArrayList<>();
-    if (caller.runs()) {
+    if (caller.inBusinessUnit()) {
       links.add(
           new Link(
               casework
@@ -121,7 +121,7 @@ public class PolicyController {
 
   /** Returns the checker's warnings for the version in force. */
   private List<WarningView> warnings(Caller caller) {
-    UploadContext posted =
+    UploadContext upload =
         UploadContext.to(caller.who().partnership(), LondonTime.dayOf(clock.instant()));
     return casework.partnerships().frameworks(caller.who()).stream()
         .filter(f -> f.version() == caller.framework().version())
@@ -129,7 +129,7 @@ public class PolicyController {
             f ->
                 WarningView.all(
                     f.text().utf8(),
-                    new FrameworkReader().read(f.text().array(), posted).warnings())
+                    new FrameworkReader().read(f.text().array(), upload).warnings())
                     .stream())
         .toList();
   }

@@ -45,18 +45,18 @@ public record PolicyPage(
     public static List<WarningView> all(String yaml, List<FrameworkError> warnings) {
       return warnings.isEmpty()
           ? List.of()
-          : EditablePolicy.of(yaml).stream().flatMap(text -> all(text, warnings)).toList();
+          : EditablePolicy.of(yaml).stream().flatMap(policy -> all(policy, warnings)).toList();
     }
 
-    private static Stream<WarningView> all(EditablePolicy text, List<FrameworkError> warnings) {
-      FormErrorFormatter plain = FormErrorFormatter.of(text);
+    private static Stream<WarningView> all(EditablePolicy policy, List<FrameworkError> warnings) {
+      FormErrorFormatter formatter = FormErrorFormatter.of(policy);
       return warnings.stream()
           .map(
               frameworkError ->
                   new WarningView(
-                      plain.message(frameworkError),
-                      plain.suggestedFix(frameworkError),
-                      text.breadcrumb(frameworkError.place().path())));
+                      formatter.message(frameworkError),
+                      formatter.suggestedFix(frameworkError),
+                      policy.breadcrumb(frameworkError.place().path())));
     }
   }
 

@@ -40,19 +40,19 @@ public record UndoPage(
   /**
    * Builds the page for a conflict with later changes to the same sections.
    *
-   * @param now the draft with the text that would result
+   * @param view the draft with the text that would result
    * @param texts returns the text of any revision
    */
   static UndoPage conflict(
-      DraftView now, int revision, PersonId who, String draft, IntFunction<PolicyText> texts) {
-    int newest = now.draft().revision();
+      DraftView view, int revision, PersonId who, String draft, IntFunction<PolicyText> texts) {
+    int newest = view.draft().revision();
     List<String> says = new ArrayList<>();
-    List<Object> before = conflictingValues(now, texts.apply(revision));
-    for (RevisionRow revisionRow : now.revisions()) {
+    List<Object> before = conflictingValues(view, texts.apply(revision));
+    for (RevisionRow revisionRow : view.revisions()) {
       if (revisionRow.revision() > revision) {
-        List<Object> after = conflictingValues(now, texts.apply(revisionRow.revision()));
+        List<Object> after = conflictingValues(view, texts.apply(revisionRow.revision()));
         if (!after.equals(before)) {
-          String by = revisionRow.by().equals(who) ? "You" : now.name(revisionRow);
+          String by = revisionRow.by().equals(who) ? "You" : view.name(revisionRow);
           says.add(
               by
                   + " changed the same section again on "
@@ -66,9 +66,9 @@ public record UndoPage(
         "This has been changed again since",
         says.stream().distinct().toList(),
         draft,
-        DraftRevisionToken.of(now.draft(), revision),
+        DraftRevisionToken.of(view.draft(), revision),
         newest,
-        DraftPolicies.between(texts.apply(newest).text(), now.policy().text()).stream()
+        DraftPolicies.between(texts.apply(newest).text(), view.policy().text()).stream()
             .map(
                 changedSentence ->
                     new Row(
@@ -83,12 +83,12 @@ public record UndoPage(
   }
 
   /** Returns the values of the conflicting sections in a policy text and its examples. */
-  private static List<Object> conflictingValues(DraftView now, PolicyText policy) {
+  private static List<Object> conflictingValues(DraftView view, PolicyText policy) {
     return Stream.of(policy.text(), policy.examples())
         .map(YamlLayout::of)
         .<Object>flatMap(
             layout ->
-                now.clashes().stream()
+                view.clashes().stream()
                     .map(PolicyTextService.MergeConflict::path)
                     .map(path -> layout.flatMap(yamlLayout -> yamlLayout.value(path))))
         .toList();

@@ -93,7 +93,7 @@ public class LetterheadController {
 
   private Caller businessUnit(SecurityContext security) {
     return Optional.of(callers.requireCaller(partnership, security))
-        .filter(Caller::runs)
+        .filter(Caller::inBusinessUnit)
         .orElseThrow(NotFoundException::new);
   }
 

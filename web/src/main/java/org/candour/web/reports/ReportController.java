@@ -174,7 +174,7 @@ public class ReportController {
                 command,
                 CommandOptions.now());
     if (outcome instanceof Outcome.Changed<ReportView> changed) {
-      ReportSection theirs = changed.now().section(id).orElseThrow(NotFoundException::new);
+      ReportSection theirs = changed.current().section(id).orElseThrow(NotFoundException::new);
       FieldError conflict =
           FieldError.input(
               ReportSectionPage.TEXT,
@@ -183,9 +183,9 @@ public class ReportController {
                   + " to keep from their version to yours, then save again.");
       return showForm(
           409,
-          changed.now(),
+          changed.current(),
           ReportSectionPage.of(
-              changed.now(), theirs, text, theirs.revision(), true, List.of(conflict)),
+              changed.current(), theirs, text, theirs.revision(), true, List.of(conflict)),
           null);
     }
     return OutcomePage.of(

@@ -124,7 +124,7 @@ public record ReportPage(
         report.submission().orElse(0L),
         reason,
         report.sections().stream().map(section -> section(report, summary, section)).toList(),
-        view.caller().runs() ? LetterheadPage.url(view.caller()) : "",
+        view.caller().inBusinessUnit() ? LetterheadPage.url(view.caller()) : "",
         UUID.randomUUID().toString(),
         ErrorSummary.of(errors));
   }
@@ -174,7 +174,7 @@ public record ReportPage(
         .map(step -> step.step().id())
         .filter(
             id ->
-                view.caller().runs()
+                view.caller().inBusinessUnit()
                     || view.theirs().stream()
                         .anyMatch(task -> task.review().equals(review) && task.step().equals(id)))
         .map(id -> Link.to("Record that the report was sent", steps + Urls.of(id)))

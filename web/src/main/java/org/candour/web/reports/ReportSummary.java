@@ -76,7 +76,7 @@ public record ReportSummary(
     boolean signs = status.awaitedChair().equals(Optional.of(view.caller().who().person()));
     boolean signedOff = status.state() == ReportStatus.State.SIGNED_OFF;
     String editing =
-        view.caller().runs() && status.awaitedChair().isEmpty() && !signedOff
+        view.caller().inBusinessUnit() && status.awaitedChair().isEmpty() && !signedOff
             ? "Edit the report"
             : "Read the report";
     boolean notNeeded =

@@ -70,11 +70,11 @@ public record RetentionPage(
         : new ErasureScope.Partnership();
   }
 
-  private static String kind(RetainedRecordId of) {
-    if (of instanceof RetainedRecordId.Person) {
+  private static String kind(RetainedRecordId recordId) {
+    if (recordId instanceof RetainedRecordId.Person) {
       return "person";
     }
-    return of instanceof RetainedRecordId.Meeting ? "meeting" : "case";
+    return recordId instanceof RetainedRecordId.Meeting ? "meeting" : "case";
   }
 
   private static String counted(int count, String what) {

@@ -50,9 +50,9 @@ record RetentionPageHandler(
     return execute(
         lifts ? new RetentionCommand.LiftHold(reason) : new RetentionCommand.PlaceHold(reason),
         formData,
-        now ->
+        view ->
             PageResponses.redirectTo(
-                RetentionListPage.RecordRow.of(now.row(), caller).href(),
+                RetentionListPage.RecordRow.of(view.row(), caller).href(),
                 lifts ? FlashMessage.HOLD_LIFTED : FlashMessage.HELD));
   }
 
@@ -68,7 +68,8 @@ record RetentionPageHandler(
     return execute(
         new RetentionCommand.EraseRecord(),
         formData,
-        now -> PageResponses.redirectTo(RetentionListPage.url(caller), FlashMessage.RECORD_ERASED));
+        view ->
+            PageResponses.redirectTo(RetentionListPage.url(caller), FlashMessage.RECORD_ERASED));
   }
 
   private Response execute(

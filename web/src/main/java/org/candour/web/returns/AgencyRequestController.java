@@ -74,7 +74,7 @@ public class AgencyRequestController {
     CaseView view = open(security);
     FormData query = new FormData(uri.getQueryParameters());
     RequestTarget target = target(view, query);
-    if (!view.caller().runs() || view.caller().closed()) {
+    if (!view.caller().inBusinessUnit() || view.caller().closed()) {
       return tab.show(view, Optional.empty(), "");
     }
     if (query.all("chase").isEmpty()) {
@@ -96,7 +96,7 @@ public class AgencyRequestController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
     CaseView view = open(security);
-    if (!view.caller().runs()) {
+    if (!view.caller().inBusinessUnit()) {
       throw new NotFoundException();
     }
     FormData form = new FormData(sent);
@@ -123,7 +123,7 @@ public class AgencyRequestController {
                   reference,
                   form.toInvolvement(),
                   CommandOptionFields.options(form.form())),
-          done ->
+          caseView ->
               PageResponses.redirectTo(
                   CaseHeader.url(view.caller(), reference), FlashMessage.AGENCIES),
           onRefusal);
@@ -217,13 +217,13 @@ public class AgencyRequestController {
 
   private Response showRequest(
       int status, CaseView view, AgencyRequestForm form, List<FieldError> errors) {
-    TenantUser who = view.caller().who();
+    TenantUser user = view.caller().who();
     List<AgencyOption.Group> groups =
         new AgencyOptionsBuilder(
                 view,
                 form.target(),
-                casework.organisations().view(who).orElseThrow(NotFoundException::new),
-                casework.access().contacts(who, reference),
+                casework.organisations().view(user).orElseThrow(NotFoundException::new),
+                casework.access().contacts(user, reference),
                 form.form(),
                 errors)
             .build();

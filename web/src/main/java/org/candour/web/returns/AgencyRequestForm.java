@@ -93,7 +93,7 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData form) {
     selected().forEach(agency -> errors.addAll(newContact(agency, form).validate()));
     newOrganisations().forEach(organisation -> errors.addAll(organisation.contact().validate()));
     DateInput.read(DUE, form)
-        .wrong()
+        .errors()
         .ifPresent(fault -> errors.add(FieldError.input(DUE, "The due date " + fault)));
     if (date(DUE).filter(day -> !target.takesDueDate()).isPresent()) {
       errors.add(
@@ -101,7 +101,7 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData form) {
               "", "The policy sets the due date. Use “Set a different deadline” for one agency"));
     }
     errors.addAll(
-        FormAnswers.of(target.questions(facts), form).wrong().stream()
+        FormAnswers.of(target.questions(facts), form).errors().stream()
             .filter(this::blocks)
             .toList());
     errors.addAll(validateDeadline());
@@ -118,14 +118,15 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData form) {
   private List<FieldError> validateDeadline() {
     List<FieldError> errors = new ArrayList<>();
     DateInput day = DateInput.read(DEADLINE, form);
-    boolean dated = day.when().isPresent() || day.wrong().isPresent();
+    boolean dated = day.when().isPresent() || day.errors().isPresent();
     if (form.text(DEADLINE_AGENCY).isEmpty()) {
       return dated
           ? List.of(
               FieldError.input(DEADLINE_AGENCY, "Select the agency that this deadline is for"))
           : List.of();
     }
-    day.wrong().ifPresent(fault -> errors.add(FieldError.input(DEADLINE, "The deadline " + fault)));
+    day.errors()
+        .ifPresent(fault -> errors.add(FieldError.input(DEADLINE, "The deadline " + fault)));
     if (!dated) {
       errors.add(FieldError.input(DEADLINE, "Enter the agency’s deadline"));
     }

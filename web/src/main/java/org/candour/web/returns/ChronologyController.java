@@ -124,9 +124,9 @@ public class ChronologyController {
   @POST
   @MaxBodySize(MAX_BODY_BYTES)
   public Response write(MultivaluedMap<String, String> form, @Context SecurityContext security) {
-    TenantUser who = PageCallerResolver.tenantUser(partnership, security);
+    TenantUser user = PageCallerResolver.tenantUser(partnership, security);
     FormData formData = new FormData(form);
-    ReturnView view = open(who);
+    ReturnView view = open(user);
     Optional<DraftChronology> asked = DraftChronology.of(view);
     if (asked.isEmpty()) {
       return PageResponses.redirectTo(ReturnPage.url(view));
@@ -134,14 +134,14 @@ public class ChronologyController {
     DraftChronology draftChronology = asked.get();
     String was = formData.text("was");
     return switch (formData.text("do")) {
-      case "remove" -> execute(who, formData, now -> now.save(all -> without(all, was)));
-      case "none" -> execute(who, formData, now -> now.save(new Value.Nil()));
+      case "remove" -> execute(user, formData, now -> now.save(all -> without(all, was)));
+      case "none" -> execute(user, formData, now -> now.save(new Value.Nil()));
       case "take" -> {
         List<Map<String, Value>> read =
             ChronologyImportCodec.decode(draftChronology.field(), formData.text("read"));
         boolean instead = formData.is("how", "instead");
         yield execute(
-            who,
+            user,
             formData,
             now ->
                 now.save(
@@ -151,14 +151,14 @@ public class ChronologyController {
                       return both;
                     }));
       }
-      default -> entry(who, draftChronology, formData, was);
+      default -> entry(user, draftChronology, formData, was);
     };
   }
 
   private Response entry(
-      TenantUser who, DraftChronology draftChronology, FormData formData, String was) {
+      TenantUser user, DraftChronology draftChronology, FormData formData, String was) {
     FormAnswers read = FormAnswers.read(ChronologyPage.ENTRY, parts(draftChronology), formData);
-    List<FieldError> wrong = new ArrayList<>(read.wrong());
+    List<FieldError> wrong = new ArrayList<>(read.errors());
     for (GroupSubfield part : draftChronology.field().parts()) {
       String name = ChronologyPage.ENTRY + part.field().id();
       if (part.needed()
@@ -171,7 +171,7 @@ public class ChronologyController {
       return show(REFUSED, draftChronology, 1, was, formData, wrong, null);
     }
     return execute(
-        who,
+        user,
         formData,
         now ->
             now.save(
@@ -197,10 +197,10 @@ public class ChronologyController {
    * concurrent edits are kept.
    */
   private Response execute(
-      TenantUser who, FormData formData, Function<DraftChronology, ReturnCommand> change) {
+      TenantUser user, FormData formData, Function<DraftChronology, ReturnCommand> change) {
     Outcome<ReturnLocator> outcome = new Outcome.NotFound<>("chronology");
     for (int tries = 0; tries < MAX_ATTEMPTS; tries++) {
-      DraftChronology now = DraftChronology.of(open(who)).orElseThrow(NotFoundException::new);
+      DraftChronology now = DraftChronology.of(open(user)).orElseThrow(NotFoundException::new);
       String was = formData.text("was");
       if (!was.isEmpty() && now.findByFingerprint(was).isEmpty()) {
         return show(409, now, 1, "", formData, List.of(entryChangedError()), null);
@@ -208,20 +208,20 @@ public class ChronologyController {
       outcome =
           casework
               .returns()
-              .execute(who, reference, change.apply(now), CommandOptionFields.options(formData));
+              .execute(user, reference, change.apply(now), CommandOptionFields.options(formData));
       if (!(outcome instanceof Outcome.Changed<ReturnLocator>)) {
         break;
       }
     }
     return OutcomePage.of(
         outcome,
-        at ->
+        locator ->
             PageResponses.redirectTo(
-                ReturnPage.url(open(who)) + ChronologyPage.PATH, FlashMessage.CHRONOLOGY),
+                ReturnPage.url(open(user)) + ChronologyPage.PATH, FlashMessage.CHRONOLOGY),
         (status, reasons) ->
             show(
                 status,
-                DraftChronology.of(open(who)).orElseThrow(NotFoundException::new),
+                DraftChronology.of(open(user)).orElseThrow(NotFoundException::new),
                 1,
                 "",
                 formData,
@@ -239,10 +239,10 @@ public class ChronologyController {
     return FieldError.of(reason, "");
   }
 
-  private ReturnView open(TenantUser who) {
+  private ReturnView open(TenantUser user) {
     return casework
         .returns()
-        .view(who, new ReturnLocator(reference, review, step, agency))
+        .view(user, new ReturnLocator(reference, review, step, agency))
         .orElseThrow(NotFoundException::new);
   }
 

@@ -102,7 +102,7 @@ public class ChronologyImportController {
               draftChronology.field(),
               LondonTime.dayOf(casework.now()));
       return show(
-          read.wrong().isEmpty() ? 200 : 422,
+          read.errors().isEmpty() ? 200 : 422,
           ChronologyImportPage.of(draftChronology, file.get().name(), read));
     } catch (UnreadableSpreadsheetException none) {
       return refused(draftChronology, none.says());

@@ -37,7 +37,7 @@ public record ChronologyImportPage(
     List<ParsedChronology.CellError> cells,
     int more,
     String key,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
   private static final int SHOWN = 20;
   private static final int MAX_ERRORS = 50;
 
@@ -57,7 +57,7 @@ public record ChronologyImportPage(
   private static ChronologyImportPage of(
       DraftChronology draftChronology, String file, ParsedChronology read, List<FieldError> wrong) {
     String address = ReturnPage.url(draftChronology.view()) + ChronologyPage.PATH;
-    List<ParsedChronology.CellError> cells = read.wrong();
+    List<ParsedChronology.CellError> cells = read.errors();
     return new ChronologyImportPage(
         draftChronology.view(),
         CaseHeader.name(draftChronology.view().inCase()),

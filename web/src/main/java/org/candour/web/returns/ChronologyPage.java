@@ -38,7 +38,7 @@ public record ChronologyPage(
     String was,
     String none,
     String key,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
   /** The path below the return's page. */
   static final String PATH = "/chronology";
 

@@ -15,7 +15,7 @@ import org.candour.domain.form.PathwayQuestion;
 import org.candour.proof.ByteString;
 
 /** The chronology of a draft return, which several users may edit concurrently. */
-record DraftChronology(ReturnView view, PathwayQuestion ask) {
+record DraftChronology(ReturnView view, PathwayQuestion question) {
   /** The hidden field that holds the version that a page showed. */
   static final String SEEN = "chronology";
 
@@ -24,9 +24,9 @@ record DraftChronology(ReturnView view, PathwayQuestion ask) {
   /** Returns a return's chronology, or empty if none is asked for. */
   static Optional<DraftChronology> of(ReturnView view) {
     return view.asks().stream()
-        .filter(ask -> ask.field().kind() == FieldKind.CHRONOLOGY)
+        .filter(question -> question.field().kind() == FieldKind.CHRONOLOGY)
         .findFirst()
-        .map(ask -> new DraftChronology(view, ask));
+        .map(question -> new DraftChronology(view, question));
   }
 
   static String seenVersion(ReturnView view) {
@@ -38,7 +38,7 @@ record DraftChronology(ReturnView view, PathwayQuestion ask) {
   }
 
   Field field() {
-    return ask.field();
+    return question.field();
   }
 
   private Optional<Value> value() {

@@ -54,7 +54,7 @@ public record ManagerApprovalPanel(String state, String says, String words, List
                     new Pick(
                         colleague.person().value(),
                         colleague.name(),
-                        form.said().is(ReturnForm.MANAGER, colleague.person().value())))
+                        form.formData().is(ReturnForm.MANAGER, colleague.person().value())))
             .toList());
   }
 }

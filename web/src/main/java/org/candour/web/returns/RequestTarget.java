@@ -73,7 +73,7 @@ record RequestTarget(ReviewStatus review, Optional<StepStatus> step) {
   Optional<LocalDate> dueDate() {
     return step.stream()
         .flatMap(status -> status.due().stream())
-        .filter(due -> !due.target() && due.reckoning().isPresent())
+        .filter(due -> !due.target() && due.calculation().isPresent())
         .flatMap(
             due ->
                 (due.agency().isPresent() ? due.extendedFrom().or(due::day) : due.day()).stream())

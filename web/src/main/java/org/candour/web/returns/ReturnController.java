@@ -75,15 +75,15 @@ public class ReturnController {
    */
   @GET
   public Response theirs(@Context SecurityContext security) {
-    TenantUser who = PageCallerResolver.tenantUser(partnership, security);
-    if (!casework.access().hasAccess(who, reference)) {
+    TenantUser user = PageCallerResolver.tenantUser(partnership, security);
+    if (!casework.access().hasAccess(user, reference)) {
       throw new NotFoundException();
     }
     String address = Urls.of("p", partnership, "cases", reference);
     return PageResponses.redirectTo(
         casework
             .returns()
-            .agency(who, reference, review, step)
+            .agency(user, reference, review, step)
             .map(
                 agency ->
                     address + Urls.of("reviews", review, "steps", step) + Urls.of("return", agency))
@@ -98,8 +98,8 @@ public class ReturnController {
       @QueryParam("done") @Nullable String done,
       @Context UriInfo uri,
       @Context SecurityContext security) {
-    TenantUser who = PageCallerResolver.tenantUser(partnership, security);
-    ReturnView view = open(who, agency);
+    TenantUser user = PageCallerResolver.tenantUser(partnership, security);
+    ReturnView view = open(user, agency);
     return new ReturnForm(view, FormData.empty())
         .nilReturn(new FormData(uri.getQueryParameters()).text(NIL))
         .filter(option -> view.sent().isEmpty())
@@ -108,8 +108,8 @@ public class ReturnController {
                 pages.show(
                     "returns/nil.vm",
                     CaseHeader.subpage(view.inCase(), "Send a nil return?"),
-                    NilReturnPage.of(view, option, files(who, view.at()))))
-        .orElseGet(() -> show(200, who, view, FormData.empty(), List.of(), done));
+                    NilReturnPage.of(view, option, files(user, view.at()))))
+        .orElseGet(() -> show(200, user, view, FormData.empty(), List.of(), done));
   }
 
   /**
@@ -123,134 +123,133 @@ public class ReturnController {
       @PathParam("agency") String agency,
       MultivaluedMap<String, String> form,
       @Context SecurityContext security) {
-    TenantUser who = PageCallerResolver.tenantUser(partnership, security);
-    ReturnView view = open(who, agency);
+    TenantUser user = PageCallerResolver.tenantUser(partnership, security);
+    ReturnView view = open(user, agency);
     FormData formData = new FormData(form);
-    ReturnForm filled = new ReturnForm(view, formData);
+    ReturnForm returnForm = new ReturnForm(view, formData);
     if (!formData.text(NIL).isEmpty()) {
-      return saveAndRedirect(who, filled, confirmNilUrl(view, formData.text(NIL)));
+      return saveAndRedirect(user, returnForm, confirmNilUrl(view, formData.text(NIL)));
     }
     return switch (formData.text("do")) {
-      case "answer" -> sendNilReturn(who, filled);
+      case "answer" -> sendNilReturn(user, returnForm);
       case "take-back" ->
           execute(
-              who,
-              filled,
+              user,
+              returnForm,
               new ReturnCommand.TakeBackReturn(review, step, agency),
               FlashMessage.RETURN_TAKEN_BACK);
-      case "send" -> send(who, filled);
+      case "send" -> send(user, returnForm);
       case "chronology" ->
-          saveAndRedirect(who, filled, ReturnPage.url(filled.view()) + ChronologyPage.PATH);
-      case "files" -> saveAndRedirect(who, filled, ReturnPage.files(filled.view()));
-      case "ask" -> requestApproval(who, filled);
-      case "hand-back" -> execute(who, filled, filled.handBack(), FlashMessage.HANDED_BACK);
-      default -> save(who, filled);
+          saveAndRedirect(
+              user, returnForm, ReturnPage.url(returnForm.view()) + ChronologyPage.PATH);
+      case "files" -> saveAndRedirect(user, returnForm, ReturnPage.files(returnForm.view()));
+      case "ask" -> requestApproval(user, returnForm);
+      case "hand-back" ->
+          execute(user, returnForm, returnForm.sendBack(), FlashMessage.HANDED_BACK);
+      default -> save(user, returnForm);
     };
   }
 
-  private Response sendNilReturn(TenantUser who, ReturnForm filled) {
-    String option = filled.said().text(ReturnForm.OPTION);
-    return filled.said().is("confirm", "yes")
-        ? execute(
-            who, filled, filled.answer(Optional.of(option), Map.of()), FlashMessage.RETURN_SENT)
-        : PageResponses.redirectTo(confirmNilUrl(filled.view(), option));
+  private Response sendNilReturn(TenantUser user, ReturnForm form) {
+    String option = form.formData().text(ReturnForm.OPTION);
+    return form.formData().is("confirm", "yes")
+        ? execute(user, form, form.answer(Optional.of(option), Map.of()), FlashMessage.RETURN_SENT)
+        : PageResponses.redirectTo(confirmNilUrl(form.view(), option));
   }
 
   private static String confirmNilUrl(ReturnView view, String option) {
     return ReturnPage.url(view) + "?" + NIL + "=" + Urls.encode(option);
   }
 
-  private Response save(TenantUser who, ReturnForm filled) {
-    if (!filled.errors().isEmpty()) {
-      int status = filled.concurrentEdits().isEmpty() ? REFUSED : CONFLICT;
-      return show(status, who, filled.view(), filled.said(), filled.errors(), null);
+  private Response save(TenantUser user, ReturnForm form) {
+    if (!form.errors().isEmpty()) {
+      int status = form.concurrentEdits().isEmpty() ? REFUSED : CONFLICT;
+      return show(status, user, form.view(), form.formData(), form.errors(), null);
     }
-    return filled
-        .save()
-        .map(command -> execute(who, filled, command, FlashMessage.RETURN_SAVED))
+    return form.save()
+        .map(command -> execute(user, form, command, FlashMessage.RETURN_SAVED))
         .orElseGet(
-            () ->
-                PageResponses.redirectTo(ReturnPage.url(filled.view()), FlashMessage.RETURN_SAVED));
+            () -> PageResponses.redirectTo(ReturnPage.url(form.view()), FlashMessage.RETURN_SAVED));
   }
 
   /** Saves the form, then redirects to another page of the return. */
-  private Response saveAndRedirect(TenantUser who, ReturnForm filled, String address) {
-    Response saved = save(who, filled);
+  private Response saveAndRedirect(TenantUser user, ReturnForm form, String address) {
+    Response saved = save(user, form);
     return saved.getStatus() == Response.Status.SEE_OTHER.getStatusCode()
         ? PageResponses.redirectTo(address)
         : saved;
   }
 
   /** Saves the form, then asks a manager to approve the whole return. */
-  private Response requestApproval(TenantUser who, ReturnForm filled) {
-    if (filled.option().isEmpty() && !filled.options().isEmpty()) {
+  private Response requestApproval(TenantUser user, ReturnForm form) {
+    if (form.option().isEmpty() && !form.options().isEmpty()) {
       FieldError choose = FieldError.input(ReturnForm.OPTION, "Select the type of return");
-      return show(REFUSED, who, filled.view(), filled.said(), List.of(choose), null);
+      return show(REFUSED, user, form.view(), form.formData(), List.of(choose), null);
     }
-    if (filled.requestApproval().isEmpty()) {
+    if (form.requestApproval().isEmpty()) {
       FieldError choose =
           FieldError.input(ReturnForm.MANAGER, "Select the manager who will approve it");
-      return show(REFUSED, who, filled.view(), filled.said(), List.of(choose), null);
+      return show(REFUSED, user, form.view(), form.formData(), List.of(choose), null);
     }
-    Response saved = save(who, filled);
+    Response saved = save(user, form);
     if (saved.getStatus() != Response.Status.SEE_OTHER.getStatusCode()) {
       return saved;
     }
-    ReturnForm now = new ReturnForm(open(who, filled.view().at().agency()), filled.said());
-    return execute(who, now, now.requestApproval().orElseThrow(), FlashMessage.ASKED_TO_AGREE);
+    ReturnForm now = new ReturnForm(open(user, form.view().at().agency()), form.formData());
+    return execute(user, now, now.requestApproval().orElseThrow(), FlashMessage.ASKED_TO_AGREE);
   }
 
-  private Response send(TenantUser who, ReturnForm filled) {
-    if (!filled.errors().isEmpty()) {
-      return save(who, filled);
+  private Response send(TenantUser user, ReturnForm form) {
+    if (!form.errors().isEmpty()) {
+      return save(user, form);
     }
-    if (!filled.hasSeenLatest()) {
+    if (!form.hasSeenLatest()) {
       FieldError unseen =
           FieldError.input(
               "",
               "A colleague changed this return while you had it open. Their changes and yours are shown below. Check them, then send it again");
-      return show(CONFLICT, who, filled.view(), filled.said(), List.of(unseen), null);
+      return show(CONFLICT, user, form.view(), form.formData(), List.of(unseen), null);
     }
-    if (filled.option().isEmpty() && !filled.options().isEmpty()) {
+    if (form.option().isEmpty() && !form.options().isEmpty()) {
       FieldError choose = FieldError.input(ReturnForm.OPTION, "Select the type of return");
-      return show(REFUSED, who, filled.view(), filled.said(), List.of(choose), null);
+      return show(REFUSED, user, form.view(), form.formData(), List.of(choose), null);
     }
-    if (filled.lacksContent() && files(who, filled.view().at()).isEmpty()) {
+    if (form.lacksContent() && files(user, form.view().at()).isEmpty()) {
       FieldError empty =
           FieldError.input(
               "",
               "Enter what your agency knows or attach a file. If you hold no information, send a nil return");
-      return show(REFUSED, who, filled.view(), filled.said(), List.of(empty), null);
+      return show(REFUSED, user, form.view(), form.formData(), List.of(empty), null);
     }
-    return execute(who, filled, filled.send(), FlashMessage.RETURN_SENT);
+    return execute(user, form, form.send(), FlashMessage.RETURN_SENT);
   }
 
   private Response execute(
-      TenantUser who, ReturnForm filled, ReturnCommand command, FlashMessage done) {
-    CommandOptions terms = CommandOptionFields.options(filled.said());
+      TenantUser user, ReturnForm form, ReturnCommand command, FlashMessage message) {
+    CommandOptions options = CommandOptionFields.options(form.formData());
     return OutcomePage.of(
-        casework.returns().execute(who, reference, command, terms),
-        now -> PageResponses.redirectTo(ReturnPage.url(filled.view()), done),
+        casework.returns().execute(user, reference, command, options),
+        now -> PageResponses.redirectTo(ReturnPage.url(form.view()), message),
         (status, reasons) -> {
-          ReturnForm now = new ReturnForm(open(who, command.agency()), filled.said());
+          ReturnForm now = new ReturnForm(open(user, command.agency()), form.formData());
           List<FieldError> wrong =
               status == CONFLICT && !now.concurrentEdits().isEmpty()
                   ? now.concurrentEdits()
                   : reasons.stream().map(now::errors).toList();
-          return show(status, who, now.view(), now.said(), wrong, null);
+          return show(status, user, now.view(), now.formData(), wrong, null);
         });
   }
 
-  private ReturnView open(TenantUser who, String agency) {
+  private ReturnView open(TenantUser user, String agency) {
     return casework
         .returns()
-        .view(who, new ReturnLocator(reference, review, step, agency))
+        .view(user, new ReturnLocator(reference, review, step, agency))
         .orElseThrow(NotFoundException::new);
   }
 
   private Response show(
       int status,
-      TenantUser who,
+      TenantUser user,
       ReturnView view,
       FormData formData,
       List<FieldError> wrong,
@@ -261,17 +260,19 @@ public class ReturnController {
         CaseHeader.subpage(view.inCase(), "Your return")
             .failing(!wrong.isEmpty())
             .withBanner(FlashMessage.textFor(done)),
-        ReturnPage.of(view, files(who, view.at()), formData, wrong, casework.now()));
+        ReturnPage.of(view, files(user, view.at()), formData, wrong, casework.now()));
   }
 
-  private List<FileView> files(TenantUser who, ReturnLocator at) {
+  private List<FileView> files(TenantUser user, ReturnLocator locator) {
     FilesView all =
         attachments
-            .list(who, new AttachmentTarget.InCase(reference))
+            .list(user, new AttachmentTarget.InCase(reference))
             .orElseThrow(NotFoundException::new);
     return all.files().stream()
-        .filter(file -> file.of().equals(Optional.of(new ReviewStepKey(at.review(), at.step()))))
-        .filter(file -> file.agency().equals(Optional.of(at.agency())))
+        .filter(
+            file ->
+                file.of().equals(Optional.of(new ReviewStepKey(locator.review(), locator.step()))))
+        .filter(file -> file.agency().equals(Optional.of(locator.agency())))
         .toList();
   }
 }

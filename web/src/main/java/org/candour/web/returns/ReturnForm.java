@@ -24,7 +24,7 @@ import org.candour.web.form.FormMerge;
  * The form of an agency's return. It is prefilled with the saved draft, and only changes are
  * written.
  */
-record ReturnForm(ReturnView view, FormData said) {
+record ReturnForm(ReturnView view, FormData formData) {
   static final String OPTION = "option";
   static final String MANAGER = "manager";
   static final String REASON = "reason";
@@ -38,7 +38,7 @@ record ReturnForm(ReturnView view, FormData said) {
   }
 
   FormMerge revision() {
-    return new FormMerge(FormAnswers.ANSWER, fields(), view.answers(), said);
+    return new FormMerge(FormAnswers.ANSWER, fields(), view.answers(), formData);
   }
 
   /**
@@ -59,7 +59,7 @@ record ReturnForm(ReturnView view, FormData said) {
     if (options().size() == 1) {
       return Optional.of(options().get(0).id());
     }
-    return Optional.of(said.text(OPTION))
+    return Optional.of(formData.text(OPTION))
         .filter(submitted -> !submitted.isEmpty())
         .or(view::chosen)
         .or(() -> view.word().flatMap(ReturnView.Approval::answer))
@@ -89,7 +89,7 @@ record ReturnForm(ReturnView view, FormData said) {
   List<FieldError> errors() {
     List<FieldError> wrong = new ArrayList<>(concurrentEdits());
     wrong.addAll(
-        FormAnswers.read(FormAnswers.ANSWER, revision().editedFields(), said).wrong().stream()
+        FormAnswers.read(FormAnswers.ANSWER, revision().editedFields(), formData).errors().stream()
             .filter(fieldError -> FieldError.messageFor(fieldError.control(), wrong).isEmpty())
             .toList());
     return wrong;
@@ -97,11 +97,11 @@ record ReturnForm(ReturnView view, FormData said) {
 
   /** Whether the user has seen the current draft, which is required before sending it. */
   boolean hasSeenLatest() {
-    String chronology = said.text(DraftChronology.SEEN);
+    String chronology = formData.text(DraftChronology.SEEN);
     boolean chronologyCurrent =
         chronology.isEmpty() || chronology.equals(DraftChronology.seenVersion(view));
     return chronologyCurrent
-        && FieldFingerprints.from(said)
+        && FieldFingerprints.from(formData)
             .map(then -> then.equals(FieldFingerprints.of(fields(), view.answers())))
             .orElse(true);
   }
@@ -141,7 +141,7 @@ record ReturnForm(ReturnView view, FormData said) {
     return options().size() == 1
         && view.duty().answers().stream().anyMatch(this::isNilReturn)
         && !view.asks().isEmpty()
-        && view.asks().stream().allMatch(ask -> ask.rule().isEmpty())
+        && view.asks().stream().allMatch(question -> question.rule().isEmpty())
         && answersToSend().values().stream().allMatch(ReturnForm::blank);
   }
 
@@ -161,16 +161,17 @@ record ReturnForm(ReturnView view, FormData said) {
                 answer.getValue().equals(new Value.Text(""))
                     || view.asks().stream()
                         .noneMatch(
-                            ask ->
-                                ask.field().id().equals(answer.getKey())
-                                    && (ask.onlyFor().isEmpty()
-                                        || ask.onlyFor().contains(chosen))));
+                            question ->
+                                question.field().id().equals(answer.getKey())
+                                    && (question.onlyFor().isEmpty()
+                                        || question.onlyFor().contains(chosen))));
     return all;
   }
 
   /** Builds the command that requests a manager's approval, for use once the changes are saved. */
   Optional<ReturnCommand> requestApproval() {
-    return said.person(MANAGER)
+    return formData
+        .person(MANAGER)
         .map(
             manager ->
                 new ReturnCommand.AskForWord(
@@ -183,9 +184,9 @@ record ReturnForm(ReturnView view, FormData said) {
   }
 
   /** Builds the command that hands the return back to its author. */
-  ReturnCommand handBack() {
+  ReturnCommand sendBack() {
     return new ReturnCommand.HandBackReturn(
-        view.at().review(), view.at().step(), view.at().agency(), said.text(REASON));
+        view.at().review(), view.at().step(), view.at().agency(), formData.text(REASON));
   }
 
   /** Builds the command that sends an option with the given answers. */
@@ -199,7 +200,7 @@ record ReturnForm(ReturnView view, FormData said) {
     String field = reason.field().orElse("");
     return FieldError.of(
         reason,
-        view.asks().stream().anyMatch(ask -> ask.field().id().equals(field))
+        view.asks().stream().anyMatch(question -> question.field().id().equals(field))
             ? FormAnswers.ANSWER + field
             : field.equals("answer") && options().size() > 1
                 ? OPTION

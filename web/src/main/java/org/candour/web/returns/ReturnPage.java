@@ -106,11 +106,11 @@ public record ReturnPage(
         CaseSubject.of(view.inCase().assessment().facts()).words(),
         view.readers(),
         view.agencyName(),
-        view.standing().due().stream().map(due -> due(due, now)).distinct().toList(),
+        view.status().due().stream().map(due -> due(due, now)).distinct().toList(),
         view.words().orElse(""),
         url(view),
         address,
-        view.inCase().keeping().keeps() ? address + "/access" : "",
+        view.inCase().accessManagement().canManage() ? address + "/access" : "",
         address + "/history",
         view.duty().answers().stream()
             .filter(form::isNilReturn)
@@ -152,7 +152,8 @@ public record ReturnPage(
         view.inCase().history().stream()
             .filter(entry -> entry.place() == file.place())
             .anyMatch(
-                entry -> entry.stamp().by().person().equals(view.inCase().caller().who().person()));
+                entry ->
+                    entry.metadata().by().person().equals(view.inCase().caller().who().person()));
     return own ? address + "/history/" + file.place() + "/correct?field=withdrawn" : "";
   }
 
@@ -165,10 +166,10 @@ public record ReturnPage(
 
   /** Returns the URL for attaching files to the return. */
   static String files(ReturnView view) {
-    ReturnLocator at = view.at();
-    return CaseHeader.url(view.inCase().caller(), at.reference())
+    ReturnLocator locator = view.at();
+    return CaseHeader.url(view.inCase().caller(), locator.reference())
         + "/files?to="
-        + Urls.encode(at.review() + "/" + at.step() + "/" + at.agency())
+        + Urls.encode(locator.review() + "/" + locator.step() + "/" + locator.agency())
         + "#attach";
   }
 
@@ -214,12 +215,12 @@ public record ReturnPage(
     FormData shown = form.revision().forRedisplay();
     Map<Set<String>, List<Question>> by = new LinkedHashMap<>();
     by.put(Set.of(), new ArrayList<>());
-    for (PathwayQuestion ask : form.view().asks()) {
-      if (!form.fields().contains(ask.field())) {
+    for (PathwayQuestion question : form.view().asks()) {
+      if (!form.fields().contains(question.field())) {
         continue;
       }
-      Set<String> only = form.options().size() < 2 ? Set.of() : ask.onlyFor();
-      by.computeIfAbsent(only, none -> new ArrayList<>()).add(question(ask, shown, wrong));
+      Set<String> only = form.options().size() < 2 ? Set.of() : question.onlyFor();
+      by.computeIfAbsent(only, none -> new ArrayList<>()).add(question(question, shown, wrong));
     }
     return by.entrySet().stream()
         .filter(group -> !group.getValue().isEmpty())
@@ -228,22 +229,25 @@ public record ReturnPage(
   }
 
   /** A required question is marked as such, without the rule that requires it. */
-  private static Question question(PathwayQuestion ask, FormData form, List<FieldError> errors) {
+  private static Question question(
+      PathwayQuestion pathwayQuestion, FormData form, List<FieldError> errors) {
     Question question =
         Question.of(
-            FormAnswers.ANSWER + ask.field().id(),
-            ask.field(),
+            FormAnswers.ANSWER + pathwayQuestion.field().id(),
+            pathwayQuestion.field(),
             Optional.empty(),
             false,
             form,
             errors);
-    return ask.rule().isPresent() ? question.asRequired() : question;
+    return pathwayQuestion.rule().isPresent() ? question.asRequired() : question;
   }
 
   private static ChronologyLine chronology(
       DraftChronology draftChronology, ReturnForm form, List<FieldError> wrong) {
     return new ChronologyLine(
-        form.options().size() < 2 ? "" : heading(draftChronology.ask().onlyFor(), form.options()),
+        form.options().size() < 2
+            ? ""
+            : heading(draftChronology.question().onlyFor(), form.options()),
         draftChronology.field().label(),
         draftChronology.field().hint().orElse(""),
         draftChronology.summary(),

@@ -55,7 +55,7 @@ public record ReturnsPageBuilder(
         confirmation.stream().toList(),
         sections,
         manages() && !mailServer,
-        view.keeping().keeps() ? caseUrl() + "/access" : "",
+        view.accessManagement().canManage() ? caseUrl() + "/access" : "",
         UUID.randomUUID().toString());
   }
 
@@ -66,7 +66,7 @@ public record ReturnsPageBuilder(
   }
 
   private boolean manages() {
-    return view.caller().runs() && !view.caller().closed();
+    return view.caller().inBusinessUnit() && !view.caller().closed();
   }
 
   private LocalDate today() {
@@ -161,7 +161,7 @@ public record ReturnsPageBuilder(
     if (all.size() > shown.size()) {
       shown.add("and " + (all.size() - shown.size()) + " more");
     }
-    if (all.isEmpty() && view.caller().runs()) {
+    if (all.isEmpty() && view.caller().inBusinessUnit()) {
       shown.add("No contact");
     }
     people
@@ -192,7 +192,7 @@ public record ReturnsPageBuilder(
         name,
         contacts,
         nil ? ReturnRow.Status.NIL : ReturnRow.Status.RECEIVED,
-        entry.map(found -> CaseDates.brief(found.stamp().happened().day(), today())).orElse(""),
+        entry.map(found -> CaseDates.brief(found.metadata().happened().day(), today())).orElse(""),
         step.byAgency().getOrDefault(agency, ""),
         entry
             .filter(found -> !nil)
@@ -212,7 +212,7 @@ public record ReturnsPageBuilder(
                         && asked.review().equals(review.review())
                         && asked.step().equals(step.step().id())
                         && asked.agencies().contains(agency))
-            .map(entry -> entry.stamp().recorded())
+            .map(entry -> entry.metadata().recorded())
             .max(Comparator.naturalOrder())
             .map(at -> "Chased " + CaseDates.brief(LondonTime.dayOf(at), today()));
     Optional<String> emailed =

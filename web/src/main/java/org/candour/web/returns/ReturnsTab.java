@@ -28,17 +28,17 @@ public class ReturnsTab {
   }
 
   Response show(CaseView view, Optional<RequestConfirmation> confirmation, String banner) {
-    TenantUser who = view.caller().who();
-    boolean businessUnit = view.caller().runs();
+    TenantUser user = view.caller().who();
+    boolean businessUnit = view.caller().inBusinessUnit();
     return pages.show(
         "returns/returns.vm",
         CaseHeader.page(view.caller(), "Returns: " + view.reference()).withBanner(banner),
         new ReturnsPageBuilder(
                 view,
                 businessUnit
-                    ? casework.returnRequests().respondents(who, view.reference())
+                    ? casework.returnRequests().respondents(user, view.reference())
                     : Map.of(),
-                businessUnit ? casework.returns().lastEmailed(who, view.reference()) : Map.of(),
+                businessUnit ? casework.returns().lastEmailed(user, view.reference()) : Map.of(),
                 sendsEmail(view.caller()))
             .build(confirmation));
   }

@@ -80,7 +80,7 @@ public class SentChronologyController {
         sentChronology.field().label(),
         sentChronology.view().words().title(sentChronology.entry())
             + ", "
-            + sentChronology.entry().stamp().happened().words(),
+            + sentChronology.entry().metadata().happened().words(),
         sentChronology.field().words(sentChronology.value()),
         address + "/workbook",
         sentChronology.field().parts().stream().map(part -> part.field().label()).toList(),

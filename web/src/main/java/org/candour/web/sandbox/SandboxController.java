@@ -82,8 +82,8 @@ public class SandboxController {
         SandboxLaunchPage.of(
             Urls.of("p", partnership),
             sandboxing.of(caller.who().partnership()),
-            casework.drafts().open(caller.who()).filter(draft -> caller.runs()),
-            caller.runs(),
+            casework.drafts().open(caller.who()).filter(draft -> caller.inBusinessUnit()),
+            caller.inBusinessUnit(),
             errors.stream().map(reason -> FieldError.of(reason, "")).toList()));
   }
 

@@ -14,7 +14,7 @@ import org.candour.web.form.FieldError;
  * View model of the page on which a partnership manages its sandbox.
  *
  * @param work the URL of the newest sandbox's work list; empty if there is none
- * @param goesBy the policy text that it uses, described
+ * @param policySource the policy text that it uses, described
  * @param changed whether that is a draft that has been saved again since
  * @param draft the id of the open draft; empty if there is none
  * @param checks the URL of that draft's checks page
@@ -23,7 +23,7 @@ import org.candour.web.form.FieldError;
 public record SandboxLaunchPage(
     String here,
     String work,
-    String goesBy,
+    String policySource,
     boolean changed,
     String draft,
     String checks,
@@ -39,9 +39,9 @@ public record SandboxLaunchPage(
     return new SandboxLaunchPage(
         base + "/sandbox",
         sandbox.map(sandboxRow -> Urls.of("p", sandboxRow.sandbox().value(), "work")).orElse(""),
-        sandbox.map(sandboxRow -> SandboxState.describe(sandboxRow.goesBy())).orElse(""),
+        sandbox.map(sandboxRow -> SandboxState.describe(sandboxRow.policySource())).orElse(""),
         sandbox
-            .map(SandboxRow::goesBy)
+            .map(SandboxRow::policySource)
             .filter(sandboxPolicyRef -> isOlder(sandboxPolicyRef, draft))
             .isPresent(),
         draft.map(draftView -> draftView.draft().id()).orElse(""),

@@ -32,7 +32,7 @@ public class ComparisonController {
 
   @Inject ScrutinyStatisticsService scrutiny;
   @Inject PageResponses pages;
-  @Inject PageClock now;
+  @Inject PageClock clock;
 
   /**
    * Shows the comparison. Responds with 404 unless a partnership has appointed the user as a
@@ -44,15 +44,15 @@ public class ComparisonController {
       @QueryParam("received") @DefaultValue("") String received,
       @Context SecurityContext security) {
     PersonId person = PageCallerResolver.person(security);
-    if (!scrutiny.scrutinises(person)) {
+    if (!scrutiny.scrutineer(person)) {
       throw new NotFoundException();
     }
-    LocalDate today = LondonTime.dayOf(now.instant());
-    ReportingPeriodChoice asked = ReportingPeriodChoice.of(received, today);
+    LocalDate today = LondonTime.dayOf(clock.instant());
+    ReportingPeriodChoice period = ReportingPeriodChoice.of(received, today);
     return pages.show(
         "scrutiny/compare.vm",
         Page.plain(TITLE).withBreadcrumbs(Link.to("Your partnerships", "/")),
         PartnershipComparisonPage.of(
-            scrutiny.compare(person, asked.period()), asked, asked.links("/scrutiny", today)));
+            scrutiny.compare(person, period.period()), period, period.links("/scrutiny", today)));
   }
 }

@@ -29,7 +29,7 @@ import org.candour.web.common.PageClock;
 public class FiguresDownload {
   @Inject ScrutinyStatisticsService scrutiny;
   @Inject PageCallerResolver callers;
-  @Inject PageClock now;
+  @Inject PageClock clock;
 
   /** Returns the spreadsheet to the scrutineer or the business unit. */
   @GET
@@ -42,7 +42,7 @@ public class FiguresDownload {
     return scrutiny
         .spreadsheet(
             callers.requireCaller(partnership, security).who(),
-            ReportingPeriodChoice.of(received, LondonTime.dayOf(now.instant())).period(),
+            ReportingPeriodChoice.of(received, LondonTime.dayOf(clock.instant())).period(),
             ScrutinyConcern.of(show))
         .map(DownloadResponses::workbook)
         .orElseThrow(NotFoundException::new);

@@ -38,7 +38,7 @@ public record PartnershipComparisonPage(
       List<String> concerns) {}
 
   static PartnershipComparisonPage of(
-      List<ReviewComparison> all, ReportingPeriodChoice asked, List<Link> periods) {
+      List<ReviewComparison> all, ReportingPeriodChoice period, List<Link> periods) {
     Map<String, List<ReviewComparison>> byConcept =
         new TreeMap<>(all.stream().collect(Collectors.groupingBy(ReviewComparison::concept)));
     List<Kind> kinds = new ArrayList<>();
@@ -48,9 +48,9 @@ public record PartnershipComparisonPage(
                 new Kind(
                     "kind-" + (kinds.size() + 1),
                     capitalise(concept),
-                    rows.stream().map(r -> row(r, asked)).toList())));
+                    rows.stream().map(r -> row(r, period)).toList())));
     return new PartnershipComparisonPage(
-        asked.label(),
+        period.label(),
         periods,
         Arrays.stream(ScrutinyConcern.values()).map(ScrutinyConcern::label).toList(),
         kinds);
@@ -60,11 +60,11 @@ public record PartnershipComparisonPage(
     return text.substring(0, 1).toUpperCase(Locale.UK) + text.substring(1);
   }
 
-  private static Row row(ReviewComparison row, ReportingPeriodChoice asked) {
+  private static Row row(ReviewComparison row, ReportingPeriodChoice period) {
     String address = Urls.of("p", row.partnership(), "scrutiny");
     return new Row(
         row.name(),
-        asked.code().isEmpty() ? address : address + "?received=" + asked.code(),
+        period.code().isEmpty() ? address : address + "?received=" + period.code(),
         format(row.reviews()),
         row.reviews().suppressed(),
         Arrays.stream(Stage.values()).map(s -> days(row, s)).toList(),

@@ -109,8 +109,8 @@ record SampleForm(Caller caller, FormData submitted, LocalDate today, boolean is
 
   private void errors(String field, String name, List<FieldError> wrong) {
     DateInput dated = DateInput.read(field, submitted);
-    dated.wrong().ifPresent(w -> wrong.add(FieldError.input(field, name + " " + w)));
-    if (dated.when().isEmpty() && dated.wrong().isEmpty()) {
+    dated.errors().ifPresent(w -> wrong.add(FieldError.input(field, name + " " + w)));
+    if (dated.when().isEmpty() && dated.errors().isEmpty()) {
       wrong.add(FieldError.input(field, "Enter the " + name.substring("The ".length())));
     }
   }

@@ -42,7 +42,7 @@ public class SamplesController {
   @Inject Casework casework;
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
-  @Inject PageClock now;
+  @Inject PageClock clock;
 
   @PathParam("partnership")
   String partnership = "";
@@ -95,7 +95,7 @@ public class SamplesController {
   }
 
   private SampleForm form(Caller caller, FormData formData, boolean begun) {
-    return new SampleForm(caller, formData, LondonTime.dayOf(now.instant()), begun);
+    return new SampleForm(caller, formData, LondonTime.dayOf(clock.instant()), begun);
   }
 
   private Response show(int status, SampleForm form, List<FieldError> wrong) {

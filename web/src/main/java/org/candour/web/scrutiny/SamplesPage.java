@@ -43,7 +43,7 @@ public record SamplesPage(
     Caller caller = form.caller();
     return new SamplesPage(
         ScrutinyUrls.tabs(caller, ScrutinyUrls.samples(caller)),
-        caller.scrutinises(),
+        caller.scrutineer(),
         ScrutinyUrls.samples(caller),
         form.from(),
         form.to(),

@@ -55,16 +55,19 @@ public class ScrutinyNotesController {
     CaseView view = open(security);
     Caller caller = view.caller();
     FormData formData = new FormData(form);
-    ScrutinyNoteForm filled = new ScrutinyNoteForm(formData);
-    if (!filled.errors().isEmpty()) {
-      return show(422, view, formData, filled.errors(), "");
+    ScrutinyNoteForm scrutinyNoteForm = new ScrutinyNoteForm(formData);
+    if (!scrutinyNoteForm.errors().isEmpty()) {
+      return show(422, view, formData, scrutinyNoteForm.errors(), "");
     }
     return OutcomePage.of(
         casework
             .cases()
             .execute(
-                caller.who(), reference, filled.command(), CommandOptionFields.options(formData)),
-        now ->
+                caller.who(),
+                reference,
+                scrutinyNoteForm.command(),
+                CommandOptionFields.options(formData)),
+        caseView ->
             PageResponses.redirectTo(
                 CaseHeader.url(caller, reference) + "/scrutiny", FlashMessage.RECORDED),
         (status, reasons) ->
@@ -72,7 +75,7 @@ public class ScrutinyNotesController {
                 status,
                 open(security),
                 formData,
-                reasons.stream().map(filled::errors).toList(),
+                reasons.stream().map(scrutinyNoteForm::errors).toList(),
                 ""));
   }
 

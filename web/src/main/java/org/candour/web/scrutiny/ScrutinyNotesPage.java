@@ -65,7 +65,7 @@ public record ScrutinyNotesPage(
         CaseHeader.of(view, "/scrutiny"),
         CaseHeader.url(caller, view.reference()) + "/scrutiny",
         view.history().stream().flatMap(e -> note(e, view, formData, wrong)).toList(),
-        caller.scrutinises(),
+        caller.scrutineer(),
         Stream.of(Note.values())
             .map(
                 n ->
@@ -116,7 +116,7 @@ public record ScrutinyNotesPage(
             label(noted.note()) + (withdrawn ? ", withdrawn" : ""),
             withdrawn ? "grey" : colour(noted.note()),
             by(entry, view),
-            LondonTime.format(entry.stamp().recorded()),
+            LondonTime.format(entry.metadata().recorded()),
             text(noted.answers()),
             answers,
             open,
@@ -134,16 +134,16 @@ public record ScrutinyNotesPage(
             challengeAnswered ->
                 new AnswerView(
                     by(entry, view),
-                    LondonTime.format(entry.stamp().recorded()),
+                    LondonTime.format(entry.metadata().recorded()),
                     text(challengeAnswered.answers())))
         .stream();
   }
 
   private static String by(JournalEntry entry, CaseView view) {
-    String person = entry.stamp().by().person().value();
+    String person = entry.metadata().by().person().value();
     return view.names().getOrDefault(person, "A former user")
         + ", "
-        + entry.stamp().by().capacity();
+        + entry.metadata().by().capacity();
   }
 
   private static String text(Map<String, Value> answers) {

@@ -33,7 +33,7 @@ public class ScrutinyReviewsController {
   @Inject ScrutinyStatisticsService scrutiny;
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
-  @Inject PageClock now;
+  @Inject PageClock clock;
 
   /** Shows the list to the scrutineer or the business unit. */
   @GET
@@ -44,14 +44,14 @@ public class ScrutinyReviewsController {
       @QueryParam("show") @DefaultValue("") String show,
       @Context SecurityContext security) {
     Caller caller = callers.requireCaller(partnership, security);
-    LocalDate today = LondonTime.dayOf(now.instant());
-    ReportingPeriodChoice asked = ReportingPeriodChoice.of(received, today);
+    LocalDate today = LondonTime.dayOf(clock.instant());
+    ReportingPeriodChoice period = ReportingPeriodChoice.of(received, today);
     List<ReviewFigures> all =
-        scrutiny.reviews(caller.who(), asked.period()).orElseThrow(NotFoundException::new);
-    List<Link> periods = asked.links(ScrutinyUrls.reviews(caller), today);
+        scrutiny.reviews(caller.who(), period.period()).orElseThrow(NotFoundException::new);
+    List<Link> periods = period.links(ScrutinyUrls.reviews(caller), today);
     return pages.show(
         "scrutiny/reviews.vm",
         ScrutinyUrls.page(caller, "Scrutiny"),
-        ScrutinyReviewsPage.of(all, caller, asked, periods, show));
+        ScrutinyReviewsPage.of(all, caller, period, periods, show));
   }
 }

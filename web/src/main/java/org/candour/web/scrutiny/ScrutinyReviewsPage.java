@@ -39,43 +39,43 @@ public record ScrutinyReviewsPage(
   static ScrutinyReviewsPage of(
       List<ReviewFigures> all,
       Caller caller,
-      ReportingPeriodChoice asked,
+      ReportingPeriodChoice period,
       List<Link> periods,
       String show) {
     String address = ScrutinyUrls.reviews(caller);
     Optional<ScrutinyConcern> concern = ScrutinyConcern.of(show);
     return new ScrutinyReviewsPage(
         ScrutinyUrls.tabs(caller, address),
-        asked.label(),
+        period.label(),
         periods,
-        concerns(all, address, asked, concern),
+        concerns(all, address, period, concern),
         concern.map(ScrutinyConcern::label).orElse(""),
         all.stream()
             .filter(r -> concern.map(c -> c.in(r) > 0).orElse(true))
             .sorted(Comparator.comparing(ReviewFigures::received).reversed())
             .map(r -> row(r, caller))
             .toList(),
-        asked.urlWith(
+        period.urlWith(
             ScrutinyUrls.figures(caller), "show", concern.map(ScrutinyConcern::code).orElse("")));
   }
 
   private static List<Link> concerns(
       List<ReviewFigures> all,
       String address,
-      ReportingPeriodChoice asked,
+      ReportingPeriodChoice period,
       Optional<ScrutinyConcern> chosen) {
     List<Link> links = new ArrayList<>();
     links.add(
         new Link(
             "All reviews (" + all.size() + ")",
-            asked.code().isEmpty() ? address : address + "?received=" + asked.code(),
+            period.code().isEmpty() ? address : address + "?received=" + period.code(),
             chosen.isEmpty()));
     for (ScrutinyConcern concern : ScrutinyConcern.values()) {
       long reviews = all.stream().filter(r -> concern.in(r) > 0).count();
       links.add(
           new Link(
               concern.label() + " (" + reviews + ")",
-              reviews == 0 ? "" : asked.urlWith(address, "show", concern.code()),
+              reviews == 0 ? "" : period.urlWith(address, "show", concern.code()),
               chosen.equals(Optional.of(concern))));
     }
     return links;

@@ -25,13 +25,13 @@ public record ChronologyWorkbookTemplate(Field asked, List<Map<String, Value>> e
   }
 
   @Override
-  public void writeTo(SpreadsheetWriter book) throws IOException {
+  public void writeTo(SpreadsheetWriter workbook) throws IOException {
     List<SpreadsheetColumn> columns =
         asked.parts().stream()
             .map(GroupSubfield::field)
             .map(field -> SpreadsheetColumn.text(field.label(), narrative(field) ? 60 : 18))
             .toList();
-    book.sheet("Chronology", columns, entries.isEmpty() ? this::empty : this::all);
+    workbook.sheet("Chronology", columns, entries.isEmpty() ? this::empty : this::all);
   }
 
   private static boolean narrative(Field field) {

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value the full or partial date, or empty if there is none
  * @param beside other text in the cell: a time, or wording that marks the date as approximate
- * @param wrong the error message with its remedy, or empty if the date is valid
+ * @param errors the error message with its remedy, or empty if the date is valid
  */
-record ParsedCellDate(Optional<Value> value, String beside, String wrong) {
+record ParsedCellDate(Optional<Value> value, String beside, String errors) {
   private static final String FORMAT_HINT =
       "Enter a date such as 14/1/2026, a month and year, or a year";
 
@@ -60,14 +60,14 @@ record ParsedCellDate(Optional<Value> value, String beside, String wrong) {
     String plain = unsure ? about.group(1) : text.toLowerCase(Locale.UK);
     try {
       ParsedCellDate day = parseNormalised(WEEKDAY.matcher(plain).replaceFirst(""), text, today);
-      return unsure && day.wrong().isEmpty() ? new ParsedCellDate(day.value(), text, "") : day;
+      return unsure && day.errors().isEmpty() ? new ParsedCellDate(day.value(), text, "") : day;
     } catch (DateTimeException | IllegalArgumentException none) {
-      return wrong(
+      return errors(
           "“" + text + "” is not a real date. Put the day before the month. " + FORMAT_HINT);
     }
   }
 
-  private static ParsedCellDate wrong(String says) {
+  private static ParsedCellDate errors(String says) {
     return new ParsedCellDate(Optional.empty(), "", says);
   }
 
@@ -86,7 +86,7 @@ record ParsedCellDate(Optional<Value> value, String beside, String wrong) {
       boolean whole = day.group(3).length() == 4;
       int thisYear = today.getYear() % 100;
       if (!whole && year > thisYear && year < thisYear + 10) {
-        return wrong(
+        return errors(
             "“"
                 + original
                 + "” may be in "
@@ -103,7 +103,7 @@ record ParsedCellDate(Optional<Value> value, String beside, String wrong) {
     }
     return parsePartial(plain)
         .map(part -> new ParsedCellDate(Optional.of(part), "", ""))
-        .orElseGet(() -> wrong("“" + original + "” is not a single date. " + FORMAT_HINT));
+        .orElseGet(() -> errors("“" + original + "” is not a single date. " + FORMAT_HINT));
   }
 
   private static Optional<Value> parsePartial(String plain) {
@@ -123,11 +123,11 @@ record ParsedCellDate(Optional<Value> value, String beside, String wrong) {
   private static ParsedCellDate day(String day, String month, int year, @Nullable String beside) {
     LocalDate date = LocalDate.of(year, month(month), Integer.parseInt(day));
     if (!EventTime.isValidInputYear(year)) {
-      return wrong("The year " + year + " is not valid. " + FORMAT_HINT);
+      return errors("The year " + year + " is not valid. " + FORMAT_HINT);
     }
     String more = beside == null ? "" : beside;
     return more.matches(".*\\d.*") && DateInput.parseTime(more).isEmpty()
-        ? wrong("There is more than one date or time in this cell. " + FORMAT_HINT)
+        ? errors("There is more than one date or time in this cell. " + FORMAT_HINT)
         : new ParsedCellDate(Optional.of(new Value.Moment(new OnDate(date))), more, "");
   }
 

@@ -23,19 +23,19 @@ import org.candour.web.form.DateInput;
  *
  * @param columns how the file's columns were mapped
  * @param others the headings of ignored columns
- * @param wrong cell errors; if there are any, nothing is imported
+ * @param errors cell errors; if there are any, nothing is imported
  */
 public record ParsedChronology(
     String sheet,
     List<Map<String, Value>> entries,
     List<Column> columns,
     List<String> others,
-    List<CellError> wrong) {
+    List<CellError> errors) {
   public ParsedChronology {
     entries = List.copyOf(entries);
     columns = List.copyOf(columns);
     others = List.copyOf(others);
-    wrong = List.copyOf(wrong);
+    errors = List.copyOf(errors);
   }
 
   private static final Map<String, Value> YES_OR_NO =
@@ -111,7 +111,7 @@ public record ParsedChronology(
       Field asked,
       LocalDate today,
       List<Map<String, Value>> entries,
-      List<CellError> wrong) {
+      List<CellError> errors) {
     TableParser(SheetTable table, SheetColumnMapping headings, Field asked, LocalDate today) {
       this(table, headings, asked, today, new ArrayList<>(), new ArrayList<>());
     }
@@ -148,7 +148,7 @@ public record ParsedChronology(
                           column.getValue().field().label()))
               .toList(),
           headings.others(),
-          wrong);
+          errors);
     }
 
     /**
@@ -191,8 +191,8 @@ public record ParsedChronology(
           ParsedCellDate day = ParsedCellDate.parse(typed, today);
           beside = day.beside();
           value = day.value();
-          if (!day.wrong().isEmpty()) {
-            addError(row, column.getKey(), day.wrong());
+          if (!day.errors().isEmpty()) {
+            addError(row, column.getKey(), day.errors());
             continue;
           }
         } else if (field.kind() == FieldKind.YES_NO) {
@@ -219,11 +219,11 @@ public record ParsedChronology(
         value
             .flatMap(field::validate)
             .ifPresent(
-                why ->
+                reason ->
                     addError(
                         row,
                         column.getKey(),
-                        why.says().replaceFirst("\\.$", "") + ". Make it shorter"));
+                        reason.says().replaceFirst("\\.$", "") + ". Make it shorter"));
       }
       if (!beside.isEmpty()) {
         addDateQualifier(beside, entry);
@@ -282,7 +282,7 @@ public record ParsedChronology(
     }
 
     private void addError(SheetTable.Row row, int column, String says) {
-      wrong.add(new CellError(SheetTable.column(column) + row.number(), says));
+      errors.add(new CellError(SheetTable.column(column) + row.number(), says));
     }
   }
 }

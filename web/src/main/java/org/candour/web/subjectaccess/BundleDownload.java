@@ -56,8 +56,8 @@ public class BundleDownload {
     if (!CsrfCookie.ofThisService().isValid(request, fields.getFirst("csrf"))) {
       throw new jakarta.mvc.security.CsrfValidationException("invalid form token");
     }
-    TenantUser who = callers.requireCaller(partnership, security).who();
-    if (!casework.subjectAccess().isAllowed(who)) {
+    TenantUser user = callers.requireCaller(partnership, security).who();
+    if (!casework.subjectAccess().isAllowed(user)) {
       throw new NotFoundException();
     }
     SubjectAccessForm form = new SubjectAccessForm(new FormData(fields));
@@ -70,7 +70,7 @@ public class BundleDownload {
     }
     return casework
         .subjectAccess()
-        .bundle(who, form.selection(), full ? List.of() : form.namesToRedact(), attachments)
+        .bundle(user, form.selection(), full ? List.of() : form.namesToRedact(), attachments)
         .map(DownloadResponses::bundle)
         .orElseThrow(NotFoundException::new);
   }

@@ -44,7 +44,7 @@ record SubjectAccessForm(FormData fields) {
     PersonQuery.problemWith(lines(NAMES))
         .ifPresent(problem -> errors.add(FieldError.input(NAMES, problem)));
     DateInput.read(BORN, fields)
-        .wrong()
+        .errors()
         .ifPresent(problem -> errors.add(FieldError.input(BORN, "Date of birth " + problem)));
     return errors;
   }

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public class WebhooksController {
   private static final String RECORDED = FlashMessage.textFor("recorded");
 
-  @Inject WebhookService callbacks;
+  @Inject WebhookService webhooks;
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
   @Inject Config config;
@@ -63,11 +63,11 @@ public class WebhooksController {
     FormData formData = new FormData(sent);
     WebhookCommand command = WebhooksPage.command(formData);
     return OutcomePage.of(
-        callbacks.execute(caller.who(), command, CommandOptionFields.options(formData)),
-        now ->
-            now.made().isPresent()
+        webhooks.execute(caller.who(), command, CommandOptionFields.options(formData)),
+        view ->
+            view.made().isPresent()
                 // A new secret is shown only in this response, so do not redirect.
-                ? show(200, caller, now, FormData.empty(), List.of(), RECORDED)
+                ? show(200, caller, view, FormData.empty(), List.of(), RECORDED)
                 : PageResponses.redirectTo(
                     WebhooksPage.address(caller),
                     command instanceof WebhookCommand.TellProgramAgain
@@ -86,7 +86,7 @@ public class WebhooksController {
   }
 
   private WebhooksView view(Caller caller) {
-    return callbacks.view(caller.who()).orElseThrow(NotFoundException::new);
+    return webhooks.view(caller.who()).orElseThrow(NotFoundException::new);
   }
 
   private Response show(

@@ -90,7 +90,7 @@ public record WebhooksPage(
         view.made().map(NewSecret::server).orElse(""),
         view.made().map(newSecret -> newSecret.secret().encode()).orElse(""),
         view.programs().stream().map(WebhooksPage::subscription).toList(),
-        view.notTold().stream().map(undelivered -> row(undelivered, base)).toList(),
+        view.undelivered().stream().map(undelivered -> row(undelivered, base)).toList(),
         formData.text(ADDRESS),
         FieldError.messageFor(ADDRESS, wrong),
         Arrays.stream(ChangeKind.values())
@@ -106,7 +106,7 @@ public record WebhooksPage(
 
   private static Subscription subscription(WebhooksView.Webhook webhook) {
     return new Subscription(
-        webhook.callback(),
+        webhook.webhookId(),
         webhook.server(),
         webhook.kinds().stream().map(ChangeKind::description).toList(),
         webhook.by(),

@@ -31,7 +31,7 @@ public class ApprovalsController {
   @Inject AttentionLinks attention;
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
-  @Inject PageClock now;
+  @Inject PageClock clock;
 
   /**
    * View model for the approvals page.
@@ -47,7 +47,7 @@ public class ApprovalsController {
     Caller caller = callers.requireCaller(partnership, security);
     HomeView.Pending pending =
         casework.home().approvals(caller.who()).orElseThrow(NotFoundException::new);
-    Instant at = now.instant();
+    Instant at = clock.instant();
     return pages.show(
         "worklist/approvals.vm",
         Page.of(caller, MenuSection.APPROVALS, "Approvals"),

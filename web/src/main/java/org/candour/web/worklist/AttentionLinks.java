@@ -23,7 +23,7 @@ import org.candour.web.policy.tasks.OpenQuestions;
 @ApplicationScoped
 public class AttentionLinks {
   @Inject Casework casework;
-  @Inject WebhookService callbacks;
+  @Inject WebhookService webhooks;
 
   /** Returns everything for the home page: approvals first, then administration. */
   List<Link> all(Caller caller, HomeView.Pending pending) {
@@ -107,7 +107,7 @@ public class AttentionLinks {
 
   /** Accounts that used an invitation link and have no access until they are confirmed. */
   private List<Link> accounts(Caller caller) {
-    int waiting = caller.runs() ? casework.people().accountsToConfirm(caller.who()) : 0;
+    int waiting = caller.inBusinessUnit() ? casework.people().accountsToConfirm(caller.who()) : 0;
     return waiting == 0
         ? List.of()
         : List.of(
@@ -156,7 +156,9 @@ public class AttentionLinks {
 
   /** Links to a returned policy draft, shown to its authors until it is resubmitted. */
   private List<Link> returnedDrafts(Caller caller) {
-    return (caller.runs() ? casework.drafts().open(caller.who()) : Optional.<DraftView>empty())
+    return (caller.inBusinessUnit()
+            ? casework.drafts().open(caller.who())
+            : Optional.<DraftView>empty())
         .filter(draft -> draft.isBy(caller.who().person())).stream()
             .flatMap(
                 draft ->
@@ -192,7 +194,7 @@ public class AttentionLinks {
   }
 
   private List<Link> failedMail(Caller caller) {
-    int failed = caller.runs() ? casework.mail().failed(caller.who()) : 0;
+    int failed = caller.inBusinessUnit() ? casework.mail().failed(caller.who()) : 0;
     return failed == 0
         ? List.of()
         : List.of(
@@ -202,7 +204,7 @@ public class AttentionLinks {
   }
 
   private List<Link> failedWebhooks(Caller caller) {
-    int failed = caller.runs() ? callbacks.failed(caller.who()) : 0;
+    int failed = caller.inBusinessUnit() ? webhooks.failed(caller.who()) : 0;
     return failed == 0
         ? List.of()
         : List.of(
@@ -216,11 +218,14 @@ public class AttentionLinks {
   /** Links to the remaining setup tasks of a partnership that started from a template. */
   private List<Link> setupTasks(Caller caller) {
     int open =
-        (caller.runs() ? casework.setupTasks().of(caller.who()) : Optional.<SetupTaskState>empty())
+        (caller.inBusinessUnit()
+                ? casework.setupTasks().of(caller.who())
+                : Optional.<SetupTaskState>empty())
             .filter(SetupTaskState::begun)
             .map(
                 setupTaskState ->
-                    OpenQuestions.of(PlainPolicy.of(caller.framework()), setupTaskState.asItIs())
+                    OpenQuestions.of(
+                            PlainPolicy.of(caller.framework()), setupTaskState.acceptedUnchanged())
                         .count())
             .orElse(0);
     return open == 0

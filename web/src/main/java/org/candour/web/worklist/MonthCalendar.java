@@ -172,6 +172,6 @@ public record MonthCalendar(List<List<Day>> weeks, String note) {
   }
 
   static String name(String subject, String reference, HomeView view) {
-    return view.caller().runs() && !subject.isEmpty() ? subject : reference;
+    return view.caller().inBusinessUnit() && !subject.isEmpty() ? subject : reference;
   }
 }

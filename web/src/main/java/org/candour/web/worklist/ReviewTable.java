@@ -115,7 +115,7 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
   private static Row row(LiveReviews.Review review, boolean withType, HomeView view) {
     ReviewProgressRow progress = review.progress();
     String href = CaseHeader.url(view.caller(), review.reference());
-    boolean named = view.caller().runs() && !review.subject().isEmpty();
+    boolean named = view.caller().inBusinessUnit() && !review.subject().isEmpty();
     return new Row(
         named ? review.subject() : TaskLine.about(review.subject(), review.reference()),
         href,
@@ -166,7 +166,7 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
       if (!review.needsMeeting()) {
         return Link.to("None", "");
       }
-      return view.caller().runs() && !view.caller().closed()
+      return view.caller().inBusinessUnit() && !view.caller().closed()
           ? Link.to("Book a meeting", caseUrl + "/meetings")
           : Link.to("Not booked", "");
     }
@@ -180,7 +180,7 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
   }
 
   private static Link nextTask(LiveReviews.NextTask next, String reference, HomeView view) {
-    boolean runs = view.caller().runs();
+    boolean runs = view.caller().inBusinessUnit();
     if (next.agencies().isEmpty()) {
       return Link.to(
           next.task().name(), runs ? TaskLine.href(view.caller(), reference, next.task()) : "");

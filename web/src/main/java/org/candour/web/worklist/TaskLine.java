@@ -47,7 +47,7 @@ public record TaskLine(String name, String href, String about, String agency, Du
         href(caller, task.reference(), row),
         about(task.subject(), task.reference()),
         caller.agencies().size() > 1
-                || !caller.agencies().contains(row.owes().replaceFirst("^agency:", ""))
+                || !caller.agencies().contains(row.responsibleParty().replaceFirst("^agency:", ""))
             ? task.agency()
             : "",
         row.dueAt()

@@ -34,7 +34,7 @@ public class WorkController {
   @Inject AttentionLinks attention;
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
-  @Inject PageClock now;
+  @Inject PageClock clock;
 
   @GET
   public Response show(
@@ -52,8 +52,8 @@ public class WorkController {
         Math.max(1, page));
   }
 
-  private Response home(TenantUser who) {
-    HomeView view = casework.home().view(who).orElseThrow(NotFoundException::new);
+  private Response home(TenantUser user) {
+    HomeView view = casework.home().view(user).orElseThrow(NotFoundException::new);
     HomePage page = HomePage.of(view, attention.all(view.caller(), view.pending()));
     return pages.show(
         page.template(), Page.of(view.caller(), MenuSection.WORK, page.title()), page);
@@ -71,6 +71,6 @@ public class WorkController {
             withUndated ? casework.lists().undatedTasks(caller.who(), filter.mine()) : List.of(),
             caller,
             filter,
-            now.instant()));
+            clock.instant()));
   }
 }

@@ -98,6 +98,6 @@ public record WorkPage(
             + row.closed().map(why -> " (" + why + ")").orElse(""),
         row.owesName(),
         row.mine(),
-        row.nobody().orElse(""));
+        row.unassignedReason().orElse(""));
   }
 }

@@ -20,7 +20,7 @@ public final class MeetingViewFixture {
   public static MeetingView of(
       Caller caller,
       Framework framework,
-      MeetingStatus standing,
+      MeetingStatus status,
       List<Seat> seats,
       List<Candidate> maySit,
       Map<String, CaseLabel> cases,
@@ -32,7 +32,7 @@ public final class MeetingViewFixture {
       boolean mayChange,
       Map<String, List<String>> unsure) {
     return new MeetingView(
-        caller, framework, standing, seats, maySit, cases, names, history, tag, agenda, closed,
+        caller, framework, status, seats, maySit, cases, names, history, tag, agenda, closed,
         mayChange, unsure, false, List.of(), "", true);
   }
 }

@@ -15,18 +15,18 @@ public final class ReturnViewFixture {
   /** Creates a view of a return that needs no approval. */
   public static ReturnView of(
       CaseView inCase,
-      ReturnLocator at,
+      ReturnLocator locator,
       String agencyName,
-      StepStatus standing,
+      StepStatus status,
       List<PathwayQuestion> asks,
       Optional<String> words,
       List<Saved> saved,
       Optional<Sent> sent) {
     return new ReturnView(
         inCase,
-        at,
+        locator,
         agencyName,
-        standing,
+        status,
         asks,
         words,
         saved,

@@ -148,7 +148,7 @@ class ActionPagesTest {
   @Test
   void list_them_and_print_them_for_a_board() {
     CaseView view = planned(true);
-    ActionSearchCriteria wanted = new ActionSearchCriteria("", "", ProgressFilter.ALL, "");
+    ActionSearchCriteria criteria = new ActionSearchCriteria("", "", ProgressFilter.ALL, "");
     String list =
         TestPageRenderer.page(
             "actions/actions.vm",
@@ -156,14 +156,14 @@ class ActionPagesTest {
             ActionsPage.of(
                 new ListRows.Page<>(List.of(action(view)), 1, 50, 1),
                 view.caller(),
-                wanted,
+                criteria,
                 TODAY));
     assertTrue(list.contains("Awaiting sign-off"), list);
     String board =
         TestPageRenderer.page(
             "actions/board.vm",
             Page.of(view.caller(), MenuSection.ACTIONS, "Actions"),
-            BoardReportPage.of(List.of(action(view)), view.caller(), wanted, TODAY));
+            BoardReportPage.of(List.of(action(view)), view.caller(), criteria, TODAY));
     assertTrue(board.contains("1 action (all), none overdue, on 16 March 2026."), board);
   }
 

@@ -72,7 +72,7 @@ class CalendarPagesTest {
   }
 
   private static void add(List<JournalEntry> journal, JournalEvent event, boolean counts) {
-    EntryMetadata stamp =
+    EntryMetadata metadata =
         new EntryMetadata(
             new AtInstant(CasePageFixture.NOW),
             CasePageFixture.NOW,
@@ -84,7 +84,7 @@ class CalendarPagesTest {
         new JournalEntry(
             JournalSubject.ofPartnership("p"),
             journal.size() + 1L,
-            stamp,
+            metadata,
             event,
             new Verdict(counts, List.of(), Map.of())));
   }

@@ -133,7 +133,7 @@ class CaseMigrationPageTest {
             changeView.review(),
             changeView.step(),
             changeView.rule(),
-            changeView.owes(),
+            changeView.responsibleParty(),
             changeView.by(),
             changeView.overdue(),
             changeView.cases(),

@@ -44,7 +44,7 @@ class CaseOverviewTest {
             view.framework().agencies().keySet().iterator().next(),
             new Respondents(List.of(contact), List.of(), Optional.empty()));
     return new ReturnsPageBuilder(
-        view, view.caller().runs() ? respondents : Map.of(), Map.of(), true);
+        view, view.caller().inBusinessUnit() ? respondents : Map.of(), Map.of(), true);
   }
 
   private static String html(CaseView view, CasePage page) {
@@ -128,8 +128,8 @@ class CaseOverviewTest {
         .contains("?review=review-3");
   }
 
-  private static Assessment withCopiesOfTheReview(Assessment whole) {
-    ReviewStatus r = whole.reviews().get(0);
+  private static Assessment withCopiesOfTheReview(Assessment assessment) {
+    ReviewStatus r = assessment.reviews().get(0);
     List<ReviewStatus> reviews =
         Stream.of("review-1", "review-2", "review-3")
             .map(
@@ -148,12 +148,12 @@ class CaseOverviewTest {
                         r.prohibited()))
             .toList();
     return new Assessment(
-        whole.knownAt(),
-        whole.about(),
-        whole.reference(),
-        whole.facts(),
+        assessment.knownAt(),
+        assessment.about(),
+        assessment.reference(),
+        assessment.facts(),
         reviews,
-        whole.itself(),
+        assessment.itself(),
         List.of());
   }
 

@@ -283,7 +283,7 @@ class CasePageFactoryTest {
             view.answered(),
             List.of(draft),
             view.toDeclare(),
-            view.keeping(),
+            view.accessManagement(),
             view.tag());
     String page = papersPage(drafted);
     assertTrue(page.contains("<strong>Draft</strong> until “Sign-off” is done."), page);
@@ -316,7 +316,7 @@ class CasePageFactoryTest {
         view.answered(),
         view.papers(),
         view.toDeclare(),
-        view.keeping(),
+        view.accessManagement(),
         view.tag());
   }
 

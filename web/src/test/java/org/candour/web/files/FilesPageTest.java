@@ -53,9 +53,9 @@ class FilesPageTest {
   }
 
   private static String page(FilesView view, String replaces) {
-    FilesPageLayout frame = FilesPageLayout.of(view);
+    FilesPageLayout layout = FilesPageLayout.of(view);
     return TestPageRenderer.page(
-        "files/files.vm", frame.page(), FilesPage.of(view, frame, "").replacing(replaces));
+        "files/files.vm", layout.page(), FilesPage.of(view, layout, "").replacing(replaces));
   }
 
   @ParameterizedTest
@@ -92,12 +92,12 @@ class FilesPageTest {
     assertTrue(page.contains("Attach a new version of “Old.pdf”"), page);
     assertTrue(page.contains("name=\"replaces\" value=\"4\""), page);
     assertFalse(page.contains(" multiple"), page);
-    FilesPageLayout frame = FilesPageLayout.of(view);
+    FilesPageLayout layout = FilesPageLayout.of(view);
     String wrong =
         TestPageRenderer.page(
             "files/files.vm",
-            frame.page(),
-            FilesPage.of(view, frame, "")
+            layout.page(),
+            FilesPage.of(view, layout, "")
                 .withUploadResult(
                     List.of("One.pdf"), List.of(FieldError.input("files", "“Two” is empty."))));
     assertTrue(wrong.contains("<a href=\"#files\">“Two” is empty.</a>"), wrong);

@@ -41,12 +41,12 @@ class ConcurrentEditNoticeTest {
 
   @Test
   void names_who_submitted_first_and_returns_the_typed_text() {
-    ConcurrentEditNotice quicker =
+    ConcurrentEditNotice notice =
         ConcurrentEditNotice.of(done.view("director"), STEP, "/case", wrote("By a letter."))
             .orElseThrow();
     String html =
         TestPageRenderer.page(
-            "form/quicker.vm", CaseHeader.subpage(done.view("director"), "Done"), quicker);
+            "form/quicker.vm", CaseHeader.subpage(done.view("director"), "Done"), notice);
     assertTrue(html.contains("Another user recorded “"), html);
     assertTrue(html.contains("By a letter."), html);
     assertTrue(

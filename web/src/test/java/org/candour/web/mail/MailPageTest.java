@@ -27,7 +27,7 @@ class MailPageTest {
   private static final CasePageFixture SCENES = CasePageFixture.all().findFirst().orElseThrow();
   private static final PersonId ANN = new PersonId("ann/1");
 
-  private static NotSent notSent(MailFailure why) {
+  private static NotSent notSent(MailFailure failure) {
     return new NotSent(
         "01kexwjwmvj7kbtrws5kzrqfh0",
         ANN,
@@ -35,9 +35,9 @@ class MailPageTest {
         List.of(
             new About("This is overdue", Optional.of("NS-2026-0001")),
             new About("A meeting: Review Panel", Optional.empty())),
-        why,
+        failure,
         CasePageFixture.NOW,
-        Optional.of(CasePageFixture.NOW.plusSeconds(60)).filter(next -> !why.permanent()));
+        Optional.of(CasePageFixture.NOW.plusSeconds(60)).filter(next -> !failure.permanent()));
   }
 
   private static String html(MailView view, boolean sends) {

@@ -61,7 +61,7 @@ class MeetingPageFactoryTest {
       assertTrue(html.contains("Who is in the chair?"), html);
       assertTrue(html.contains("No chair has been recorded."), html);
       assertTrue(html.contains(page.items().get(0).chair().replace("'", "&#39;")), html);
-      boolean asked = view.standing().items().get(0).underChair().isPresent();
+      boolean asked = view.status().items().get(0).underChair().isPresent();
       assertEquals(asked, page.items().get(0).underChair().size() == 1);
     }
   }
@@ -93,7 +93,7 @@ class MeetingPageFactoryTest {
           new MeetingPageFactory(view, scenes.caller(), FormData.empty())
               .page(
                   List.of(),
-                  view.standing().startsAt().start().minusSeconds(60),
+                  view.status().startsAt().start().minusSeconds(60),
                   PackStatus.NONE,
                   "");
       assertThat(
@@ -124,7 +124,7 @@ class MeetingPageFactoryTest {
     return MeetingViewFixture.of(
         meetingView.caller(),
         meetingView.framework(),
-        meetingView.standing(),
+        meetingView.status(),
         meetingView.seats(),
         meetingView.maySit(),
         Map.of(
@@ -143,8 +143,7 @@ class MeetingPageFactoryTest {
         meetingView.agenda(),
         Optional.of("Saturday"),
         true,
-        Map.of(
-            meetingView.standing().items().get(0).item(), List.of("Somebody <says> otherwise.")));
+        Map.of(meetingView.status().items().get(0).item(), List.of("Somebody <says> otherwise.")));
   }
 
   @ParameterizedTest

@@ -47,10 +47,10 @@ class PackPageTest {
             pages,
             List.of(parts),
             file);
-    PackPageLayout frame =
+    PackPageLayout layout =
         PackPageLayout.of(view.caller(), OF, view.inCase(), view.atMeeting(), "The pack");
     return TestPageRenderer.page(
-        "packs/pack.vm", frame.page(), PackPage.of(view, frame, true, false));
+        "packs/pack.vm", layout.page(), PackPage.of(view, layout, true, false));
   }
 
   private static Part part(Place place, boolean shown, Passage... passages) {
@@ -122,12 +122,12 @@ class PackPageTest {
             List.of(new PackListView.Line(1, MADE, "Ann <b>", 12, 3, Optional.empty())),
             2,
             true);
-    PackPageLayout frame =
+    PackPageLayout layout =
         PackPageLayout.of(view.caller(), OF, view.inCase(), view.atMeeting(), "Packs");
-    Reason why = Reason.integrity("pack", "Nothing has come.").withRemedy("Wait.");
+    Reason reason = Reason.integrity("pack", "Nothing has come.").withRemedy("Wait.");
     String page =
         TestPageRenderer.page(
-            "packs/packs.vm", frame.page(), PacksPage.of(view, frame, List.of(why)));
+            "packs/packs.vm", layout.page(), PacksPage.of(view, layout, List.of(reason)));
     assertTrue(page.contains("12 pages. Created 14 January 2026"), page);
     assertTrue(page.contains("Add late papers"), page);
     assertTrue(page.contains("Nothing has come."), page);

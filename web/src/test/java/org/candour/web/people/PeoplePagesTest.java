@@ -121,7 +121,7 @@ class PeoplePagesTest {
   }
 
   private static void add(List<JournalEntry> journal, Framework framework, JournalEvent event) {
-    EntryMetadata stamp =
+    EntryMetadata metadata =
         new EntryMetadata(
             new AtInstant(CasePageFixture.NOW),
             CasePageFixture.NOW,
@@ -131,7 +131,11 @@ class PeoplePagesTest {
             1);
     journal.add(
         new JournalEntry(
-            JournalSubject.ofPartnership("p"), journal.size() + 1L, stamp, event, Verdict.plain()));
+            JournalSubject.ofPartnership("p"),
+            journal.size() + 1L,
+            metadata,
+            event,
+            Verdict.plain()));
   }
 
   private static PeopleView view(Framework framework, boolean manages) {
@@ -276,7 +280,7 @@ class PeoplePagesTest {
     assertTrue(form.contains("Enter their role"), form);
     assertTrue(form.contains("Enter the first day"), form);
     for (String post : scenes.framework.posts().keySet()) {
-      AppointmentForm filled =
+      AppointmentForm appointmentForm =
           new AppointmentForm(
               BEN,
               view,
@@ -296,12 +300,15 @@ class PeoplePagesTest {
                   "2026"));
       assertEquals(
           scenes.framework.requiredDeclarations(new HoldsPost(post)).isEmpty(),
-          filled.validateDeclarations().isEmpty(),
+          appointmentForm.validateDeclarations().isEmpty(),
           post);
       String asks =
-          render("appoint-declare", scenes.caller(), filled.page(filled.validateDeclarations()));
+          render(
+              "appoint-declare",
+              scenes.caller(),
+              appointmentForm.page(appointmentForm.validateDeclarations()));
       assertTrue(asks.contains("post:" + post), asks);
-      String check = render("appoint-check", scenes.caller(), filled.page(List.of()));
+      String check = render("appoint-check", scenes.caller(), appointmentForm.page(List.of()));
       assertTrue(check.contains("1 April 2026"), check);
     }
   }
@@ -310,16 +317,16 @@ class PeoplePagesTest {
   @MethodSource("org.candour.web.CasePageFixture#all")
   void end_at_once_or_with_a_day(CasePageFixture scenes) {
     PeopleView view = view(scenes.framework, true);
-    var held = view.roster().appointment("a1").orElseThrow();
+    var status = view.roster().appointment("a1").orElseThrow();
     EndAppointmentForm empty =
-        new EndAppointmentForm(held, view, scenes.caller(), FormData.empty());
+        new EndAppointmentForm(status, view, scenes.caller(), FormData.empty());
     assertEquals(2, empty.errors().size());
     assertTrue(
         render("end-form", scenes.caller(), empty.page(UncoveredWorkSection.none(), empty.errors()))
             .contains("Select when"));
     EndAppointmentForm now =
         new EndAppointmentForm(
-            held, view, scenes.caller(), formData("when", "now", "because", "left"));
+            status, view, scenes.caller(), formData("when", "now", "because", "left"));
     assertEquals(List.of(), now.errors());
     assertEquals(Optional.empty(), now.command().until());
     ListRows.WorkRow due =
@@ -337,7 +344,7 @@ class PeoplePagesTest {
             .contains("These will be left vacant"));
     EndAppointmentForm day =
         new EndAppointmentForm(
-            held,
+            status,
             view,
             scenes.caller(),
             formData(

@@ -55,7 +55,7 @@ class UndoPageTest {
   void is_undone_together_with_the_later_changes_or_not_at_all() {
     PolicyTextService.Merged merged =
         new YamlPolicyTexts().merge(text(2).text(), text(4).text(), text(1).text());
-    DraftView now =
+    DraftView view =
         new DraftView(
             new DraftRow("01jgaaaaaa", "Changes", 1, DraftRow.State.OPEN, 4),
             new PolicyText(merged.text(), ""),
@@ -65,7 +65,7 @@ class UndoPageTest {
             Optional.empty(),
             List.of(),
             merged.clashes());
-    UndoPage page = UndoPage.conflict(now, 2, ANN, "/p/f/policy/draft", UndoPageTest::text);
+    UndoPage page = UndoPage.conflict(view, 2, ANN, "/p/f/policy/draft", UndoPageTest::text);
     assertEquals(
         List.of(
             "Ben Ali changed the same section again on 14 January 2026 at 10am.",

@@ -116,7 +116,7 @@ class ChronologyPagesTest {
             "returns/return.vm",
             CaseHeader.subpage(view.inCase(), "Answer"),
             ReturnPage.of(
-                view, List.of(), form.said(), List.<FieldError>of(), CasePageFixture.NOW));
+                view, List.of(), form.formData(), List.<FieldError>of(), CasePageFixture.NOW));
     assertTrue(html.contains("Write the chronology"), html);
     assertFalse(html.contains("name=\"answer-chronology"), html);
     assertEquals(

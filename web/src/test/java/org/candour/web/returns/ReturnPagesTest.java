@@ -60,7 +60,7 @@ class ReturnPagesTest {
 
   private static PathwayQuestion narrative(ReturnView view) {
     return view.asks().stream()
-        .filter(ask -> ask.field().kind() == FieldKind.NARRATIVE)
+        .filter(question -> question.field().kind() == FieldKind.NARRATIVE)
         .findFirst()
         .orElseThrow();
   }
@@ -110,19 +110,20 @@ class ReturnPagesTest {
             .findFirst()
             .orElseThrow();
     String field = narrative(of(view)).field().id();
-    ReturnView now = of(view, saved(field, "Seen twice."));
-    String html = render(now, FormData.empty(), List.of());
+    ReturnView returnView = of(view, saved(field, "Seen twice."));
+    String html = render(returnView, FormData.empty(), List.of());
     assertTrue(html.contains("Seen twice.</textarea>"), html);
     assertTrue(html.contains("Last saved by Sam Field"), html);
 
     String before =
-        FieldFingerprints.of(new ReturnForm(now, FormData.empty()).fields(), now.answers())
+        FieldFingerprints.of(
+                new ReturnForm(returnView, FormData.empty()).fields(), returnView.answers())
             .serialise();
     FormData same = formData("answer-" + field, "Seen twice.", "shown", before);
-    assertTrue(new ReturnForm(now, same).save().isEmpty());
+    assertTrue(new ReturnForm(returnView, same).save().isEmpty());
     FormData more = formData("answer-" + field, "Seen three times.", "shown", before);
     ReturnCommand.SaveReturn save =
-        (ReturnCommand.SaveReturn) new ReturnForm(now, more).save().orElseThrow();
+        (ReturnCommand.SaveReturn) new ReturnForm(returnView, more).save().orElseThrow();
     assertEquals(Map.of(field, new Value.Text("Seen three times.")), save.answers());
     assertEquals(Map.of(field, 2), save.seen());
   }
@@ -136,13 +137,13 @@ class ReturnPagesTest {
             .findFirst()
             .orElseThrow();
     String field = narrative(of(view)).field().id();
-    ReturnView now = of(view, saved(field, "Seen twice."));
+    ReturnView returnView = of(view, saved(field, "Seen twice."));
     ReturnForm returnForm =
-        new ReturnForm(now, formData("answer-" + field, "Never seen.", "shown", ""));
+        new ReturnForm(returnView, formData("answer-" + field, "Never seen.", "shown", ""));
     assertFalse(returnForm.hasSeenLatest());
     assertTrue(returnForm.concurrentEdits().get(0).reason().says().startsWith("Sam Field changed"));
     assertTrue(
-        render(now, returnForm.said(), returnForm.concurrentEdits())
+        render(returnView, returnForm.formData(), returnForm.concurrentEdits())
             .contains("Never seen.</textarea>"));
   }
 
@@ -169,7 +170,7 @@ class ReturnPagesTest {
             blank.inCase(),
             blank.at(),
             blank.agencyName(),
-            blank.standing(),
+            blank.status(),
             blank.asks(),
             blank.words(),
             List.of(),
@@ -210,7 +211,7 @@ class ReturnPagesTest {
     assertTrue(html.contains(">Remove<"), html);
     for (JournalEntry entry : view.history()) {
       assertEquals(
-          entry.stamp().by().person().equals(view.caller().who().person()),
+          entry.metadata().by().person().equals(view.caller().who().person()),
           html.contains("/history/" + entry.place() + "/correct?field=withdrawn"));
     }
   }
@@ -230,6 +231,7 @@ class ReturnPagesTest {
   }
 
   private static boolean asks(CaseView view) {
-    return of(view).asks().stream().anyMatch(ask -> ask.field().kind() == FieldKind.NARRATIVE);
+    return of(view).asks().stream()
+        .anyMatch(question -> question.field().kind() == FieldKind.NARRATIVE);
   }
 }

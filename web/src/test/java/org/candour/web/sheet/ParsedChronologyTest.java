@@ -53,7 +53,7 @@ class ParsedChronologyTest {
   }
 
   private static String describe(ParsedChronology read) {
-    assertEquals(List.of(), read.wrong());
+    assertEquals(List.of(), read.errors());
     return read.entries().stream().map(ASKED::words).reduce("", (a, b) -> a + b + "\n");
   }
 
@@ -113,7 +113,7 @@ class ParsedChronologyTest {
           """)
   void has_days_as_people_type_them(String typed, String words) {
     ParsedCellDate day = ParsedCellDate.parse(typed, TODAY);
-    assertEquals("", day.wrong());
+    assertEquals("", day.errors());
     assertEquals(words, day.value().orElseThrow().words());
   }
 
@@ -132,7 +132,7 @@ class ParsedChronologyTest {
   void queries_an_invalid_or_ambiguous_date(String typed) {
     ParsedCellDate day = ParsedCellDate.parse(typed, TODAY);
     assertTrue(day.value().isEmpty());
-    assertTrue(day.wrong().contains(". "), day.wrong());
+    assertTrue(day.errors().contains(". "), day.errors());
   }
 
   @Test
@@ -162,7 +162,7 @@ class ParsedChronologyTest {
     assertEquals(new Value.YesNo(true), read.entries().get(0).get(Chronology.SEEN));
     assertEquals(new Value.YesNo(false), read.entries().get(0).get(Chronology.KEY_EVENT));
     assertEquals(
-        List.of("C4"), read.wrong().stream().map(ParsedChronology.CellError::cell).toList());
+        List.of("C4"), read.errors().stream().map(ParsedChronology.CellError::cell).toList());
   }
 
   @Test
@@ -173,9 +173,9 @@ class ParsedChronologyTest {
                 + "x".repeat(201));
     assertEquals(
         List.of("B2", "A3", "B4", "C5"),
-        read.wrong().stream().map(ParsedChronology.CellError::cell).toList());
-    assertTrue(read.wrong().get(1).says().startsWith("“What happened” is empty"));
-    String longest = read.wrong().get(3).says();
+        read.errors().stream().map(ParsedChronology.CellError::cell).toList());
+    assertTrue(read.errors().get(1).says().startsWith("“What happened” is empty"));
+    String longest = read.errors().get(3).says();
     assertTrue(longest.endsWith("200 characters or fewer. Make it shorter"), longest);
   }
 
@@ -194,7 +194,7 @@ class ParsedChronologyTest {
             """);
     assertEquals(
         List.of("A2", "A3", "B4", "B5"),
-        read.wrong().stream().map(ParsedChronology.CellError::cell).toList());
+        read.errors().stream().map(ParsedChronology.CellError::cell).toList());
   }
 
   @Test
@@ -316,8 +316,8 @@ class ParsedChronologyTest {
             + row(3, "", "", "<v>#N/A</v>");
     ParsedChronology read = read(workbook("<sheetData>" + rows + "</sheetData>"));
     assertEquals(
-        List.of("B2", "C2"), read.wrong().stream().map(ParsedChronology.CellError::cell).toList());
-    assertTrue(read.wrong().get(0).says().startsWith("The formula in this cell has no result"));
+        List.of("B2", "C2"), read.errors().stream().map(ParsedChronology.CellError::cell).toList());
+    assertTrue(read.errors().get(0).says().startsWith("The formula in this cell has no result"));
   }
 
   @Test

@@ -29,7 +29,7 @@ record SandboxCast(Framework framework) {
   List<Role> all() {
     List<Role> all = new ArrayList<>();
     framework.posts().values().stream()
-        .sorted(Comparator.comparing(post -> !post.runs()))
+        .sorted(Comparator.comparing(post -> !post.inBusinessUnit()))
         .forEach(post -> all.addAll(holders(post)));
     for (Constitution body : framework.bodies().values()) {
       body.body().seats().stream()

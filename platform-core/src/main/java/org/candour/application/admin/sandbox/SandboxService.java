@@ -55,7 +55,7 @@ public class SandboxService {
   private final Store store;
   private final PolicyTextService texts;
   private final Casework casework;
-  private final InitialAppointmentService first;
+  private final InitialAppointmentService initialAppointments;
   private final RecurringDutyProjector recurringDuties;
   private final InstantSource clock;
 
@@ -64,14 +64,14 @@ public class SandboxService {
       Store store,
       PolicyTextService texts,
       Casework casework,
-      InitialAppointmentService first,
-      RecurringDutyProjector round,
+      InitialAppointmentService initialAppointments,
+      RecurringDutyProjector projector,
       InstantSource clock) {
     this.store = store;
     this.texts = texts;
     this.casework = casework;
-    this.first = first;
-    this.recurringDuties = round;
+    this.initialAppointments = initialAppointments;
+    this.recurringDuties = projector;
     this.clock = clock;
   }
 
@@ -108,7 +108,7 @@ public class SandboxService {
   }
 
   /** The policy text to try and its origin. */
-  private record PolicySource(SandboxPolicyRef goesBy, String text) {
+  private record PolicySource(SandboxPolicyRef policySource, String text) {
     static PolicySource of(DraftView draftView) {
       return new PolicySource(
           new SandboxPolicyRef(
@@ -122,7 +122,7 @@ public class SandboxService {
 
   private Outcome<PartnershipId> begin(Caller caller, Supplier<Optional<PolicySource>> wanted) {
     PartnershipId partnership = caller.who().partnership();
-    if (!caller.runs() || SandboxId.isSandbox(partnership)) {
+    if (!caller.inBusinessUnit() || SandboxId.isSandbox(partnership)) {
       return new Outcome.NotFound<>("sandbox");
     }
     if (caller.closed()) {
@@ -133,7 +133,9 @@ public class SandboxService {
       return new Outcome.NotFound<>("draft");
     }
     List<Reason> defects =
-        tried.get().goesBy().isDraft() ? texts.defects(partnership, tried.get().text()) : List.of();
+        tried.get().policySource().isDraft()
+            ? texts.errors(partnership, tried.get().text())
+            : List.of();
     if (!defects.isEmpty()) {
       return new Outcome.Refused<>(defects);
     }
@@ -165,7 +167,8 @@ public class SandboxService {
     List<StoredCalendar> calendars = tx.partnerships().calendars(partnership);
     TenantProvisioner.open(
         tx, sandbox, texts.framework(text), text, calendars.get(calendars.size() - 1).body(), now);
-    tx.repository(SandboxRepository.class).begin(sandbox, partnership, number, tried.goesBy());
+    tx.repository(SandboxRepository.class)
+        .begin(sandbox, partnership, number, tried.policySource());
     return sandbox;
   }
 
@@ -174,7 +177,7 @@ public class SandboxService {
    */
   public boolean close(Caller caller) {
     PartnershipId partnership = caller.who().partnership();
-    if (!caller.runs()
+    if (!caller.inBusinessUnit()
         || !store.inTransactionWithRetry(
             tx -> tx.repository(SandboxRepository.class).close(partnership))) {
       return false;
@@ -201,7 +204,7 @@ public class SandboxService {
     List<SandboxCast.Role> cast = new SandboxCast(framework).all();
     LocalDate from = framework.inForceFrom();
     SandboxCast.Role runner = cast.get(0);
-    first.appoint(
+    initialAppointments.appoint(
         sandbox,
         List.of(
             new InitialAppointmentService.First(runner.name(), appoint(runner, from, Map.of()))));
@@ -251,7 +254,7 @@ public class SandboxService {
     return new SandboxState(
         sandbox,
         sandboxRow.whose(),
-        sandboxRow.goesBy(),
+        sandboxRow.policySource(),
         Clocks.now(clock, sandbox, tx),
         tx.repository(SandboxRepository.class).actingAs(sandbox, person),
         people);

@@ -13,7 +13,7 @@ import org.candour.domain.time.AtInstant;
  * A sandbox as seen by one user.
  *
  * @param whose the partnership that owns it
- * @param goesBy the policy version or draft it uses
+ * @param policySource the policy version or draft it uses
  * @param now the time on the sandbox clock
  * @param plays the demo user they act as; empty until they choose
  * @param people the demo users available
@@ -21,7 +21,7 @@ import org.candour.domain.time.AtInstant;
 public record SandboxState(
     PartnershipId sandbox,
     PartnershipId whose,
-    SandboxPolicyRef goesBy,
+    SandboxPolicyRef policySource,
     Instant now,
     Optional<PersonId> plays,
     List<PersonRow> people) {

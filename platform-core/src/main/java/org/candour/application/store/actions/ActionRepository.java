@@ -12,5 +12,5 @@ public interface ActionRepository {
   void replace(PartnershipId partnership, String caseId, List<ActionRow> rows);
 
   /** Lists the actions that the caller may see, soonest first. */
-  List<ActionItem> list(PartnershipId partnership, ActionAccessScope to, ActionFilter filter);
+  List<ActionItem> list(PartnershipId partnership, ActionAccessScope scope, ActionFilter filter);
 }

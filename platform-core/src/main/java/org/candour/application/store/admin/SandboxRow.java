@@ -13,5 +13,5 @@ public record SandboxRow(
     PartnershipId sandbox,
     PartnershipId whose,
     int number,
-    SandboxPolicyRef goesBy,
+    SandboxPolicyRef policySource,
     boolean closed) {}

@@ -14,7 +14,7 @@ public record FileRow(
     String id,
     Optional<Long> place,
     Optional<ByteString> key,
-    int pieces,
+    int chunkCount,
     boolean outside,
     Scan scan) {
 

@@ -18,7 +18,7 @@ public interface NoteRepository {
    * Returns up to {@code limit} of the caller's open personal tasks in cases they have access to,
    * soonest first.
    */
-  List<OwnTaskItem> tasks(PartnershipId partnership, AccessScope to, int limit);
+  List<OwnTaskItem> tasks(PartnershipId partnership, AccessScope scope, int limit);
 
   /**
    * Deletes the notes of people who have no role on or after this day, and returns the number

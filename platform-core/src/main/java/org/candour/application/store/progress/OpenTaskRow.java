@@ -7,14 +7,14 @@ import java.util.Optional;
  * A task that can be done now. A step that several agencies owe has a row for each.
  *
  * @param review empty for a duty of the case itself
- * @param owes the code of its owner
+ * @param responsibleParty the code of its owner
  * @param priority the position of its step among the review's tasks when projected, from 0
  * @param target whether the due date is only a target
  */
 public record OpenTaskRow(
     String review,
     String step,
-    String owes,
+    String responsibleParty,
     Kind kind,
     int priority,
     String name,

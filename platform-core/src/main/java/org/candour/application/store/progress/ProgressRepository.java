@@ -26,27 +26,28 @@ public interface ProgressRepository {
   List<CaseRow> outdated(PartnershipId partnership, String afterId, int most);
 
   /** Returns the reviews of the given cases. */
-  List<ReviewItem> ofCases(PartnershipId partnership, AccessScope to, List<String> caseIds);
+  List<ReviewItem> ofCases(PartnershipId partnership, AccessScope scope, List<String> caseIds);
 
   /** Returns the reviews in a phase, most urgent first. */
   List<ReviewItem> mostUrgent(
-      PartnershipId partnership, AccessScope to, ReviewProgressRow.Phase phase, int most);
+      PartnershipId partnership, AccessScope scope, ReviewProgressRow.Phase phase, int most);
 
   /** Counts the reviews in a phase, stopping at {@code most}. */
-  long count(PartnershipId partnership, AccessScope to, ReviewProgressRow.Phase phase, long most);
+  long count(
+      PartnershipId partnership, AccessScope scope, ReviewProgressRow.Phase phase, long most);
 
   /**
    * Returns the reviews whose clock ends after {@code from} and by {@code until}, soonest first.
    */
   List<ReviewItem> clocksEnding(
-      PartnershipId partnership, AccessScope to, Instant from, Instant until, int most);
+      PartnershipId partnership, AccessScope scope, Instant from, Instant until, int most);
 
   /** Counts the reviews whose clock has run out, stopping at {@code most}. */
-  long countClocksPassed(PartnershipId partnership, AccessScope to, Instant now, long most);
+  long countClocksPassed(PartnershipId partnership, AccessScope scope, Instant now, long most);
 
   /** Returns the reviews whose first time limit was concluded on or after a day, latest first. */
   List<ReviewItem> concludedSince(
-      PartnershipId partnership, AccessScope to, LocalDate day, int most);
+      PartnershipId partnership, AccessScope scope, LocalDate day, int most);
 
   /** Returns the open tasks of the given cases, without checking access. */
   List<OpenTaskItem> tasksOf(PartnershipId partnership, List<String> caseIds);
@@ -57,18 +58,19 @@ public interface ProgressRepository {
    * @param own whether to return only the scope's own tasks. Only a scope with access to every case
    *     gets anyone else's
    */
-  List<OpenTaskItem> undatedTasks(PartnershipId partnership, AccessScope to, boolean own, int most);
+  List<OpenTaskItem> undatedTasks(
+      PartnershipId partnership, AccessScope scope, boolean own, int most);
 
   /** Returns the scope's own approvals, soonest first. */
-  List<OpenTaskItem> approvals(PartnershipId partnership, AccessScope to, int most);
+  List<OpenTaskItem> approvals(PartnershipId partnership, AccessScope scope, int most);
 
   /** Counts overdue returns, stopping at {@code most}. */
-  long countOverdueReturns(PartnershipId partnership, AccessScope to, Instant now, long most);
+  long countOverdueReturns(PartnershipId partnership, AccessScope scope, Instant now, long most);
 
   /** Returns the cases with a matching review, newest first. */
   List<CaseRow> matching(
       PartnershipId partnership,
-      AccessScope to,
+      AccessScope scope,
       CaseFilter cases,
       ReviewFilter reviews,
       long skip,
@@ -76,5 +78,5 @@ public interface ProgressRepository {
 
   /** Counts the cases that {@link #matching} finds. */
   long countMatching(
-      PartnershipId partnership, AccessScope to, CaseFilter cases, ReviewFilter reviews);
+      PartnershipId partnership, AccessScope scope, CaseFilter cases, ReviewFilter reviews);
 }

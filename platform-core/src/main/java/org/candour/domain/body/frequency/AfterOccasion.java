@@ -54,8 +54,9 @@ public record AfterOccasion(String occasion, String name, Limit limit) implement
   }
 
   private static ExpectedOccurrence fulfilled(
-      LocalDate on, DeadlineCalculation due, String says, Occurrences diary) {
-    String when = " " + Sentence.capitalise(diary.words().done()) + " on " + LondonTime.format(on);
+      LocalDate on, DeadlineCalculation due, String says, Occurrences occurrences) {
+    String when =
+        " " + Sentence.capitalise(occurrences.words().done()) + " on " + LondonTime.format(on);
     String late = on.isAfter(due.day()) ? ", after the deadline." : ".";
     return new ExpectedOccurrence(State.KEPT, due.day(), says + when + late);
   }

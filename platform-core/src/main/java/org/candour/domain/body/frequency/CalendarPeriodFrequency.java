@@ -30,19 +30,22 @@ public record CalendarPeriodFrequency(int atLeast, CalendarCycle cycle, String c
   }
 
   private void addIfMissed(
-      CalendarCycle.Span span, Occurrences diary, LocalDate day, List<ExpectedOccurrence> all) {
-    int held = countIn(span, diary.done(day));
+      CalendarCycle.Span span,
+      Occurrences occurrences,
+      LocalDate day,
+      List<ExpectedOccurrence> all) {
+    int held = countIn(span, occurrences.done(day));
     if (held < atLeast) {
-      String says = "Missed: " + counted(held, diary) + " " + span.describe() + ".";
+      String says = "Missed: " + counted(held, occurrences) + " " + span.describe() + ".";
       all.add(new ExpectedOccurrence(State.MISSED, span.last(), says));
     }
   }
 
   private ExpectedOccurrence currentPeriod(
-      CalendarCycle.Span span, Occurrences diary, LocalDate day) {
-    int held = countIn(span, diary.done(day));
-    int set = countIn(span, diary.scheduled(day));
-    String says = counted(held, diary) + ", " + set + " scheduled, " + span.describe() + ".";
+      CalendarCycle.Span span, Occurrences occurrences, LocalDate day) {
+    int held = countIn(span, occurrences.done(day));
+    int set = countIn(span, occurrences.scheduled(day));
+    String says = counted(held, occurrences) + ", " + set + " scheduled, " + span.describe() + ".";
     if (held >= atLeast) {
       return new ExpectedOccurrence(State.KEPT, span.last(), says);
     }
@@ -55,8 +58,8 @@ public record CalendarPeriodFrequency(int atLeast, CalendarCycle cycle, String c
             says + " " + missing + " more to schedule by " + LondonTime.format(span.last()) + ".");
   }
 
-  private String counted(int held, Occurrences diary) {
-    return held + " of " + diary.words().count(atLeast) + " " + diary.words().done();
+  private String counted(int held, Occurrences occurrences) {
+    return held + " of " + occurrences.words().count(atLeast) + " " + occurrences.words().done();
   }
 
   private static int countIn(CalendarCycle.Span span, List<LocalDate> days) {

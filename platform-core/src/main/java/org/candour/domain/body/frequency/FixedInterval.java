@@ -54,9 +54,10 @@ public record FixedInterval(Recurrence recurrence) implements Frequency {
   }
 
   private static ExpectedOccurrence pending(
-      DeadlineCalculation on, LocalDate today, Occurrences diary, Recurrence recurrence) {
+      DeadlineCalculation on, LocalDate today, Occurrences occurrences, Recurrence recurrence) {
     String says = Sentence.capitalise(recurrence.words()) + ". " + explain(on);
-    return ExpectedOccurrence.pending(on.day(), today, diary.isScheduledBy(on.day(), today), says);
+    return ExpectedOccurrence.pending(
+        on.day(), today, occurrences.isScheduledBy(on.day(), today), says);
   }
 
   private static ExpectedOccurrence fulfilled(DeadlineCalculation next) {

@@ -43,8 +43,14 @@ public record InMonths(Set<Month> months, boolean usually) implements Frequency 
     return all;
   }
 
-  private ExpectedOccurrence skipped(YearMonth month, Occurrences diary) {
-    String says = "No " + diary.words().one() + " " + diary.words().done() + " in " + words(month);
+  private ExpectedOccurrence skipped(YearMonth month, Occurrences occurrences) {
+    String says =
+        "No "
+            + occurrences.words().one()
+            + " "
+            + occurrences.words().done()
+            + " in "
+            + words(month);
     return usually
         ? new ExpectedOccurrence(
             State.UNUSUAL, month.atEndOfMonth(), says + ", when there usually is one.")
@@ -54,15 +60,19 @@ public record InMonths(Set<Month> months, boolean usually) implements Frequency 
   /**
    * Returns the first listed month, from the current one onwards, that has no completed occurrence.
    */
-  private ExpectedOccurrence next(LocalDate day, Occurrences diary) {
+  private ExpectedOccurrence next(LocalDate day, Occurrences occurrences) {
     YearMonth month = YearMonth.from(day);
-    while (!months.contains(month.getMonth()) || !none(month, diary.done(day))) {
+    while (!months.contains(month.getMonth()) || !none(month, occurrences.done(day))) {
       month = month.plusMonths(1);
     }
     LocalDate last = month.atEndOfMonth();
     String says =
-        (usually ? "Usually " : "To be ") + diary.words().done() + " in " + words(month) + ".";
-    return ExpectedOccurrence.pending(last, day, !none(month, diary.scheduled(day)), says);
+        (usually ? "Usually " : "To be ")
+            + occurrences.words().done()
+            + " in "
+            + words(month)
+            + ".";
+    return ExpectedOccurrence.pending(last, day, !none(month, occurrences.scheduled(day)), says);
   }
 
   private static boolean none(YearMonth month, List<LocalDate> days) {

@@ -25,18 +25,18 @@ public record RollingPeriodFrequency(int atLeast, Limit period) implements Frequ
         ExpectedOccurrence.pending(by, day, set >= owed, explain(owed, from, done, occurrences)));
   }
 
-  private String explain(int owed, LocalDate from, List<LocalDate> done, Occurrences diary) {
+  private String explain(int owed, LocalDate from, List<LocalDate> done, Occurrences occurrences) {
     String last =
         done.isEmpty() ? "none" : "the last on " + LondonTime.format(done.get(done.size() - 1));
     return Sentence.capitalise(words())
         + ": "
-        + diary.words().count(owed)
+        + occurrences.words().count(owed)
         + " more within "
         + period.words()
         + " of "
         + LondonTime.format(from)
         + "; "
-        + diary.words().done()
+        + occurrences.words().done()
         + " so far: "
         + last
         + ".";

@@ -22,10 +22,11 @@ public record WhileLive(String review, String name, Recurrence recurrence) imple
   }
 
   private List<ExpectedOccurrence> in(
-      Occurrences.Live spell, LocalDate day, Occurrences diary, WorkingCalendar calendar) {
+      Occurrences.Live spell, LocalDate day, Occurrences occurrences, WorkingCalendar calendar) {
     LocalDate until = spell.until().filter(end -> !end.isAfter(day)).orElse(day);
     boolean over = spell.until().map(end -> !end.isAfter(day)).orElse(false);
-    return FixedInterval.rounds(recurrence, spell.from(), until, day, diary, calendar).stream()
+    return FixedInterval.rounds(recurrence, spell.from(), until, day, occurrences, calendar)
+        .stream()
         .filter(expected -> !over || expected.state() == ExpectedOccurrence.State.MISSED)
         .toList();
   }

@@ -104,7 +104,7 @@ public record Hurdles(
   private static List<SeatCount> present(Tally tally, Poll poll) {
     Stream<SeatCount> silent =
         tally.counted().heads().stream()
-            .map(head -> head.seats().get(0))
+            .map(counted -> counted.seats().get(0))
             .filter(attendee -> !tally.cast().containsKey(attendee.person()))
             .map(attendee -> new SeatCount(attendee.seat().orElse(""), attendee.seatTags(), 1));
     return Stream.concat(cast(tally, poll, List.of(Ballot.values())).stream(), silent).toList();

@@ -51,7 +51,8 @@ record Tally(Headcount counted, Map<PersonId, CountedVote> cast, List<Reason> re
 
   List<String> notVoted() {
     return Headcount.names(
-        counted.heads().stream().filter(head -> !cast.containsKey(head.seats().get(0).person())));
+        counted.heads().stream()
+            .filter(countedPerson -> !cast.containsKey(countedPerson.seats().get(0).person())));
   }
 
   /** Summarises the count, such as "3 for, 1 against (A Name), 1 abstained." */

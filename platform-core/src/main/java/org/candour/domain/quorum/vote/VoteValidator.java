@@ -42,7 +42,7 @@ record VoteValidator(Headcount counted, Poll poll) {
 
   private boolean isCountedInSeat(Vote vote) {
     return counted.heads().stream()
-        .flatMap(head -> head.seats().stream())
+        .flatMap(countedPerson -> countedPerson.seats().stream())
         .anyMatch(
             a -> a.person().equals(vote.person()) && a.seat().equals(Optional.of(vote.seat())));
   }

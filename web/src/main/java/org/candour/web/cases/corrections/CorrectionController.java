@@ -89,7 +89,7 @@ public class CorrectionController {
             .cases()
             .execute(
                 caller.who(), reference, form.command(), CommandOptionFields.options(formData)),
-        done ->
+        view ->
             PageResponses.redirectTo(
                 CaseHeader.url(caller, reference) + "/history", FlashMessage.CORRECTED),
         (status, reasons) -> {

@@ -34,7 +34,7 @@ import org.candour.web.form.Question;
 import org.candour.web.form.Question.Pick;
 
 /** The submitted correction of one field of an entry. */
-record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, FormData said) {
+record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, FormData formData) {
   private static final String VALUE = "value-";
   private static final String WHEN = "when";
 
@@ -73,7 +73,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
   }
 
   private String selectedField() {
-    return said.text("field");
+    return formData.text("field");
   }
 
   private Optional<Field> field() {
@@ -98,7 +98,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
     return new CorrectionPage(
         CaseHeader.name(view),
         view.words().title(originalEntry()),
-        "Entry " + originalEntry().place() + ", " + originalEntry().stamp().happened().words(),
+        "Entry " + originalEntry().place() + ", " + originalEntry().metadata().happened().words(),
         base + Urls.of("history", Long.toString(originalEntry().place()), "correct"),
         base + "/history",
         picks(),
@@ -109,12 +109,12 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
         after(),
         field().map(f -> question(f, wrong)).stream().toList(),
         correctsEventTime(),
-        Question.Parts.of(WHEN, said),
+        Question.Parts.of(WHEN, formData),
         FieldError.messageFor(WHEN, wrong),
         withdraws(),
-        said.carried(),
+        formData.carried(),
         dateWarnings().map(DateWarnings::asked).orElse(""),
-        CommandOptionFields.of(said, false, view.tag(), wrong),
+        CommandOptionFields.of(formData, false, view.tag(), wrong),
         ErrorSummary.of(wrong));
   }
 
@@ -126,7 +126,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
             f ->
                 form.putAll(
                     FormPrefill.with(VALUE, List.of(f), entry.corrected().answers()).fields()));
-    form.putAll(said.fields());
+    form.putAll(formData.fields());
     return new CorrectionForm(view, entry, caller, new FormData(form));
   }
 
@@ -143,7 +143,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
   }
 
   private Pick pick(String value, String label) {
-    return new Pick(value, label, said.is("field", value));
+    return new Pick(value, label, formData.is("field", value));
   }
 
   private Value answer(Field field) {
@@ -151,7 +151,8 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
   }
 
   private Question question(Field field, List<FieldError> wrong) {
-    return Question.of(VALUE + field.id(), field, Optional.empty(), true, said, wrong).asRequired();
+    return Question.of(VALUE + field.id(), field, Optional.empty(), true, formData, wrong)
+        .asRequired();
   }
 
   private String before() {
@@ -169,23 +170,23 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
       return Optional.of(new Value.YesNo(true));
     }
     return correctsEventTime()
-        ? DateInput.read(WHEN, said).when().map(Value.Moment::new)
+        ? DateInput.read(WHEN, formData).when().map(Value.Moment::new)
         : field().flatMap(f -> Optional.ofNullable(answers(f).values().get(f.id())));
   }
 
   private FormAnswers answers(Field field) {
-    return FormAnswers.read(VALUE, List.of(field), said);
+    return FormAnswers.read(VALUE, List.of(field), formData);
   }
 
   List<FieldError> errors() {
     if (!hasSelection()) {
       return List.of(FieldError.input("field", "Choose what was wrong"));
     }
-    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.validate(said));
-    field().ifPresent(f -> wrong.addAll(answers(f).wrong()));
+    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.validate(formData));
+    field().ifPresent(f -> wrong.addAll(answers(f).errors()));
     if (correctsEventTime()) {
-      DateInput.read(WHEN, said)
-          .wrong()
+      DateInput.read(WHEN, formData)
+          .errors()
           .ifPresent(w -> wrong.add(FieldError.input(WHEN, "When it happened " + w)));
     }
     if (wrong.isEmpty() && value().isEmpty()) {
@@ -195,7 +196,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
           FieldError.input(control(), "Enter an answer that is different from the current one"));
     }
     if (wrong.isEmpty()) {
-      dateWarnings().ifPresent(days -> wrong.addAll(days.wrong()));
+      dateWarnings().ifPresent(days -> wrong.addAll(days.errors()));
     }
     return wrong;
   }
@@ -212,7 +213,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
               Map<String, Value> all = new HashMap<>(facts.values());
               all.put(selectedField(), value);
               return new DateWarnings(
-                  VALUE, view.framework(), new Facts(all), Set.of(selectedField()), said);
+                  VALUE, view.framework(), new Facts(all), Set.of(selectedField()), formData);
             });
   }
 

@@ -33,5 +33,5 @@ public record CorrectionPage(
     boolean withdraws,
     List<HiddenField> carried,
     String sure,
-    CommandOptionFields manner,
-    ErrorSummary wrong) {}
+    CommandOptionFields commandOptions,
+    ErrorSummary errors) {}

@@ -73,9 +73,9 @@ public class SetAsideController {
                 reference,
                 form.command(),
                 CommandOptionFields.options(formData)),
-        done ->
+        view ->
             PageResponses.redirectTo(
-                CaseHeader.url(done.caller(), done.reference()), FlashMessage.RECORDED),
+                CaseHeader.url(view.caller(), view.reference()), FlashMessage.RECORDED),
         (status, reasons) ->
             show(
                 status,
@@ -96,7 +96,7 @@ public class SetAsideController {
   /** Builds the form. Responds with 404 to users outside the business unit. */
   private SetAsideForm form(SecurityContext security, FormData formData) {
     CaseView view = callers.openCase(partnership, reference, security);
-    if (!view.caller().runs()) {
+    if (!view.caller().inBusinessUnit()) {
       throw new NotFoundException();
     }
     return new SetAsideForm(view, formData);

@@ -16,7 +16,7 @@ import org.candour.web.form.FormData;
 /**
  * The submitted form that marks a case as opened by mistake and names any case that it duplicates.
  */
-record SetAsideForm(CaseView view, FormData said) {
+record SetAsideForm(CaseView view, FormData formData) {
   private static final String INSTEAD = "instead";
   private static final String REASON = "reason";
   private static final String WHY = "why";
@@ -28,12 +28,12 @@ record SetAsideForm(CaseView view, FormData said) {
         CaseHeader.name(view),
         back + "/set-aside",
         back,
-        said.text(INSTEAD),
-        said.text(REASON),
+        formData.text(INSTEAD),
+        formData.text(REASON),
         lines(),
-        said.carried(),
+        formData.carried(),
         CommandOptionFields.of(
-            said, wrong.stream().anyMatch(FieldError::yields), view.tag(), wrong),
+            formData, wrong.stream().anyMatch(FieldError::yields), view.tag(), wrong),
         ErrorSummary.of(wrong));
   }
 
@@ -41,23 +41,23 @@ record SetAsideForm(CaseView view, FormData said) {
     List<AnswerLine> lines = new ArrayList<>();
     lines.add(new AnswerLine("Case to close", CaseHeader.name(view)));
     lines.add(new AnswerLine("Case to keep", instead().orElse("None")));
-    lines.add(new AnswerLine("Why it was opened by mistake", said.text(REASON)));
-    if (!said.text(WHY).isEmpty()) {
-      lines.add(new AnswerLine("Reason for not following the procedure", said.text(WHY)));
+    lines.add(new AnswerLine("Why it was opened by mistake", formData.text(REASON)));
+    if (!formData.text(WHY).isEmpty()) {
+      lines.add(new AnswerLine("Reason for not following the procedure", formData.text(WHY)));
     }
     return lines;
   }
 
   List<FieldError> errors() {
     List<FieldError> wrong = new ArrayList<>();
-    if (said.text(INSTEAD).length() > MAX_REFERENCE_LENGTH) {
+    if (formData.text(INSTEAD).length() > MAX_REFERENCE_LENGTH) {
       wrong.add(FieldError.input(INSTEAD, "The reference must be 200 characters or fewer"));
     }
-    if (said.text(REASON).isEmpty()) {
+    if (formData.text(REASON).isEmpty()) {
       wrong.add(FieldError.input(REASON, "Enter why the case was opened by mistake"));
     }
-    wrong.addAll(CommandOptionFields.checkLength(REASON, said));
-    wrong.addAll(CommandOptionFields.checkLength(WHY, said));
+    wrong.addAll(CommandOptionFields.checkLength(REASON, formData));
+    wrong.addAll(CommandOptionFields.checkLength(WHY, formData));
     return wrong;
   }
 
@@ -68,10 +68,10 @@ record SetAsideForm(CaseView view, FormData said) {
   }
 
   private Optional<String> instead() {
-    return Optional.of(said.text(INSTEAD)).filter(reference -> !reference.isEmpty());
+    return Optional.of(formData.text(INSTEAD)).filter(reference -> !reference.isEmpty());
   }
 
   ReviewCommand.SetAside command() {
-    return new ReviewCommand.SetAside(instead(), said.text(REASON));
+    return new ReviewCommand.SetAside(instead(), formData.text(REASON));
   }
 }

@@ -19,5 +19,5 @@ public record SetAsidePage(
     String reason,
     List<AnswerLine> lines,
     List<HiddenField> carried,
-    CommandOptionFields manner,
-    ErrorSummary wrong) {}
+    CommandOptionFields commandOptions,
+    ErrorSummary errors) {}

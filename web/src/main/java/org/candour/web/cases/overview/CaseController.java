@@ -89,7 +89,7 @@ public class CaseController {
     Caller caller = view.caller();
     List<ReturnView> requests =
         AgencyRequestCard.outstanding(view).stream()
-            .flatMap(at -> casework.returns().view(caller.who(), at).stream())
+            .flatMap(locator -> casework.returns().view(caller.who(), locator).stream())
             .toList();
     Page frame =
         Page.of(

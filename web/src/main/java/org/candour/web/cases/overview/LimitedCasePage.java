@@ -112,7 +112,7 @@ public record LimitedCasePage(
         view.assessment().plan().actions().stream()
             .map(action -> link(action, head.base()))
             .toList(),
-        view.keeping().keeps() ? head.base() + "/access" : "",
+        view.accessManagement().canManage() ? head.base() + "/access" : "",
         ContactCard.of(contact),
         more(view, head.base()));
   }
@@ -219,7 +219,7 @@ public record LimitedCasePage(
     return entry.what() instanceof StepDone done
         && done.agency()
             .map(caller.agencies()::contains)
-            .orElseGet(() -> entry.stamp().by().person().equals(caller.who().person()));
+            .orElseGet(() -> entry.metadata().by().person().equals(caller.who().person()));
   }
 
   /** A return has a page of its own, where it can still be withdrawn. */

@@ -41,7 +41,7 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
           own.stream().filter(t -> t.step().equals(task.status().step().id())).findFirst();
       tasks.add(
           task.status().step().owner() instanceof Owner.ByAgency
-                  && (view.caller().runs() || mine.isEmpty())
+                  && (view.caller().inBusinessUnit() || mine.isEmpty())
                   && !review.type().isOfCase()
               ? returns(task, progress)
               : mine.map(t -> own(t, task.deadline())).orElseGet(() -> others(task)));
@@ -84,7 +84,7 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
       return Optional.empty();
     }
     Optional<PersonId> chair = ReportStatus.of(review.review(), view.history()).awaitedChair();
-    boolean mine = chair.isEmpty() && view.caller().runs();
+    boolean mine = chair.isEmpty() && view.caller().inBusinessUnit();
     String owner =
         chair
             .map(person -> view.names().getOrDefault(person.value(), "the chair"))
@@ -117,7 +117,7 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
   /** The business unit requests returns and chases them; otherwise it waits like everyone else. */
   private OverviewTask returns(ReviewProgress.Task task, ReviewProgress progress) {
     StepStatus step = task.status();
-    boolean runs = view.caller().runs();
+    boolean runs = view.caller().inBusinessUnit();
     if (step.agencies().isEmpty()) {
       boolean staged =
           progress.outcome().isEmpty()

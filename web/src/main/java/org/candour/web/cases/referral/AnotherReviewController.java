@@ -44,7 +44,7 @@ public class AnotherReviewController {
   @Inject Casework casework;
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
-  @Inject PageClock now;
+  @Inject PageClock clock;
 
   @PathParam("partnership")
   String partnership = "";
@@ -96,7 +96,7 @@ public class AnotherReviewController {
       int status = wrong.isEmpty() ? 200 : form.concurrentEdits().isEmpty() ? 422 : 409;
       return show(status, stage, caller, form, wrong);
     }
-    Instant sentAt = now.instant();
+    Instant sentAt = clock.instant();
     return OutcomePage.of(
         casework
             .cases()
@@ -105,10 +105,10 @@ public class AnotherReviewController {
                 reference,
                 form.openReviewCommand(),
                 ReferralDeduplicator.terms(formData, reference + " " + type, sentAt)),
-        done ->
+        caseView ->
             PageResponses.redirectTo(
                 CaseHeader.url(caller, reference),
-                ReferralDeduplicator.flashMessage(done, type, sentAt, FlashMessage.OPENED)),
+                ReferralDeduplicator.flashMessage(caseView, type, sentAt, FlashMessage.OPENED)),
         (status, reasons) ->
             show(
                 status, FormStage.FORM, caller, form, reasons.stream().map(form::errors).toList()));

@@ -53,7 +53,7 @@ public class ReferralController {
   @Inject Casework casework;
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
-  @Inject PageClock now;
+  @Inject PageClock clock;
 
   @GET
   public Response types(
@@ -89,12 +89,13 @@ public class ReferralController {
     FormData formData = new FormData(sent);
     ReferralForm form = form(caller, type, formData);
     List<FieldError> wrong = new ArrayList<>(form.errors());
-    form.family().ifPresent(family -> wrong.addAll(family.errors(LondonTime.dayOf(now.instant()))));
+    form.family()
+        .ifPresent(family -> wrong.addAll(family.errors(LondonTime.dayOf(clock.instant()))));
     FormStage stage = FormStage.of(formData, wrong);
     if (stage != FormStage.SEND) {
       return show(wrong.isEmpty() ? 200 : 422, stage, caller, form, wrong);
     }
-    Instant sentAt = now.instant();
+    Instant sentAt = clock.instant();
     return OutcomePage.of(
         casework
             .cases()

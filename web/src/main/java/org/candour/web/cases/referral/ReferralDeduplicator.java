@@ -44,7 +44,7 @@ final class ReferralDeduplicator {
    * the page.
    */
   static CommandOptions terms(FormData formData, String scope, Instant now) {
-    CommandOptions terms = CommandOptionFields.options(formData);
+    CommandOptions options = CommandOptionFields.options(formData);
     String answers =
         formData.carried().stream()
             .filter(each -> !PAGE_STATE_FIELDS.contains(each.name()))
@@ -56,7 +56,7 @@ final class ReferralDeduplicator {
             + "-"
             + ByteString.utf8(answers).sha256().hex().substring(0, HASH_LENGTH);
     return new CommandOptions(
-        terms.basis(), terms.happened(), terms.why(), terms.seen(), Optional.of(key));
+        options.basis(), options.happened(), options.why(), options.seen(), Optional.of(key));
   }
 
   /** Chooses the flash message: the referral was received now, or had already been sent. */
@@ -66,11 +66,11 @@ final class ReferralDeduplicator {
             entry ->
                 entry.what() instanceof ReviewOpened reviewOpened
                     && reviewOpened.type().equals(type))
-        .filter(entry -> entry.stamp().by().person().equals(view.caller().who().person()))
-        .map(JournalEntry::stamp)
+        .filter(entry -> entry.metadata().by().person().equals(view.caller().who().person()))
+        .map(JournalEntry::metadata)
         .reduce((earlier, later) -> later)
-        .filter(stamp -> stamp.recorded().isBefore(now.minus(DOUBLE_CLICK_WINDOW)))
-        .map(stamp -> FlashMessage.SENT_BEFORE)
+        .filter(metadata -> metadata.recorded().isBefore(now.minus(DOUBLE_CLICK_WINDOW)))
+        .map(metadata -> FlashMessage.SENT_BEFORE)
         .orElse(first);
   }
 }

@@ -55,12 +55,12 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
 
   private FormAnswers slot(int number) {
     FormAnswers read = FormAnswers.read(prefix(number), RELATIVE_FIELDS, submitted);
-    return new FormAnswers(FamilyQuestions.known(read.values()), read.wrong());
+    return new FormAnswers(FamilyQuestions.known(read.values()), read.errors());
   }
 
   private IntStream filledSlots() {
     return IntStream.rangeClosed(1, SLOTS)
-        .filter(number -> !slot(number).values().isEmpty() || !slot(number).wrong().isEmpty());
+        .filter(number -> !slot(number).values().isEmpty() || !slot(number).errors().isEmpty());
   }
 
   List<Map<String, Value>> relatives() {
@@ -74,12 +74,12 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
 
   /** The engine checks these too, but cannot say which person an error is about. */
   List<FieldError> errors(LocalDate today) {
-    List<FieldError> errors = new ArrayList<>(subject().wrong());
+    List<FieldError> errors = new ArrayList<>(subject().errors());
     filledSlots()
         .forEach(
             number -> {
               FamilyMember relative = new FamilyMember("", slot(number).values());
-              errors.addAll(slot(number).wrong());
+              errors.addAll(slot(number).errors());
               if (relative.name().isEmpty() && relative.links().isEmpty()) {
                 errors.add(
                     FieldError.input(

@@ -37,7 +37,7 @@ import org.candour.web.form.Question;
  * A referral form for one review type: the framework's questions, the submitted answers and the
  * resulting command.
  */
-record ReferralForm(ReviewType type, Caller caller, FormData said, Optional<CaseView> into) {
+record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<CaseView> into) {
 
   /** Creates the form of a referral that opens a new case. */
   static ReferralForm of(ReviewType type, Caller caller, FormData formData) {
@@ -57,14 +57,16 @@ record ReferralForm(ReviewType type, Caller caller, FormData said, Optional<Case
         into.map(v -> CaseHeader.url(caller, v.reference()) + "/facts").orElse(""),
         fields().stream()
             .map(
-                f -> Question.of(FormAnswers.FACT + f.id(), f, Optional.empty(), true, said, wrong))
+                f ->
+                    Question.of(
+                        FormAnswers.FACT + f.id(), f, Optional.empty(), true, formData, wrong))
             .toList(),
         type.referral().asks().stream().map(a -> question(a, wrong)).toList(),
         answers(),
-        said.carried(),
+        formData.carried(),
         revision().shown(),
         dateWarnings().asked(),
-        CommandOptionFields.of(said, needsOverrideReason(wrong), "", wrong),
+        CommandOptionFields.of(formData, needsOverrideReason(wrong), "", wrong),
         ErrorSummary.of(wrong),
         List.of(),
         family().stream().map(family -> family.section(wrong)).toList());
@@ -73,7 +75,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData said, Optional<Case
   /** Returns the family part, which a new case has if its referral identifies a person. */
   Optional<ReferralFamilyForm> family() {
     return into.isEmpty() && type.referral().facts().stream().anyMatch(CaseSubject::identifies)
-        ? Optional.of(new ReferralFamilyForm(caller.framework(), said))
+        ? Optional.of(new ReferralFamilyForm(caller.framework(), formData))
         : Optional.empty();
   }
 
@@ -81,9 +83,14 @@ record ReferralForm(ReviewType type, Caller caller, FormData said, Optional<Case
     return wrong.stream().anyMatch(FieldError::yields);
   }
 
-  private Question question(PathwayQuestion ask, List<FieldError> wrong) {
+  private Question question(PathwayQuestion question, List<FieldError> wrong) {
     return Question.of(
-        FormAnswers.ANSWER + ask.field().id(), ask.field(), ask.rule(), false, said, wrong);
+        FormAnswers.ANSWER + question.field().id(),
+        question.field(),
+        question.rule(),
+        false,
+        formData,
+        wrong);
   }
 
   /**
@@ -101,7 +108,8 @@ record ReferralForm(ReviewType type, Caller caller, FormData said, Optional<Case
   }
 
   private FormMerge revision() {
-    return new FormMerge(FormAnswers.FACT, referralFacts().toList(), knownFacts().values(), said);
+    return new FormMerge(
+        FormAnswers.FACT, referralFacts().toList(), knownFacts().values(), formData);
   }
 
   /**
@@ -115,7 +123,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData said, Optional<Case
 
   private DateWarnings dateWarnings() {
     return new DateWarnings(
-        FormAnswers.FACT, caller.framework(), allFacts(), facts().values().keySet(), said);
+        FormAnswers.FACT, caller.framework(), allFacts(), facts().values().keySet(), formData);
   }
 
   Facts allFacts() {
@@ -145,14 +153,14 @@ record ReferralForm(ReviewType type, Caller caller, FormData said, Optional<Case
    */
   private List<Question.Pick> agencies() {
     return caller.framework().agencies().values().stream()
-        .filter(a -> caller.runs() || caller.agencies().contains(a.id()))
+        .filter(a -> caller.inBusinessUnit() || caller.agencies().contains(a.id()))
         .map(a -> new Question.Pick(a.id(), a.name(), a.id().equals(agency())))
         .toList();
   }
 
   private String agency() {
-    String sent = said.text("agency");
-    return sent.isEmpty() && caller.agencies().size() == 1 && !caller.runs()
+    String sent = formData.text("agency");
+    return sent.isEmpty() && caller.agencies().size() == 1 && !caller.inBusinessUnit()
         ? caller.agencies().iterator().next()
         : sent;
   }
@@ -163,15 +171,15 @@ record ReferralForm(ReviewType type, Caller caller, FormData said, Optional<Case
       wrong.add(FieldError.input("agency", "Select the agency making the referral"));
     }
     wrong.addAll(concurrentEdits());
-    wrong.addAll(facts().wrong());
-    wrong.addAll(dateWarnings().wrong());
-    wrong.addAll(FormAnswers.of(asks(), said).wrong());
-    wrong.addAll(CommandOptionFields.validate(said));
+    wrong.addAll(facts().errors());
+    wrong.addAll(dateWarnings().errors());
+    wrong.addAll(FormAnswers.of(asks(), formData).errors());
+    wrong.addAll(CommandOptionFields.validate(formData));
     return wrong;
   }
 
   private FormAnswers facts() {
-    return FormAnswers.read(FormAnswers.FACT, fields(), said);
+    return FormAnswers.read(FormAnswers.FACT, fields(), formData);
   }
 
   private List<PathwayQuestion> asks() {
@@ -207,9 +215,9 @@ record ReferralForm(ReviewType type, Caller caller, FormData said, Optional<Case
     lines.addAll(
         AnswerLine.of(
             asks().stream().map(PathwayQuestion::field).toList(),
-            FormAnswers.of(asks(), said).values()));
-    if (said.is("basis", "report")) {
-      CommandOptionFields.options(said)
+            FormAnswers.of(asks(), formData).values()));
+    if (formData.is("basis", "report")) {
+      CommandOptionFields.options(formData)
           .happened()
           .ifPresent(w -> lines.add(new AnswerLine("Received", w.words())));
     }
@@ -219,7 +227,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData said, Optional<Case
   /** Builds the command that opens the review in an existing case. */
   CaseCommand openReviewCommand() {
     return new ReviewCommand.OpenReview(
-        type.id(), agency(), facts().values(), FormAnswers.of(asks(), said).values());
+        type.id(), agency(), facts().values(), FormAnswers.of(asks(), formData).values());
   }
 
   ReferralCommand.Refer command() {
@@ -227,7 +235,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData said, Optional<Case
         type.id(),
         agency(),
         facts().values(),
-        FormAnswers.of(asks(), said).values(),
+        FormAnswers.of(asks(), formData).values(),
         family().flatMap(ReferralFamilyForm::family));
   }
 }

@@ -36,8 +36,8 @@ public record ReferralPage(
     List<HiddenField> carried,
     String shown,
     String sure,
-    CommandOptionFields manner,
-    ErrorSummary wrong,
+    CommandOptionFields commandOptions,
+    ErrorSummary errors,
     List<EarlierReferral> before,
     List<FamilySection> family) {
 
@@ -78,8 +78,8 @@ public record ReferralPage(
         carried,
         shown,
         sure,
-        manner,
-        wrong,
+        commandOptions,
+        errors,
         earlier,
         family);
   }

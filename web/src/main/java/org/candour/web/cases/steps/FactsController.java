@@ -60,9 +60,10 @@ public class FactsController {
     CaseView view = callers.openCase(partnership, reference, security);
     Caller caller = view.caller();
     FormData formData = new FormData(form);
-    FactsForm filled = new FactsForm(view, caller, formData);
-    if (!filled.errors().isEmpty()) {
-      return show(filled.concurrentEdits().isEmpty() ? 422 : 409, view, formData, filled.errors());
+    FactsForm factsForm = new FactsForm(view, caller, formData);
+    if (!factsForm.errors().isEmpty()) {
+      return show(
+          factsForm.concurrentEdits().isEmpty() ? 422 : 409, view, formData, factsForm.errors());
     }
     return OutcomePage.of(
         casework
@@ -70,11 +71,11 @@ public class FactsController {
             .execute(
                 caller.who(),
                 reference,
-                new ReviewCommand.RecordFacts(filled.changed()),
+                new ReviewCommand.RecordFacts(factsForm.changed()),
                 CommandOptionFields.options(formData)),
-        now -> PageResponses.redirectTo(CaseHeader.url(caller, reference), FlashMessage.FACTS),
+        caseView -> PageResponses.redirectTo(CaseHeader.url(caller, reference), FlashMessage.FACTS),
         (status, reasons) ->
-            show(status, view, formData, reasons.stream().map(filled::errors).toList()));
+            show(status, view, formData, reasons.stream().map(factsForm::errors).toList()));
   }
 
   private Response show(int status, CaseView view, FormData formData, List<FieldError> wrong) {

@@ -26,7 +26,7 @@ import org.candour.web.form.Question;
  * The form for a case's facts. It is prefilled with the known values, and only changes are
  * recorded.
  */
-record FactsForm(CaseView view, Caller caller, FormData said) {
+record FactsForm(CaseView view, Caller caller, FormData formData) {
   private List<Field> fields() {
     return List.copyOf(view.framework().facts().values());
   }
@@ -36,7 +36,7 @@ record FactsForm(CaseView view, Caller caller, FormData said) {
   }
 
   private FormMerge revision() {
-    return new FormMerge(FormAnswers.FACT, fields(), known(), said);
+    return new FormMerge(FormAnswers.FACT, fields(), known(), formData);
   }
 
   FactsPage page(List<FieldError> wrong) {
@@ -57,7 +57,7 @@ record FactsForm(CaseView view, Caller caller, FormData said) {
         questions,
         revision.shown(),
         dateWarnings().asked(),
-        CommandOptionFields.of(said, false, "", wrong),
+        CommandOptionFields.of(formData, false, "", wrong),
         ErrorSummary.of(wrong));
   }
 
@@ -69,13 +69,13 @@ record FactsForm(CaseView view, Caller caller, FormData said) {
   List<FieldError> errors() {
     FormMerge revision = revision();
     List<FieldError> wrong = new ArrayList<>(concurrentEdits());
-    wrong.addAll(FormAnswers.read(FormAnswers.FACT, revision.editedFields(), said).wrong());
+    wrong.addAll(FormAnswers.read(FormAnswers.FACT, revision.editedFields(), formData).errors());
     wrong.addAll(revision.clearedFieldErrors());
-    wrong.addAll(dateWarnings().wrong());
+    wrong.addAll(dateWarnings().errors());
     if (wrong.isEmpty() && changed().isEmpty()) {
       wrong.add(FieldError.input("", "Change at least one of the answers, or cancel"));
     }
-    wrong.addAll(CommandOptionFields.validate(said));
+    wrong.addAll(CommandOptionFields.validate(formData));
     return wrong;
   }
 
@@ -83,7 +83,7 @@ record FactsForm(CaseView view, Caller caller, FormData said) {
     Map<String, Value> all = new HashMap<>(known());
     all.putAll(changed());
     return new DateWarnings(
-        FormAnswers.FACT, view.framework(), new Facts(all), changed().keySet(), said);
+        FormAnswers.FACT, view.framework(), new Facts(all), changed().keySet(), formData);
   }
 
   FieldError errors(Reason reason) {

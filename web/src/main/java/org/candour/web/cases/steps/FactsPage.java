@@ -19,5 +19,5 @@ public record FactsPage(
     List<Question> questions,
     String shown,
     String sure,
-    CommandOptionFields manner,
-    ErrorSummary wrong) {}
+    CommandOptionFields commandOptions,
+    ErrorSummary errors) {}

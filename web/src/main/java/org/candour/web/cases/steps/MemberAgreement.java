@@ -15,7 +15,7 @@ import org.candour.engine.assessment.Offer.Act;
 import org.candour.engine.assessment.StepStatus;
 
 /** Handles an action that belongs to a body, to which its members agree individually. */
-record MemberAgreement(CaseView view, StepForm.Target place, Act act, StepStatus standing) {
+record MemberAgreement(CaseView view, StepForm.Target place, Act act, StepStatus status) {
 
   boolean applies() {
     return !bodies().isEmpty();
@@ -24,14 +24,14 @@ record MemberAgreement(CaseView view, StepForm.Target place, Act act, StepStatus
   private List<Owner> bodies() {
     List<Owner> owners =
         switch (act) {
-          case ENDORSE -> List.of(standing.step().owner());
+          case ENDORSE -> List.of(status.step().owner());
           case EXTEND ->
-              standing.step().limits().stream()
+              status.step().limits().stream()
                   .flatMap(limit -> limit.extension().stream())
                   .flatMap(TimeLimit.Extension::chain)
                   .flatMap(extension -> extension.by().stream())
                   .toList();
-          case SETTLE_DISAGREEMENT -> standing.takenBy(view.assessment().facts()).stream().toList();
+          case SETTLE_DISAGREEMENT -> status.takenBy(view.assessment().facts()).stream().toList();
           default -> List.of();
         };
     return owners.stream().allMatch(Owner.OfBody.class::isInstance) ? owners : List.of();
@@ -68,7 +68,7 @@ record MemberAgreement(CaseView view, StepForm.Target place, Act act, StepStatus
         .forEach(
             entry ->
                 says.add(
-                    view.names().getOrDefault(entry.stamp().by().person().value(), "A member")
+                    view.names().getOrDefault(entry.metadata().by().person().value(), "A member")
                         + ". "
                         + view.words().of(entry).title()
                         + "."));

@@ -66,7 +66,7 @@ public class RecordConfirmationController {
                 reference,
                 filled.command(),
                 CommandOptionFields.options(formData)),
-        done ->
+        caseView ->
             PageResponses.redirectTo(
                 CaseHeader.url(view.caller(), reference), FlashMessage.RECORDED),
         (status, reasons) ->

@@ -14,7 +14,7 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 
 /** A user's confirmation or dispute of an entry that is based on a meeting. */
-record RecordConfirmationForm(long place, FormData said) {
+record RecordConfirmationForm(long place, FormData formData) {
   static final String ANSWER = "answer";
   static final String TEXT = "text";
 
@@ -27,7 +27,7 @@ record RecordConfirmationForm(long place, FormData said) {
   }
 
   private Stream<Answer> chosen() {
-    return ANSWERS.stream().filter(answer -> said.is(ANSWER, code(answer)));
+    return ANSWERS.stream().filter(answer -> formData.is(ANSWER, code(answer)));
   }
 
   List<FieldError> errors() {
@@ -35,7 +35,7 @@ record RecordConfirmationForm(long place, FormData said) {
     if (chosen().findAny().isEmpty()) {
       wrong.add(FieldError.input(ANSWER, "Choose whether it is right"));
     }
-    wrong.addAll(CommandOptionFields.checkLength(TEXT, said));
+    wrong.addAll(CommandOptionFields.checkLength(TEXT, formData));
     return wrong;
   }
 
@@ -48,6 +48,6 @@ record RecordConfirmationForm(long place, FormData said) {
     return new CorrectionCommand.AnswerRecord(
         place,
         chosen().findFirst().orElseThrow(),
-        Optional.of(said.text(TEXT)).filter(text -> !text.isEmpty()));
+        Optional.of(formData.text(TEXT)).filter(text -> !text.isEmpty()));
   }
 }

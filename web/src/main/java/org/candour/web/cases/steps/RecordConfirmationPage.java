@@ -36,7 +36,7 @@ public record RecordConfirmationPage(
     String when,
     String by,
     boolean waits,
-    List<String> doubts,
+    List<String> concerns,
     boolean asked,
     List<Present> people,
     List<Pick> answers,
@@ -44,7 +44,7 @@ public record RecordConfirmationPage(
     String text,
     String textError,
     String key,
-    ErrorSummary wrong) {
+    ErrorSummary errors) {
   /** A recorded attendee. */
   public record Present(String name, String as, String vote) {}
 
@@ -75,10 +75,10 @@ public record RecordConfirmationPage(
         base,
         words.title(),
         words.says(),
-        entry.stamp().happened().words(),
-        name(view, entry.stamp().by().person())
+        entry.metadata().happened().words(),
+        name(view, entry.metadata().by().person())
             + " on "
-            + LondonTime.format(entry.stamp().recorded()),
+            + LondonTime.format(entry.metadata().recorded()),
         KnownEntry.upTo(java.time.Instant.MAX, view.history()).stream()
             .anyMatch(known -> known.place() == entry.place() && known.awaitsConfirmation()),
         view.assessment().findings().stream()
@@ -109,7 +109,7 @@ public record RecordConfirmationPage(
   /** Whether the user may respond: an attendee, or the business unit, which confirms the record. */
   private static boolean mayRespond(CaseView view, Sitting sitting) {
     PersonId person = view.caller().who().person();
-    return view.caller().runs()
+    return view.caller().inBusinessUnit()
         || sitting.present().stream().anyMatch(attendee -> attendee.person().equals(person));
   }
 

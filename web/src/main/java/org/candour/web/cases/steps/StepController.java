@@ -119,12 +119,12 @@ public class StepController {
     if (open.isEmpty()) {
       return alreadyDone(view, formData);
     }
-    StepForm filled = open.get();
-    List<FieldError> wrong = filled.errors();
+    StepForm stepForm = open.get();
+    List<FieldError> wrong = stepForm.errors();
     if (!wrong.isEmpty()) {
       return show(422, view, formData, wrong);
     }
-    CaseCommand command = filled.command();
+    CaseCommand command = stepForm.command();
     if (command.requiresVersionCheck() && !CommandOptionFields.hasVersionTag(formData)) {
       return show(428, view, formData, List.of(CommandOptionFields.missingVersionError()));
     }
@@ -133,14 +133,14 @@ public class StepController {
             .cases()
             .execute(
                 view.caller().who(), reference, command, CommandOptionFields.options(formData)),
-        done ->
+        caseView ->
             PageResponses.redirectTo(
                 CaseHeader.url(view.caller(), reference), FlashMessage.RECORDED),
         (status, reasons) -> {
           CaseView now = open(security);
           return StepForm.of(now, now.caller(), place(), formData).isEmpty()
               ? alreadyDone(now, formData)
-              : show(status, now, formData, reasons.stream().map(filled::errors).toList());
+              : show(status, now, formData, reasons.stream().map(stepForm::errors).toList());
         });
   }
 
@@ -153,7 +153,7 @@ public class StepController {
                 reference,
                 new ProgressCommand.SendNotice(review, step),
                 CommandOptionFields.options(formData)),
-        done ->
+        caseView ->
             PageResponses.redirectTo(CaseHeader.url(view.caller(), reference), FlashMessage.NOTICE),
         (status, reasons) -> {
           CaseView now = open(security);

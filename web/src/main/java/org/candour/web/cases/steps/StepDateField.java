@@ -62,7 +62,7 @@ record StepDateField(Act act, ReviewStatus review, StepStatus step, FormData sai
   private List<String> warnings(LocalDate day) {
     Stream<String> closed =
         Stream.concat(step.due().stream(), review.due().stream())
-            .flatMap(due -> due.reckoning().stream())
+            .flatMap(due -> due.calculation().stream())
             .map(DeadlineCalculation::calendar)
             .limit(1)
             .flatMap(
@@ -97,7 +97,7 @@ record StepDateField(Act act, ReviewStatus review, StepStatus step, FormData sai
     if (!isRequired()) {
       return List.of();
     }
-    if (day.when().isPresent() && day.wrong().isEmpty()) {
+    if (day.when().isPresent() && day.errors().isEmpty()) {
       LocalDate date = day.when().get().day();
       List<String> notes = said.is(CONFIRMED_DATE, date.toString()) ? List.of() : warnings(date);
       return notes.isEmpty()
@@ -109,7 +109,7 @@ record StepDateField(Act act, ReviewStatus review, StepStatus step, FormData sai
     return List.of(
         FieldError.input(
             field(),
-            day.wrong().map(w -> "The " + called + " " + w).orElse("Enter the " + called)));
+            day.errors().map(w -> "The " + called + " " + w).orElse("Enter the " + called)));
   }
 
   /** Returns the date. Call only after {@link #validate} has returned no errors. */

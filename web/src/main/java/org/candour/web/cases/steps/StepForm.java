@@ -59,13 +59,13 @@ final class StepForm {
       Target place,
       FormData formData,
       Offer offer,
-      StepStatus standing) {
+      StepStatus status) {
     this.view = view;
     this.caller = caller;
     this.place = place;
     this.formData = formData;
     this.offer = offer;
-    this.stepStatus = standing;
+    this.stepStatus = status;
   }
 
   /** Returns the form, or empty if the action is not offered. */
@@ -140,9 +140,14 @@ final class StepForm {
         offer.act(), view.assessment().review(place.review()).orElseThrow(), stepStatus, formData);
   }
 
-  private Question question(PathwayQuestion ask, List<FieldError> wrong) {
+  private Question question(PathwayQuestion question, List<FieldError> wrong) {
     return Question.of(
-        FormAnswers.ANSWER + ask.field().id(), ask.field(), ask.rule(), false, formData, wrong);
+        FormAnswers.ANSWER + question.field().id(),
+        question.field(),
+        question.rule(),
+        false,
+        formData,
+        wrong);
   }
 
   private String legend() {
@@ -197,7 +202,7 @@ final class StepForm {
     }
     return stepStatus.due().stream()
         .filter(StepDeadline::isOpen)
-        .map(d -> d.owes().replaceFirst("^agency:", ""))
+        .map(d -> d.responsibleParty().replaceFirst("^agency:", ""))
         .distinct()
         .map(view.framework().agencies()::get)
         .filter(Objects::nonNull)
@@ -219,7 +224,7 @@ final class StepForm {
     if (!agencies().isEmpty() && formData.text("agency").isEmpty()) {
       wrong.add(FieldError.input("agency", "Select the agency that sent this return"));
     }
-    wrong.addAll(FormAnswers.of(asks(), formData).wrong());
+    wrong.addAll(FormAnswers.of(asks(), formData).errors());
     wrong.addAll(day().validate());
     if (ACTS_NEEDING_REASON.contains(offer.act()) && formData.text("reason").isEmpty()) {
       wrong.add(FieldError.input("reason", missingReasonMessage()));

@@ -44,8 +44,8 @@ public record StepPage(
     boolean asksReason,
     String reason,
     String reasonError,
-    CommandOptionFields manner,
-    ErrorSummary wrong,
+    CommandOptionFields commandOptions,
+    ErrorSummary errors,
     NoticePanel notice,
     List<ReportSummary> reports,
     boolean answeredByReport) {

@@ -15,11 +15,11 @@ import org.candour.web.common.TemplateRenderer;
 @Priority(1)
 public class CsrfExceptionMapper implements ExceptionMapper<CsrfValidationException> {
   @Inject TemplateRenderer templates;
-  @Inject RejectionLog watch;
+  @Inject RejectionLog rejections;
 
   @Override
   public Response toResponse(CsrfValidationException refused) {
-    watch.recordRejection(Rejection.FORM);
+    rejections.recordRejection(Rejection.FORM);
     return ProblemPage.expiredForm().toResponse(templates);
   }
 }

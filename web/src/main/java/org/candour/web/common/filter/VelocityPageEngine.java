@@ -32,8 +32,8 @@ public class VelocityPageEngine implements ViewEngine {
   @Inject TemplateRenderer templates;
   @Inject MvcContext mvc;
   @Inject SessionLimits limits;
-  @Inject PageClock now;
-  @Inject FormInputRestorer refilling;
+  @Inject PageClock clock;
+  @Inject FormInputRestorer restorer;
 
   @Override
   public boolean supports(String view) {
@@ -45,13 +45,13 @@ public class VelocityPageEngine implements ViewEngine {
     Map<String, Object> model = new HashMap<>(context.getModels().asMap());
     HttpServletRequest request = context.getRequest(HttpServletRequest.class);
     model.put("csrf", new CsrfField(mvc.getCsrf().getName(), mvc.getCsrf().getToken()));
-    model.put("session", SessionExpiryView.of(request, limits, now.sessionInstant()));
+    model.put("session", SessionExpiryView.of(request, limits, clock.sessionInstant()));
     model.put("sandbox", SandboxBanner.of(request));
     try {
-      String page = refilling.refill(templates.render(context.getView(), model), request);
+      String page = restorer.refill(templates.render(context.getView(), model), request);
       boolean done = model.get("page") instanceof Page otherPage && !otherPage.banner().isEmpty();
       page =
-          refilling.addBackUrl(page, done, request, context.getResponse(HttpServletResponse.class));
+          restorer.addBackUrl(page, done, request, context.getResponse(HttpServletResponse.class));
       context.getOutputStream().write(page.getBytes(StandardCharsets.UTF_8));
     } catch (IOException | VelocityException e) {
       throw new ViewEngineException(context.getView(), e);

@@ -33,12 +33,12 @@ public class FormInputRestorer {
   /** Path prefixes under which a form's action URL also serves a page on GET. */
   private static final Pattern BACK_URL_PATHS = Pattern.compile("/(p|operator)/");
 
-  @Inject SavedForms kept;
+  @Inject SavedForms savedForms;
   @Inject TemplateRenderer templates;
 
   public String refill(String page, HttpServletRequest request) {
     return request.getMethod().equals("GET")
-        ? kept.formToRefill(request).map(form -> refilled(page, form)).orElse(page)
+        ? savedForms.formToRefill(request).map(form -> refilled(page, form)).orElse(page)
         : page;
   }
 
@@ -57,7 +57,7 @@ public class FormInputRestorer {
     }
     boolean written = !done && RefilledForm.containsForm(page, here);
     Optional<SavedForms.SavedFormLink> kept =
-        written ? this.kept.saveForBack(Purpose.GIVEN_BACK, request) : Optional.empty();
+        written ? this.savedForms.saveForBack(Purpose.GIVEN_BACK, request) : Optional.empty();
     kept.ifPresent(way -> response.addHeader("Set-Cookie", way.cookie()));
     return written && kept.isEmpty() // not saved, so leave the browser able to resubmit
         ? page
@@ -70,7 +70,7 @@ public class FormInputRestorer {
   }
 
   private String refilled(String page, SavedForm form) {
-    RefilledForm filled = RefilledForm.of(page, form);
+    RefilledForm refilledForm = RefilledForm.of(page, form);
     String note =
         templates.render(
             "common/refilled.vm",
@@ -78,15 +78,15 @@ public class FormInputRestorer {
                 "late",
                 Purpose.of(form.id()) == Purpose.TOO_LATE,
                 "placed",
-                filled.placed(),
+                refilledForm.placed(),
                 "texts",
-                filled.left(),
+                refilledForm.left(),
                 "files",
                 SavedForms.files(form)));
-    int main = filled.page().indexOf(CONTENT);
+    int main = refilledForm.page().indexOf(CONTENT);
     return main < 0
-        ? filled.page()
-        : new StringBuilder(filled.page()).insert(main + CONTENT.length(), note).toString();
+        ? refilledForm.page()
+        : new StringBuilder(refilledForm.page()).insert(main + CONTENT.length(), note).toString();
   }
 
   /** Returns the values that look like free text, meaning those that contain whitespace. */

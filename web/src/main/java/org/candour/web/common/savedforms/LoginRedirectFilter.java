@@ -48,7 +48,7 @@ public class LoginRedirectFilter implements ContainerRequestFilter, ContainerRes
   @SuppressWarnings("NullAway.Init")
   HttpServletRequest http;
 
-  @Inject SavedForms kept;
+  @Inject SavedForms savedForms;
 
   @Override
   public void filter(ContainerRequestContext request) {
@@ -90,7 +90,7 @@ public class LoginRedirectFilter implements ContainerRequestFilter, ContainerRes
         request.getMethod().equals(HttpMethod.GET) && Urls.isLocalPath(to) && !to.equals("/");
     boolean limit =
         ended
-            .filter(sessionState -> sessionState.standing() != SessionState.Standing.SIGNED_OUT)
+            .filter(sessionState -> sessionState.status() != SessionState.Standing.SIGNED_OUT)
             .isPresent();
     return URI.create((limit ? "/session-ended" : "/sign-in") + (page ? "?to=" + to : ""));
   }
@@ -111,7 +111,7 @@ public class LoginRedirectFilter implements ContainerRequestFilter, ContainerRes
     return partnership(request)
         .flatMap(
             partnership ->
-                kept.save(
+                savedForms.save(
                     partnership,
                     session.person(),
                     http,

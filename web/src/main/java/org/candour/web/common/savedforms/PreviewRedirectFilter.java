@@ -32,14 +32,15 @@ public class PreviewRedirectFilter implements ContainerRequestFilter {
   @SuppressWarnings("NullAway.Init")
   HttpServletRequest http;
 
-  @Inject SavedForms kept;
+  @Inject SavedForms savedForms;
 
   @Override
   public void filter(ContainerRequestContext request) {
     if (http.getMethod().equals(HttpMethod.POST)
         && hasPreview()
         && !SavedForms.isFinalSubmission(http)) {
-      kept.saveForBack(Purpose.ANSWERED, http)
+      savedForms
+          .saveForBack(Purpose.ANSWERED, http)
           .ifPresent(
               way ->
                   request.abortWith(

@@ -23,14 +23,15 @@ public class PreviewReplayFilter implements ContainerRequestFilter {
   @SuppressWarnings("NullAway.Init")
   HttpServletRequest http;
 
-  @Inject SavedForms kept;
+  @Inject SavedForms savedForms;
 
   @Override
   public void filter(ContainerRequestContext request) {
     if (!request.getMethod().equals(HttpMethod.GET)) {
       return;
     }
-    kept.previewBody(http)
+    savedForms
+        .previewBody(http)
         .ifPresent(
             form -> {
               request.setMethod(HttpMethod.POST);

@@ -42,8 +42,8 @@ record RefilledForm(String page, boolean placed, List<String> left) {
 
   private static final Set<String> TICKED = Set.of("radio", "checkbox");
 
-  static RefilledForm of(String page, SavedForm kept) {
-    return new Filler(kept).fill(page);
+  static RefilledForm of(String page, SavedForm savedForm) {
+    return new Filler(savedForm).fill(page);
   }
 
   /** Returns whether the page has a form that posts to this URL. */
@@ -58,31 +58,31 @@ record RefilledForm(String page, boolean placed, List<String> left) {
 
   /** Fills one page and tracks which fields it has restored. */
   private static final class Filler {
-    private final SavedForm kept;
+    private final SavedForm saved;
     private final Set<String> names = new HashSet<>();
     private final Map<String, Integer> times = new HashMap<>();
     private boolean placed;
 
-    Filler(SavedForm kept) {
-      this.kept = kept;
+    Filler(SavedForm saved) {
+      this.saved = saved;
     }
 
     RefilledForm fill(String page) {
       String filled = FORM.matcher(page).replaceAll(m -> Matcher.quoteReplacement(form(m)));
-      Map<String, List<String>> rest = new LinkedHashMap<>(kept.fields());
+      Map<String, List<String>> rest = new LinkedHashMap<>(saved.fields());
       rest.keySet().removeAll(names);
       return new RefilledForm(filled, placed, FormInputRestorer.freeTexts(rest));
     }
 
     private String form(MatchResult form) {
-      if (!postsTo(kept.address(), attributes(form.group(1)))) {
+      if (!postsTo(saved.address(), attributes(form.group(1)))) {
         return form.group();
       }
       placed = true;
       String fields =
           FIELD.matcher(form.group(2)).replaceAll(m -> Matcher.quoteReplacement(field(m)));
       return "<form"
-          + with(attributes(form.group(1)), "action", kept.address() + "?kept=" + kept.id())
+          + with(attributes(form.group(1)), "action", saved.address() + "?kept=" + saved.id())
           + ">"
           + fields
           + "</form>";
@@ -101,7 +101,7 @@ record RefilledForm(String page, boolean placed, List<String> left) {
       String name = attributes.getOrDefault("name", "");
       String type = attributes.getOrDefault("type", "text");
       if ((SKIPPED_INPUT_TYPES.contains(type) && !RESTORED_HIDDEN_FIELDS.contains(name))
-          || (!kept.fields().containsKey(name) && !"checkbox".equals(type))) {
+          || (!saved.fields().containsKey(name) && !"checkbox".equals(type))) {
         return tag;
       }
       names.add(name);
@@ -117,7 +117,7 @@ record RefilledForm(String page, boolean placed, List<String> left) {
 
     private String textarea(String whole, String attributes) {
       String name = attributes(attributes).getOrDefault("name", "");
-      if (!kept.fields().containsKey(name)) {
+      if (!saved.fields().containsKey(name)) {
         return whole;
       }
       names.add(name);
@@ -130,7 +130,7 @@ record RefilledForm(String page, boolean placed, List<String> left) {
 
     private String select(String whole, String attributes, String options) {
       String name = attributes(attributes).getOrDefault("name", "");
-      if (!kept.fields().containsKey(name)) {
+      if (!saved.fields().containsKey(name)) {
         return whole;
       }
       names.add(name);
@@ -148,7 +148,7 @@ record RefilledForm(String page, boolean placed, List<String> left) {
     }
 
     private List<String> savedValues(String name) {
-      return kept.fields().getOrDefault(name, List.of());
+      return saved.fields().getOrDefault(name, List.of());
     }
 
     /** Returns the next saved value for the name, so that repeated fields are filled in order. */

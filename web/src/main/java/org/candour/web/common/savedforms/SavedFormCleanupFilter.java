@@ -35,7 +35,7 @@ public class SavedFormCleanupFilter implements ContainerResponseFilter {
   @SuppressWarnings("NullAway.Init")
   HttpServletRequest http;
 
-  @Inject SavedForms kept;
+  @Inject SavedForms savedForms;
 
   @Override
   public void filter(ContainerRequestContext request, ContainerResponseContext response) {
@@ -68,7 +68,7 @@ public class SavedFormCleanupFilter implements ContainerResponseFilter {
 
   private void drop(String partnership, String person, String id) {
     try {
-      kept.delete(new PartnershipId(partnership), new PersonId(person), id);
+      savedForms.delete(new PartnershipId(partnership), new PersonId(person), id);
     } catch (IllegalArgumentException notOne) {
       // Invalid partnership id: nothing is saved there, and the page reports 404.
       return;

@@ -28,7 +28,7 @@ public class BodyController {
   @Inject Casework casework;
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
-  @Inject PageClock now;
+  @Inject PageClock clock;
 
   @GET
   public Response show(
@@ -46,7 +46,7 @@ public class BodyController {
     return pages.show(
         "meetings/bodies/body.vm",
         BodyPage.layout(caller, BodyPage.name(view)).withBanner(FlashMessage.textFor(done)),
-        BodyPage.of(view, caller, now.instant())
+        BodyPage.of(view, caller, clock.instant())
             .forUser(
                 casework.meetings().attendance(caller.who(), body),
                 casework.meetings().bookableBodies(caller.who()).contains(body)));

@@ -14,5 +14,5 @@ public record DutyDonePage(
     String back,
     String note,
     String noteError,
-    CommandOptionFields manner,
-    ErrorSummary wrong) {}
+    CommandOptionFields commandOptions,
+    ErrorSummary errors) {}

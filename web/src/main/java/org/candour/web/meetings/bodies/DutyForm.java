@@ -13,7 +13,7 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 
 /** The form that records a standing duty as done. */
-record DutyForm(RecurringDuty duty, String body, String action, String back, FormData said) {
+record DutyForm(RecurringDuty duty, String body, String action, String back, FormData formData) {
 
   DutyDonePage page(List<FieldError> wrong) {
     return new DutyDonePage(
@@ -23,15 +23,15 @@ record DutyForm(RecurringDuty duty, String body, String action, String back, For
         ReasonView.of(duty.rule()),
         action,
         back,
-        said.text(DutyDone.NOTE),
+        formData.text(DutyDone.NOTE),
         FieldError.messageFor(DutyDone.NOTE, wrong),
-        CommandOptionFields.of(said, wrong.stream().anyMatch(FieldError::yields), "", wrong),
+        CommandOptionFields.of(formData, wrong.stream().anyMatch(FieldError::yields), "", wrong),
         ErrorSummary.of(wrong));
   }
 
   DutyCommand.DoDuty command() {
     return new DutyCommand.DoDuty(
-        duty.id(), Optional.of(said.text(DutyDone.NOTE)).filter(t -> !t.isEmpty()));
+        duty.id(), Optional.of(formData.text(DutyDone.NOTE)).filter(t -> !t.isEmpty()));
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
@@ -41,7 +41,7 @@ record DutyForm(RecurringDuty duty, String body, String action, String back, For
         reason,
         switch (field) {
           case DutyDone.NOTE, "why" -> field;
-          case "happened" -> said.is("basis", "report") ? field : "basis";
+          case "happened" -> formData.is("basis", "report") ? field : "basis";
           default -> "";
         });
   }

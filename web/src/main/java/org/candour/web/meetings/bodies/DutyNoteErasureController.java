@@ -83,7 +83,7 @@ public class DutyNoteErasureController extends AbstractErasureController<Caller>
         BodyPage.name(view),
         entry.place(),
         duty.name(),
-        "Completed on " + entry.stamp().happened().words(),
+        "Completed on " + entry.metadata().happened().words(),
         "The date and the name of the person who completed the task are kept.",
         "To fix a mistake, withdraw the entry and record it again instead.",
         DutyPanel.url(caller, duty.id()) + Urls.of(Long.toString(entry.place()), "erase"),

@@ -52,8 +52,8 @@ public record DutyPanel(
         String.join("; ", duty.frequencies().stream().map(Frequency::words).toList()),
         duty.tells().isEmpty() ? "" : Sentence.and(duty.tells()),
         ReasonView.of(duty.rule()),
-        OccurrenceView.notMissed(view.standing(duty.id()), now),
-        OccurrenceView.missed(view.standing(duty.id()), now),
+        OccurrenceView.notMissed(view.obligations(duty.id()), now),
+        OccurrenceView.missed(view.obligations(duty.id()), now),
         lines(view.done().stream(), duty, view, caller),
         lines(
             view.notCounted().stream().filter(e -> EntryErasurePolicy.canErase(caller, e)),
@@ -77,17 +77,17 @@ public record DutyPanel(
   }
 
   private static Line line(JournalEntry entry, BodyView view, Caller caller, String here) {
-    String person = entry.stamp().by().person().value();
-    boolean own = entry.stamp().by().person().equals(caller.who().person());
+    String person = entry.metadata().by().person().value();
+    boolean own = entry.metadata().by().person().equals(caller.who().person());
     return new Line(
         entry.place(),
-        entry.stamp().happened().words(),
+        entry.metadata().happened().words(),
         view.names().getOrDefault(person, person),
         Optional.ofNullable(entry.what().answers().get(DutyDone.NOTE))
             .map(Value::open)
             .map(Value::words)
             .orElse(""),
-        own || caller.runs() ? here + Urls.of(Long.toString(entry.place()), "back") : "",
+        own || caller.inBusinessUnit() ? here + Urls.of(Long.toString(entry.place()), "back") : "",
         EntryErasurePolicy.canErase(caller, entry)
             ? here + Urls.of(Long.toString(entry.place()), "erase")
             : "");

@@ -10,4 +10,4 @@ public record DutyWithdrawalPage(
     String action,
     String back,
     String key,
-    ErrorSummary wrong) {}
+    ErrorSummary errors) {}

@@ -45,7 +45,7 @@ public class StandingDutyController {
   @Inject Casework casework;
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
-  @Inject PageClock now;
+  @Inject PageClock clock;
 
   @PathParam("partnership")
   String partnership = "";
@@ -57,7 +57,7 @@ public class StandingDutyController {
     return pages.show(
         "meetings/bodies/duties.vm",
         BodyPage.layout(caller, "Recurring tasks").withBanner(FlashMessage.textFor(done)),
-        DutiesPage.of(casework.duties().all(caller.who()), caller, now.instant()));
+        DutiesPage.of(casework.duties().all(caller.who()), caller, clock.instant()));
   }
 
   @GET
@@ -84,7 +84,7 @@ public class StandingDutyController {
             casework
                 .duties()
                 .recordDone(caller.who(), form.command(), CommandOptionFields.options(formData)),
-            done -> PageResponses.redirectTo(returnUrl(caller, done), FlashMessage.RECORDED),
+            view -> PageResponses.redirectTo(returnUrl(caller, view), FlashMessage.RECORDED),
             (status, reasons) ->
                 show(status, caller, form, reasons.stream().map(form::toFieldError).toList()))
         : show(422, caller, form, wrong);
@@ -148,7 +148,7 @@ public class StandingDutyController {
     BodyView view = view(caller, duty);
     DutyPanel panel =
         DutyPanel.of(
-            view.duty(duty).orElseThrow(NotFoundException::new), view, caller, now.instant());
+            view.duty(duty).orElseThrow(NotFoundException::new), view, caller, clock.instant());
     String action = DutyPanel.url(caller, duty) + Urls.of(Long.toString(place), "back");
     DutyPanel.Line line =
         panel.done().stream()

@@ -22,7 +22,11 @@ import org.candour.web.form.FormData;
  * The vote fields of an item, one per eligible voter. A person who holds two seats has one vote.
  */
 record BallotFields(
-    MeetingView meeting, ItemStanding item, Optional<String> business, Facts facts, FormData said) {
+    MeetingView meeting,
+    ItemStanding item,
+    Optional<String> business,
+    Facts facts,
+    FormData formData) {
   private static final String VOTE = "vote-";
   private static final String CASTING = "casting-vote";
 
@@ -43,7 +47,7 @@ record BallotFields(
   }
 
   private DecisionPage.Ballot ballot(String field, String who, String what) {
-    return new DecisionPage.Ballot(field, who, what, said.text(field));
+    return new DecisionPage.Ballot(field, who, what, formData.text(field));
   }
 
   /** Returns the chair, if the framework gives them a casting vote on this business. */
@@ -67,7 +71,7 @@ record BallotFields(
   }
 
   private Optional<Constitution> constitution() {
-    return Optional.ofNullable(meeting.framework().bodies().get(meeting.standing().body()))
+    return Optional.ofNullable(meeting.framework().bodies().get(meeting.status().body()))
         .map(c -> c.on(business));
   }
 
@@ -83,7 +87,9 @@ record BallotFields(
     boolean unknown =
         list().stream()
             .anyMatch(
-                b -> !said.text(b.name()).isEmpty() && parseBallot(b.name()).findFirst().isEmpty());
+                b ->
+                    !formData.text(b.name()).isEmpty()
+                        && parseBallot(b.name()).findFirst().isEmpty());
     return unknown
         ? List.of(FieldError.input("votes", "Choose for, against or abstained for each vote"))
         : List.of();
@@ -98,7 +104,7 @@ record BallotFields(
   }
 
   private Stream<Ballot> parseBallot(String field) {
-    String sent = said.text(field);
+    String sent = formData.text(field);
     return Stream.of(Ballot.values()).filter(b -> b.name().equals(sent));
   }
 

@@ -100,9 +100,9 @@ public class DecisionController {
                 meeting,
                 form.command(),
                 CommandOptionFields.options(formData)),
-        done ->
+        view ->
             PageResponses.redirectTo(
-                MeetingPage.address(done.caller(), body, meeting), FlashMessage.DECIDED),
+                MeetingPage.address(view.caller(), body, meeting), FlashMessage.DECIDED),
         (status, reasons) -> {
           DecisionForm again = form(security, formData);
           return show(
@@ -138,9 +138,9 @@ public class DecisionController {
                 meeting,
                 form.disagreement(),
                 CommandOptionFields.options(formData)),
-        done ->
+        view ->
             PageResponses.redirectTo(
-                MeetingPage.address(done.caller(), body, meeting), FlashMessage.DISAGREED),
+                MeetingPage.address(view.caller(), body, meeting), FlashMessage.DISAGREED),
         (status, reasons) -> {
           DecisionForm again = form(security, formData);
           return show(
@@ -161,7 +161,7 @@ public class DecisionController {
 
   private DecisionForm form(SecurityContext security, FormData formData) {
     MeetingView at = callers.openMeeting(partnership, body, meeting, security);
-    ItemStanding standing = at.standing().item(item).orElseThrow(NotFoundException::new);
+    ItemStanding standing = at.status().item(item).orElseThrow(NotFoundException::new);
     String reference =
         at.cases().containsKey(standing.caseId())
             ? at.cases().get(standing.caseId()).reference()

@@ -48,7 +48,7 @@ record DecisionForm(
     ReviewStatus review,
     Step.Decision step,
     Caller caller,
-    FormData said) {
+    FormData formData) {
 
   static Optional<DecisionForm> of(
       MeetingView meeting, ItemStanding item, CaseView view, Caller caller, FormData formData) {
@@ -89,8 +89,7 @@ record DecisionForm(
   }
 
   DecisionPage page(List<FieldError> wrong) {
-    String at =
-        MeetingPage.address(caller, meeting.standing().body(), meeting.standing().meeting());
+    String at = MeetingPage.address(caller, meeting.status().body(), meeting.status().meeting());
     Optional<Offer> offer = offer();
     return new DecisionPage(
         view.reference(),
@@ -110,9 +109,9 @@ record DecisionForm(
         OutstandingReturnsWarning.of(view, item.review()),
         offer.map(o -> ReasonView.of(o.refused())).orElse(List.of()),
         options(),
-        step.option(said.text("option")).map(o -> o.label()).orElse(""),
-        said.text("option"),
-        said.text("basis"),
+        step.option(formData.text("option")).map(o -> o.label()).orElse(""),
+        formData.text("option"),
+        formData.text("basis"),
         asks().stream().map(a -> question(a, wrong)).toList(),
         review.tests().stream()
             .map(t -> new AnswerLine(t.test().name(), TestView.label(t.finding().answer())))
@@ -122,12 +121,12 @@ record DecisionForm(
         FieldError.messageFor("votes", wrong),
         adoptable(),
         escalatesTo(),
-        said.text("reason"),
+        formData.text("reason"),
         FieldError.messageFor("reason", wrong),
         answers(),
         ballots().lines(),
-        said.carried(),
-        CommandOptionFields.of(said, needsOverrideReason(wrong), meeting.tag(), wrong),
+        formData.carried(),
+        CommandOptionFields.of(formData, needsOverrideReason(wrong), meeting.tag(), wrong),
         ErrorSummary.of(wrong));
   }
 
@@ -138,17 +137,19 @@ record DecisionForm(
   private String escalatesTo() {
     Facts facts = view.assessment().facts();
     return escalationLevel()
-        .map(at -> at.next(facts).map(next -> named(next.owner(), at.ladder())).orElse(""))
+        .map(
+            position ->
+                position.next(facts).map(next -> named(next.owner(), position.path())).orElse(""))
         .orElseGet(
             () ->
-                step.ladder()
-                    .map(view.framework().ladders()::get)
-                    .map(ladder -> named(ladder.settles(facts), ladder))
+                step.escalationPath()
+                    .map(view.framework().escalationPaths()::get)
+                    .map(path -> named(path.settles(facts), path))
                     .orElse(""));
   }
 
-  private static String named(Optional<Owner> owner, EscalationPath ladder) {
-    return owner.map(Owner::name).orElse(ladder.name());
+  private static String named(Optional<Owner> owner, EscalationPath path) {
+    return owner.map(Owner::name).orElse(path.name());
   }
 
   /** Returns the escalation level of a disagreement that this body must settle or has settled. */
@@ -161,7 +162,7 @@ record DecisionForm(
 
   private boolean isThisBody(Optional<Owner> owner) {
     return owner.orElse(null) instanceof Owner.OfBody ofBody
-        && ofBody.body().equals(meeting.standing().body());
+        && ofBody.body().equals(meeting.status().body());
   }
 
   /** Describes the disagreement that this decision settles; empty for an ordinary decision. */
@@ -170,13 +171,13 @@ record DecisionForm(
         ? ""
         : step.owner().name()
             + " did not agree, so this was escalated to "
-            + meeting.standing().bodyName()
+            + meeting.status().bodyName()
             + ". This decision settles the disagreement.";
   }
 
   private BallotFields ballots() {
     Facts facts = view.assessment().facts();
-    return new BallotFields(meeting, item, step.businessIn(facts), facts, said);
+    return new BallotFields(meeting, item, step.businessIn(facts), facts, formData);
   }
 
   private Optional<Offer> offer() {
@@ -197,35 +198,40 @@ record DecisionForm(
                 .map(o -> new Offer.Choice(o.id(), o.label(), List.of(), Optional.empty()))
                 .toList())
         .stream()
-        .map(o -> OptionView.of(o, said.text("option")))
+        .map(o -> OptionView.of(o, formData.text("option")))
         .toList();
   }
 
   boolean isChosen() {
-    return step.option(said.text("option")).isPresent();
+    return step.option(formData.text("option")).isPresent();
   }
 
   private List<PathwayQuestion> asks() {
     return step.asks().stream()
-        .filter(a -> a.applies(said.text("option"), view.assessment().facts()))
+        .filter(a -> a.applies(formData.text("option"), view.assessment().facts()))
         .map(a -> a.in(view.assessment().facts()))
         .toList();
   }
 
-  private Question question(PathwayQuestion ask, List<FieldError> wrong) {
+  private Question question(PathwayQuestion question, List<FieldError> wrong) {
     return Question.of(
-        FormAnswers.ANSWER + ask.field().id(), ask.field(), ask.rule(), false, said, wrong);
+        FormAnswers.ANSWER + question.field().id(),
+        question.field(),
+        question.rule(),
+        false,
+        formData,
+        wrong);
   }
 
   private List<Question.Pick> adoptable() {
     return new AdoptableReports(view, item, escalationLevel().isPresent())
-        .of(said.text("option")).stream()
+        .of(formData.text("option")).stream()
             .map(
                 e ->
                     new Question.Pick(
                         Long.toString(e.place()),
-                        "Entry " + e.place() + ", " + e.stamp().happened().words(),
-                        said.is("adopts", Long.toString(e.place()))))
+                        "Entry " + e.place() + ", " + e.metadata().happened().words(),
+                        formData.is("adopts", Long.toString(e.place()))))
             .toList();
   }
 
@@ -241,9 +247,9 @@ record DecisionForm(
     lines.addAll(
         AnswerLine.of(
             asks().stream().map(PathwayQuestion::field).toList(),
-            FormAnswers.of(asks(), said).values()));
-    if (said.is("basis", "report")) {
-      CommandOptionFields.options(said)
+            FormAnswers.of(asks(), formData).values()));
+    if (formData.is("basis", "report")) {
+      CommandOptionFields.options(formData)
           .happened()
           .ifPresent(w -> lines.add(new AnswerLine("Date of the decision", w.words())));
     }
@@ -255,9 +261,9 @@ record DecisionForm(
     if (!isChosen()) {
       wrong.add(notChosen());
     }
-    wrong.addAll(FormAnswers.of(asks(), said).wrong());
+    wrong.addAll(FormAnswers.of(asks(), formData).errors());
     wrong.addAll(ballots().validate());
-    wrong.addAll(CommandOptionFields.validate(said));
+    wrong.addAll(CommandOptionFields.validate(formData));
     return wrong;
   }
 
@@ -266,10 +272,10 @@ record DecisionForm(
   }
 
   List<FieldError> validateDisagreement() {
-    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength("reason", said));
+    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength("reason", formData));
     wrong.addAll(ballots().validate());
-    wrong.addAll(CommandOptionFields.validate(said));
-    if (said.text("reason").isEmpty()) {
+    wrong.addAll(CommandOptionFields.validate(formData));
+    if (formData.text("reason").isEmpty()) {
       wrong.add(0, FieldError.input("reason", "Say what is not agreed"));
     }
     return wrong;
@@ -292,18 +298,19 @@ record DecisionForm(
 
   MeetingCommand command() {
     Optional<Long> adopts =
-        Optional.of(said.text("adopts"))
+        Optional.of(formData.text("adopts"))
             .filter(sequenceNumber -> sequenceNumber.matches("\\d{1,9}"))
             .map(Long::valueOf);
     return new AgendaCommand.DecideItem(
         item.item(),
-        said.text("option"),
-        FormAnswers.of(asks(), said).values(),
+        formData.text("option"),
+        FormAnswers.of(asks(), formData).values(),
         ballots().votes(),
         adopts);
   }
 
   MeetingCommand disagreement() {
-    return new AgendaCommand.DisagreeOnItem(item.item(), said.text("reason"), ballots().votes());
+    return new AgendaCommand.DisagreeOnItem(
+        item.item(), formData.text("reason"), ballots().votes());
   }
 }

@@ -49,8 +49,8 @@ public record DecisionPage(
     List<AnswerLine> answers,
     List<AnswerLine> votes,
     List<HiddenField> carried,
-    CommandOptionFields manner,
-    ErrorSummary wrong) {
+    CommandOptionFields commandOptions,
+    ErrorSummary errors) {
   /** One voter's field. */
   public record Ballot(String name, String label, String sub, String cast) {}
 }

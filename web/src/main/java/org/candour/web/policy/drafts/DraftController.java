@@ -67,7 +67,7 @@ public class DraftController {
     FormData formData = new FormData(sent);
     boolean meansPart = formData.is("do", "begin") && !formData.text("at").isEmpty();
     String part = PolicyUrls.part(caller, formData.text("at"), formData.text("rule"));
-    if (meansPart && caller.runs() && casework.drafts().open(caller.who()).isPresent()) {
+    if (meansPart && caller.inBusinessUnit() && casework.drafts().open(caller.who()).isPresent()) {
       return PageResponses.redirectTo(part);
     }
     if (formData.is("do", "undo")) {
@@ -77,14 +77,14 @@ public class DraftController {
           number(formData.text("revision")).orElse(0),
           0,
           formData,
-          done -> PageResponses.redirectTo(PolicyUrls.draft(caller), FlashMessage.DRAFTED));
+          view -> PageResponses.redirectTo(PolicyUrls.draft(caller), FlashMessage.DRAFTED));
     }
     PolicyDraftCommand command = command(formData);
     Outcome<DraftView> outcome =
         casework.drafts().execute(caller.who(), command, CommandOptionFields.options(formData));
     List<MergeConflictView> clashes =
         outcome instanceof Outcome.Changed<DraftView> changed
-            ? MergeConflictView.all(changed.now(), updateTargetText(caller))
+            ? MergeConflictView.all(changed.current(), updateTargetText(caller))
             : List.of();
     if (command instanceof PolicyDraftCommand.ThrowAwayDrafts
         && outcome instanceof Outcome.NotFound) {
@@ -94,7 +94,7 @@ public class DraftController {
     }
     return OutcomePage.of(
         outcome,
-        done ->
+        view ->
             command instanceof PolicyDraftCommand.ThrowAwayDrafts
                 ? PageResponses.redirectTo(PolicyUrls.aside(caller), FlashMessage.THROWN_AWAY)
                 : meansPart

@@ -29,7 +29,7 @@ import org.candour.web.policy.ApprovalResponseFormatter;
  *     withdrawn one
  * @param update the label of the button that updates it
  * @param to the version that it would then be based on; empty if there is none
- * @param runs whether the user may change anything
+ * @param inBusinessUnit whether the user may change anything
  * @param aside the drafts that were set aside
  * @param versions the versions that a draft can start from
  * @param templates the templates that it can start from, each with its intended audience
@@ -45,7 +45,7 @@ public record DraftPage(
     List<String> staleNotices,
     String update,
     String to,
-    boolean runs,
+    boolean inBusinessUnit,
     List<Saved> saves,
     List<Link> aside,
     List<Link> versions,
@@ -84,7 +84,7 @@ public record DraftPage(
         open.map(draftView -> staleNotices(draftView, versions)).orElse(List.of()),
         open.filter(DraftView::newer).isPresent() ? "Update the draft" : "Remove those changes",
         open.flatMap(DraftView::following).map(version -> Integer.toString(version)).orElse(""),
-        caller.runs(),
+        caller.inBusinessUnit(),
         open.map(DraftPage::saves).orElse(List.of()),
         all.stream()
             .filter(draftRow -> draftRow.state() == DraftRow.State.ASIDE)

@@ -90,10 +90,10 @@ public class DraftTextController {
       return write(caller, draft, formData, Optional.ofNullable(sent.getFirst("text")).orElse(""));
     }
     UploadedPolicyText file = UploadedPolicyText.of(UploadedFormFile.of(http), draft.draft());
-    DraftTextSelector what = selector(formData);
-    String now = what.of(draft.policy()).orElseThrow(NotFoundException::new);
+    DraftTextSelector selector = selector(formData);
+    String now = selector.of(draft.policy()).orElseThrow(NotFoundException::new);
     if (!file.errors().isEmpty()) {
-      return show(422, caller, what, draft.draft().revision(), now, List.of(), file.errors());
+      return show(422, caller, selector, draft.draft().revision(), now, List.of(), file.errors());
     }
     if (file.revision().isPresent()) {
       sent.putSingle("revision", Integer.toString(file.revision().get()));
@@ -129,12 +129,14 @@ public class DraftTextController {
   /** Returns a function that puts the submitted text into a policy. */
   private static Function<PolicyText, Optional<PolicyText>> applyText(
       FormData formData, String written) {
-    DraftTextSelector what = selector(formData);
+    DraftTextSelector selector = selector(formData);
     return policyText ->
-        what.of(policyText)
+        selector
+            .of(policyText)
             .map(
                 old ->
-                    what.replaceIn(DraftTextSelector.restoreLineEndings(written, old), policyText));
+                    selector.replaceIn(
+                        DraftTextSelector.restoreLineEndings(written, old), policyText));
   }
 
   /** Returns the revision that the form showed. */
@@ -150,7 +152,7 @@ public class DraftTextController {
    */
   private Response saveInferringBase(
       Caller caller, DraftView draft, FormData formData, String written, PolicyImportResult old) {
-    DraftTextSelector what = selector(formData);
+    DraftTextSelector selector = selector(formData);
     int newest = draft.draft().revision();
     List<MergeConflictView> missingChanges =
         old.older() && !old.asks() && formData.text(DraftTextPage.KEEPS).isEmpty()
@@ -160,22 +162,23 @@ public class DraftTextController {
       return show(
           409,
           caller,
-          page(draft, caller, what, newest, written, missingChanges, List.of())
+          page(draft, caller, selector, newest, written, missingChanges, List.of())
               .confirmingMissingChanges(formData.is("by", UploadedPolicyText.FIELD)));
     }
     if (!old.asks()) {
       return save(
           caller,
           formData,
-          new Submission(draft.draft(), what, newest, written, old.policy()),
+          new Submission(draft.draft(), selector, newest, written, old.policy()),
           old.older() ? FlashMessage.KEPT_BOTH : FlashMessage.DRAFTED);
     }
-    String text = what.whole().of(old.policy()).orElse("");
+    String text = selector.whole().of(old.policy()).orElse("");
     List<MergeConflictView> undone = MergeConflictView.revertedBy(old, draft);
     return show(
         409,
         caller,
-        page(draft, caller, what.whole(), newest, text, undone, List.of()).confirmingOutdated());
+        page(draft, caller, selector.whole(), newest, text, undone, List.of())
+            .confirmingOutdated());
   }
 
   /**
@@ -208,7 +211,7 @@ public class DraftTextController {
   }
 
   private Response save(Caller caller, DraftView draft, FormData formData, String written) {
-    DraftTextSelector what = selector(formData);
+    DraftTextSelector selector = selector(formData);
     int seen = shownRevision(draft, formData);
     PolicyText old =
         casework
@@ -217,16 +220,16 @@ public class DraftTextController {
             .orElseThrow(NotFoundException::new);
     String text =
         DraftTextSelector.restoreLineEndings(
-            written, what.of(old).orElseThrow(NotFoundException::new));
+            written, selector.of(old).orElseThrow(NotFoundException::new));
     return save(
         caller,
         formData,
-        new Submission(draft.draft(), what, seen, text, what.replaceIn(text, old)),
+        new Submission(draft.draft(), selector, seen, text, selector.replaceIn(text, old)),
         FlashMessage.DRAFTED);
   }
 
   private Response save(Caller caller, FormData formData, Submission written, FlashMessage saved) {
-    DraftTextSelector what = written.what();
+    DraftTextSelector selector = written.what();
     Outcome<DraftView> outcome =
         casework
             .drafts()
@@ -235,31 +238,32 @@ public class DraftTextController {
       return show(
           409,
           caller,
-          what.whole(),
-          changed.now().draft().revision(),
-          what.whole().of(changed.now().policy()).orElse(""),
+          selector.whole(),
+          changed.current().draft().revision(),
+          selector.whole().of(changed.current().policy()).orElse(""),
           MergeConflictView.all(
-              changed.now(),
+              changed.current(),
               casework
                   .drafts()
-                  .text(caller.who(), written.draft().id(), changed.now().draft().revision())
+                  .text(caller.who(), written.draft().id(), changed.current().draft().revision())
                   .map(PolicyText::text)
                   .orElse("")),
           List.of());
     }
     return OutcomePage.of(
         outcome,
-        done ->
-            DraftTextPage.defects(
-                        caller, what.examples(), done.policy().text(), done.policy().examples())
+        view ->
+            DraftTextPage.frameworkErrors(
+                        caller, selector.examples(), view.policy().text(), view.policy().examples())
                     .isEmpty()
                 ? PageResponses.redirectTo(PolicyUrls.draft(caller), saved)
-                : PageResponses.redirectTo(PolicyUrls.draft(caller) + "/text?what=" + what.what()),
+                : PageResponses.redirectTo(
+                    PolicyUrls.draft(caller) + "/text?what=" + selector.what()),
         (status, reasons) ->
             show(
                 status,
                 caller,
-                what,
+                selector,
                 written.seen(),
                 written.text(),
                 List.of(),
@@ -269,7 +273,7 @@ public class DraftTextController {
   /** Loads the draft for users who may edit it. Others get 404 and can only compare versions. */
   private DraftView open(Caller caller) {
     return Optional.of(caller)
-        .filter(Caller::runs)
+        .filter(Caller::inBusinessUnit)
         .flatMap(otherCaller -> casework.drafts().open(otherCaller.who()))
         .orElseThrow(NotFoundException::new);
   }
@@ -277,18 +281,19 @@ public class DraftTextController {
   private Response show(
       int status,
       Caller caller,
-      DraftTextSelector what,
+      DraftTextSelector selector,
       int revision,
       String text,
       List<MergeConflictView> clashes,
       List<FieldError> errors) {
-    return show(status, caller, page(open(caller), caller, what, revision, text, clashes, errors));
+    return show(
+        status, caller, page(open(caller), caller, selector, revision, text, clashes, errors));
   }
 
   private static DraftTextPage page(
       DraftView draft,
       Caller caller,
-      DraftTextSelector what,
+      DraftTextSelector selector,
       int revision,
       String text,
       List<MergeConflictView> clashes,
@@ -296,7 +301,7 @@ public class DraftTextController {
     PolicyText policy = draft.policy();
     return DraftTextPage.of(
         caller,
-        what,
+        selector,
         DraftRevisionToken.of(draft.draft(), revision),
         text,
         policy.text(),
@@ -310,7 +315,7 @@ public class DraftTextController {
         page.older()
             || !page.errors().isEmpty()
             || !page.clashes().isEmpty()
-            || !page.defects().isEmpty();
+            || !page.frameworkErrors().isEmpty();
     return pages.show(
         status,
         "policy/drafts/text.vm",

@@ -33,7 +33,7 @@ public record DraftTextPage(
     List<String> lines,
     List<Link> tabs,
     List<Link> parts,
-    List<LineError> defects,
+    List<LineError> frameworkErrors,
     List<MergeConflictView> clashes,
     String back,
     String fileError,
@@ -48,8 +48,8 @@ public record DraftTextPage(
 
   /** A validation error on a line. */
   public record LineError(int line, String says, String fix) {
-    static LineError of(FrameworkError defect) {
-      return new LineError(defect.place().line(), defect.message(), defect.suggestedFix());
+    static LineError of(FrameworkError error) {
+      return new LineError(error.place().line(), error.message(), error.suggestedFix());
     }
   }
 
@@ -60,7 +60,7 @@ public record DraftTextPage(
    */
   static DraftTextPage of(
       Caller caller,
-      DraftTextSelector what,
+      DraftTextSelector selector,
       String revision,
       String text,
       String policy,
@@ -68,20 +68,20 @@ public record DraftTextPage(
       List<MergeConflictView> clashes,
       List<FieldError> errors) {
     String action = PolicyUrls.draft(caller) + "/text";
-    boolean examples = what.examples();
+    boolean examples = selector.examples();
     return new DraftTextPage(
         action,
         examples ? DraftTextSelector.EXAMPLES : DraftTextSelector.POLICY,
-        what.part(),
+        selector.part(),
         revision,
         text,
         text.lines().toList(),
         List.of(
-            new Link("Policy", action, !examples && what.part().isEmpty()),
+            new Link("Policy", action, !examples && selector.part().isEmpty()),
             new Link("Examples", action + "?what=" + DraftTextSelector.EXAMPLES, examples)),
         examples ? List.of() : parts,
-        what.part().isEmpty()
-            ? defects(caller, examples, examples ? policy : text, examples ? text : "")
+        selector.part().isEmpty()
+            ? frameworkErrors(caller, examples, examples ? policy : text, examples ? text : "")
             : List.of(),
         clashes,
         PolicyUrls.draft(caller),
@@ -103,28 +103,41 @@ public record DraftTextPage(
 
   private DraftTextPage withPrompt(boolean undoes, String how) {
     return new DraftTextPage(
-        action, what, part, revision, text, lines, tabs, parts, defects, clashes, back, fileError,
-        undoes, how, errors);
+        action,
+        what,
+        part,
+        revision,
+        text,
+        lines,
+        tabs,
+        parts,
+        frameworkErrors,
+        clashes,
+        back,
+        fileError,
+        undoes,
+        how,
+        errors);
   }
 
   /** Returns the validation errors in the policy, or in the definition of its examples. */
-  static List<LineError> defects(
+  static List<LineError> frameworkErrors(
       Caller caller, boolean ofExamples, String policy, String examples) {
     FrameworkReader reader = new FrameworkReader();
     FrameworkReadResult read =
         reader.read(
             policy.getBytes(StandardCharsets.UTF_8),
             new UploadContext(Optional.of(caller.who().partnership()), Optional.empty()));
-    List<FrameworkError> defects =
+    List<FrameworkError> errors =
         ofExamples
             ? read.framework()
                 .filter(framework -> !examples.isBlank())
                 .map(
                     framework ->
                         reader.examples(framework, examples.getBytes(StandardCharsets.UTF_8)))
-                .map(FrameworkReadResult::defects)
+                .map(FrameworkReadResult::frameworkErrors)
                 .orElse(List.of())
-            : read.defects();
-    return defects.stream().map(LineError::of).toList();
+            : read.frameworkErrors();
+    return errors.stream().map(LineError::of).toList();
   }
 }

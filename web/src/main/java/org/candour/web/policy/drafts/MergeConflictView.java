@@ -66,18 +66,18 @@ public record MergeConflictView(String part, String newest, String mine) {
 
   private static MergeConflictView of(
       PolicyTextService.MergeConflict mergeConflict,
-      EditablePolicy text,
+      EditablePolicy policy,
       String newestSentences,
       String userSentences) {
-    FormErrorFormatter plain = FormErrorFormatter.of(text);
+    FormErrorFormatter formatter = FormErrorFormatter.of(policy);
     boolean differ = !newestSentences.equals(userSentences);
     return new MergeConflictView(
-        FormErrorFormatter.describeLocation(text, mergeConflict.path()),
+        FormErrorFormatter.describeLocation(policy, mergeConflict.path()),
         mergeConflict.newest().isEmpty() || !differ
-            ? plain.value(mergeConflict.newest())
+            ? formatter.value(mergeConflict.newest())
             : newestSentences,
         mergeConflict.mine().isEmpty() || !differ
-            ? plain.value(mergeConflict.mine())
+            ? formatter.value(mergeConflict.mine())
             : userSentences);
   }
 }

@@ -105,7 +105,9 @@ public record ProposalPage(
         view.version(),
         view.stands().label(),
         LondonTime.format(view.from()),
-        view.name(sent.stamp().by().person()) + ", " + LondonTime.format(sent.stamp().recorded()),
+        view.name(sent.metadata().by().person())
+            + ", "
+            + LondonTime.format(sent.metadata().recorded()),
         Sentence.and(proposed.sent().writers().stream().map(view::name).sorted().toList()),
         read.flatMap(FrameworkReadResult::framework).map(Framework::changes).orElse(""),
         view.noted(),
@@ -116,7 +118,7 @@ public record ProposalPage(
         view.sha256(),
         UUID.randomUUID().toString(),
         view.approves(),
-        waits && (caller.runs() || view.approves()),
+        waits && (caller.inBusinessUnit() || view.approves()),
         waits && (caller.maySeeAccessLog() || view.approves()),
         waits && stuck ? PolicyApprovers.noApproverMessage(caller.framework()) : "",
         PolicyUrls.people(caller),

@@ -86,9 +86,9 @@ public class SubmitDraftController {
                 new PolicyVersionCommand.SendDraft(
                     draft.draft().id(), seen, day, formData.text("summary")),
                 CommandOptionFields.options(formData)),
-        done ->
+        view ->
             PageResponses.redirectTo(
-                PolicyUrls.proposal(caller, done.version()), FlashMessage.SENT_FOR_APPROVAL),
+                PolicyUrls.proposal(caller, view.version()), FlashMessage.SENT_FOR_APPROVAL),
         (status, reasons) -> show(status, caller, draft, formData, errors(reasons)));
   }
 
@@ -128,8 +128,8 @@ public class SubmitDraftController {
 
   private List<FieldError> validate(FormData formData, DateInput from) {
     List<FieldError> errors = new ArrayList<>();
-    if (from.wrong().isPresent()) {
-      errors.add(FieldError.input("from", "The date " + from.wrong().get()));
+    if (from.errors().isPresent()) {
+      errors.add(FieldError.input("from", "The date " + from.errors().get()));
     } else if (from.when().isEmpty()) {
       errors.add(FieldError.input("from", "Enter the date it takes effect"));
     } else if (from.when()
@@ -150,7 +150,7 @@ public class SubmitDraftController {
 
   private DraftView open(Caller caller) {
     return Optional.of(caller)
-        .filter(Caller::runs)
+        .filter(Caller::inBusinessUnit)
         .flatMap(otherCaller -> casework.drafts().open(otherCaller.who()))
         .orElseThrow(NotFoundException::new);
   }

@@ -40,8 +40,8 @@ record UploadedPolicyText(String text, Optional<Integer> revision, List<FieldErr
     if (other.isPresent()) {
       return rejected(name + " is " + other.get().displayName(), other.get().suggestedFix());
     }
-    ErrorCollector defects = new ErrorCollector();
-    return SavedTextCleaner.decode(file.content().array(), defects)
+    ErrorCollector errors = new ErrorCollector();
+    return SavedTextCleaner.decode(file.content().array(), errors)
         .filter(text -> text.indexOf('\0') < 0)
         .map(text -> new UploadedPolicyText(text, revision(file.name(), draft), List.of()))
         .orElseGet(
@@ -49,11 +49,11 @@ record UploadedPolicyText(String text, Optional<Integer> revision, List<FieldErr
                 rejected(
                     name + " is not a text file",
                     "Save it as plain text. In Word: “Save as”, “Plain text (*.txt)”."
-                        + lineHint(defects.all())));
+                        + lineHint(errors.all())));
   }
 
-  private static String lineHint(List<FrameworkError> defects) {
-    return defects.stream()
+  private static String lineHint(List<FrameworkError> errors) {
+    return errors.stream()
         .map(frameworkError -> frameworkError.place().line())
         .filter(line -> line > 1)
         .findFirst()

@@ -115,7 +115,7 @@ public class VersionsController {
                 caller.who(),
                 new PolicyVersionCommand.WithdrawVersion(version, formData.text("reason")),
                 CommandOptionFields.options(formData)),
-        done ->
+        view ->
             PageResponses.redirectTo(PolicyUrls.versions(caller), FlashMessage.VERSION_WITHDRAWN),
         (status, reasons) ->
             withdrawal(
@@ -130,7 +130,7 @@ public class VersionsController {
 
   private Response withdrawal(
       int status, Caller caller, int version, FormData formData, List<FieldError> errors) {
-    if (!caller.runs()) {
+    if (!caller.inBusinessUnit()) {
       throw new NotFoundException();
     }
     VersionView view = version(caller, version);

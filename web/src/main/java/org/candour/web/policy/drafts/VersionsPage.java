@@ -25,7 +25,7 @@ public record VersionsPage(
     List<Link> choices,
     String oldest,
     String draft,
-    boolean runs) {
+    boolean inBusinessUnit) {
   /**
    * One version.
    *
@@ -56,7 +56,7 @@ public record VersionsPage(
         choices,
         oldest(all, choices),
         PolicyUrls.draft(caller),
-        caller.runs());
+        caller.inBusinessUnit());
   }
 
   /** Returns the oldest version or, if there is only one, the next available choice. */
@@ -97,7 +97,7 @@ public record VersionsPage(
             ? PolicyUrls.version(caller, versionView.version()) + "/withdrawal"
             : "",
         versionView.isAhead() || versionView.stands() == Status.IN_FORCE,
-        caller.runs() && versionView.stands() == Status.IN_FORCE
+        caller.inBusinessUnit() && versionView.stands() == Status.IN_FORCE
             ? PolicyUrls.version(caller, versionView.version()) + "/cases"
             : "");
   }
@@ -118,7 +118,7 @@ public record VersionsPage(
     return proposed.approved()
         ? written
             + ", approved by "
-            + proposed.answer().map(entry -> view.name(entry.stamp().by().person())).orElse("")
+            + proposed.answer().map(entry -> view.name(entry.metadata().by().person())).orElse("")
             + view.noted().stream()
                 .map(says -> ". " + says.replaceFirst("\\.$", ""))
                 .collect(Collectors.joining())

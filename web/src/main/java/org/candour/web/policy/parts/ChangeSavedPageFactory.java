@@ -23,7 +23,7 @@ public class ChangeSavedPageFactory {
   @Inject Casework casework;
   @Inject DraftLoader drafts;
 
-  ChangeSavedPage page(OpenDraft draft, SectionEditRequest asking, String revision) {
+  ChangeSavedPage page(OpenDraft draft, SectionEditRequest request, String revision) {
     int saved = number(revision);
     ParsedDraft is = drafts.read(draft.caller(), text(draft, saved).text());
     ParsedDraft was = drafts.read(draft.caller(), text(draft, saved - 1).text());
@@ -35,11 +35,11 @@ public class ChangeSavedPageFactory {
     return new ChangeSavedPage(
         draft.url() + "/undo",
         draft.revisionToken(saved),
-        editAgainUrl(draft, asking, was, is),
-        PolicySectionPageFactory.chapterUrl(draft, asking.at()),
+        editAgainUrl(draft, request, was, is),
+        PolicySectionPageFactory.chapterUrl(draft, request.at()),
         draft.url() + "/checks",
         changes,
-        is.defects().stream().map(FormErrorFormatter.of(is, was)::line).toList(),
+        is.frameworkErrors().stream().map(FormErrorFormatter.of(is, was)::line).toList(),
         is
             .framework()
             .map(
@@ -59,13 +59,13 @@ public class ChangeSavedPageFactory {
 
   /** Returns the URL of the form that was used or, after an addition, of the new section's form. */
   private static String editAgainUrl(
-      OpenDraft draft, SectionEditRequest asking, ParsedDraft was, ParsedDraft is) {
-    return asking.adding()
+      OpenDraft draft, SectionEditRequest request, ParsedDraft was, ParsedDraft is) {
+    return request.adding()
         ? is.text()
-            .flatMap(now -> was.text().flatMap(old -> now.lastAddedPath(asking.at(), old)))
+            .flatMap(now -> was.text().flatMap(old -> now.lastAddedPath(request.at(), old)))
             .map(at -> new SectionEditRequest(at, "", false, true).url(draft))
-            .orElse(draft.sectionUrl(asking.at(), ""))
-        : asking.url(draft);
+            .orElse(draft.sectionUrl(request.at(), ""))
+        : request.url(draft);
   }
 
   private PolicyText text(OpenDraft draft, int revision) {

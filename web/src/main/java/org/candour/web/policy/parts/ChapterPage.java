@@ -45,13 +45,13 @@ public record ChapterPage(
 
   static ChapterPage of(OpenDraft draft, PolicyChapter chapter) {
     SectionMapper writer =
-        new SectionMapper(draft, draft.changes(), new ArrayList<>(draft.defects()));
+        new SectionMapper(draft, draft.changes(), new ArrayList<>(draft.frameworkErrors()));
     List<SectionView> sections = new ArrayList<>();
     writer.sections(chapter, sections);
     List<String> left =
-        writer.defects().stream()
-            .filter(defect -> SentenceView.within(defect.place().path(), chapter.at()))
-            .map(defect -> draft.plainChecks().line(defect))
+        writer.frameworkErrors().stream()
+            .filter(error -> SentenceView.within(error.place().path(), chapter.at()))
+            .map(error -> draft.plainChecks().line(error))
             .toList();
     return new ChapterPage(chapter.title(), draft.chaptersUrl(), sections, left);
   }
@@ -61,10 +61,10 @@ public record ChapterPage(
    * path.
    */
   private record SectionMapper(
-      OpenDraft draft, List<Changed> changes, List<FrameworkError> defects) {
+      OpenDraft draft, List<Changed> changes, List<FrameworkError> frameworkErrors) {
     void sections(PolicyChapter chapter, List<SectionView> into) {
       into.add(section(chapter));
-      chapter.chapters().forEach(below -> sections(below, into));
+      chapter.chapters().forEach(policyChapter -> sections(policyChapter, into));
     }
 
     private SectionView section(PolicyChapter chapter) {
@@ -92,15 +92,15 @@ public record ChapterPage(
                 policyStatement,
                 policyStatement.topic().equals(topic) ? "" : policyStatement.topic(),
                 changes,
-                defects);
-        defects.removeIf(
-            defect -> SentenceView.within(defect.place().path(), policyStatement.at()));
+                frameworkErrors);
+        frameworkErrors.removeIf(
+            error -> SentenceView.within(error.place().path(), policyStatement.at()));
         sentences.add(view);
         topic = policyStatement.topic();
       }
       List<RuleNote> rules = new ArrayList<>();
       rules.add(PolicyPage.note(clause.rule()));
-      clause.beside().forEach(rule -> rules.add(PolicyPage.note(rule)));
+      clause.additionalRules().forEach(rule -> rules.add(PolicyPage.note(rule)));
       return new ClauseView(sentences, rules);
     }
   }

@@ -49,8 +49,8 @@ public record ChaptersPage(
             .filter(otherChanged -> otherChanged.chapters().stream().anyMatch(ids::contains))
             .count();
     long errors =
-        draft.defects().stream()
-            .filter(defect -> SentenceView.within(defect.place().path(), chapter.at()))
+        draft.frameworkErrors().stream()
+            .filter(error -> SentenceView.within(error.place().path(), chapter.at()))
             .count();
     List<String> notes = new ArrayList<>();
     countPhrase(changed, "sentence changed", "sentences changed").ifPresent(notes::add);
@@ -67,7 +67,7 @@ public record ChaptersPage(
 
   private static List<String> ids(PolicyChapter chapter) {
     List<String> ids = new ArrayList<>(List.of(chapter.id()));
-    chapter.chapters().forEach(below -> ids.addAll(ids(below)));
+    chapter.chapters().forEach(policyChapter -> ids.addAll(ids(policyChapter)));
     return ids;
   }
 
@@ -94,6 +94,6 @@ public record ChaptersPage(
         }
       }
     }
-    chapter.chapters().forEach(below -> found(draft, below, wanted, found));
+    chapter.chapters().forEach(policyChapter -> found(draft, policyChapter, wanted, found));
   }
 }

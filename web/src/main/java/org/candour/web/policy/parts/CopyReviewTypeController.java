@@ -56,9 +56,9 @@ public class CopyReviewTypeController {
   public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
     OpenDraft draft = drafts.openForWrite(partnership, security);
     FormData formData = new FormData(sent);
-    EditablePolicy text = saver.text(draft, DraftSaver.baseRevision(draft, formData));
+    EditablePolicy policy = saver.text(draft, DraftSaver.baseRevision(draft, formData));
     List<PolicyFieldError> errors = new ArrayList<>();
-    if (!text.layout().has("reviews." + formData.text(LIKE)) || formData.text(LIKE).isEmpty()) {
+    if (!policy.layout().has("reviews." + formData.text(LIKE)) || formData.text(LIKE).isEmpty()) {
       errors.add(new PolicyFieldError(LIKE, "Select the type of review to copy"));
     }
     if (formData.text(NAME).isEmpty()) {
@@ -76,11 +76,11 @@ public class CopyReviewTypeController {
                           PolicyFieldView.id(policyFieldError.name()), policyFieldError.says()))
               .toList());
     }
-    YamlEdit.Add copy = ReviewCopy.of(text, formData.text(LIKE), formData.text(NAME));
+    YamlEdit.Add copy = ReviewCopy.of(policy, formData.text(LIKE), formData.text(NAME));
     return saver.save(
         draft,
         formData,
-        copy.applyTo(text.yaml()),
+        copy.applyTo(policy.yaml()),
         revision -> draft.chaptersUrl() + "/review-" + copy.key().orElse(""),
         (status, against) -> show(status, drafts.open(partnership, security), formData, against));
   }
@@ -90,7 +90,7 @@ public class CopyReviewTypeController {
         draft
             .read()
             .text()
-            .map(text -> text.lexicon().options(List.of("reviews"), "", Map.of()))
+            .map(policy -> policy.lexicon().options(List.of("reviews"), "", Map.of()))
             .orElse(List.of());
     PolicyFieldView.Factory maker =
         new PolicyFieldView.Factory(

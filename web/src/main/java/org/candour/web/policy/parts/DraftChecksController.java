@@ -98,20 +98,21 @@ public class DraftChecksController {
                 player
                     .faults(framework, read.examples(), policy, timeout)
                     .map(
-                        faults ->
-                            new ExampleGroup.Results(draft, framework, policy.examples(), faults)));
+                        problems ->
+                            new ExampleGroup.Results(
+                                draft, framework, policy.examples(), problems)));
   }
 
   /** Returns what blocks the draft from being sent, apart from errors in its text. */
   private List<Link> blockers(OpenDraft draft) {
-    TenantUser who = draft.caller().who();
+    TenantUser user = draft.caller().who();
     List<Link> blockers = new ArrayList<>();
-    if (casework.versions().changesNothing(who, draft.draft())) {
+    if (casework.versions().changesNothing(user, draft.draft())) {
       blockers.add(
           Link.to(
               "The draft is the same as your policy. Make a change first.", draft.chaptersUrl()));
     }
-    List<VersionView> versions = casework.versions().all(who);
+    List<VersionView> versions = casework.versions().all(user);
     versions.stream()
         .filter(versionView -> versionView.version() == draft.draft().base())
         .filter(versionView -> versionView.stands() == VersionView.Status.REPLACED)

@@ -18,7 +18,7 @@ public record DraftChecksPage(
     String draft,
     String seen,
     List<Link> blockers,
-    List<ProblemView> defects,
+    List<ProblemView> frameworkErrors,
     List<ProblemView> warnings,
     boolean examplesRunning,
     List<ExampleGroup> groups,
@@ -33,29 +33,29 @@ public record DraftChecksPage(
       boolean examplesRunning,
       List<ExampleGroup> groups,
       ErrorSummary errors) {
-    FormErrorFormatter plain = draft.plainChecks();
+    FormErrorFormatter formatter = draft.plainChecks();
     return new DraftChecksPage(
         draft.url() + "/checks",
         draft.url(),
         draft.revisionToken(draft.draft().draft().revision()),
         blockers,
-        draft.defects().stream().map(defect -> errors(draft, plain, defect)).toList(),
-        draft.read().warnings().stream().map(defect -> errors(draft, plain, defect)).toList(),
+        draft.frameworkErrors().stream().map(error -> errors(draft, formatter, error)).toList(),
+        draft.read().warnings().stream().map(error -> errors(draft, formatter, error)).toList(),
         examplesRunning,
         groups,
         errors);
   }
 
   private static ProblemView errors(
-      OpenDraft draft, FormErrorFormatter plain, FrameworkError defect) {
-    String at = defect.place().path();
-    String where = draft.read().text().map(text -> text.breadcrumb(at)).orElse("");
+      OpenDraft draft, FormErrorFormatter formatter, FrameworkError error) {
+    String at = error.place().path();
+    String where = draft.read().text().map(policy -> policy.breadcrumb(at)).orElse("");
     return new ProblemView(
-        where.isEmpty() ? "Line " + defect.place().line() + " of the text" : where,
-        plain.message(defect),
-        plain.suggestedFix(defect),
+        where.isEmpty() ? "Line " + error.place().line() + " of the text" : where,
+        formatter.message(error),
+        formatter.suggestedFix(error),
         draft.read().text().isEmpty() || at.isEmpty()
-            ? draft.url() + "/text#line-" + defect.place().line()
+            ? draft.url() + "/text#line-" + error.place().line()
             : draft.sectionUrl(at, ""));
   }
 }

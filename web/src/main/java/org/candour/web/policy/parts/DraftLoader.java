@@ -26,7 +26,7 @@ import org.candour.web.common.PageCallerResolver;
 public class DraftLoader {
   private static final int CACHE_SIZE = 8;
 
-  private record Text(UploadContext posted, String yaml) {}
+  private record Text(UploadContext upload, String yaml) {}
 
   private final Map<Text, ParsedDraft> cache =
       new LinkedHashMap<>(CACHE_SIZE, 0.75f, true) {
@@ -55,14 +55,14 @@ public class DraftLoader {
    * Loads the draft for editing one section. If there is none, redirects to a page that starts one
    * and continues to that section.
    */
-  OpenDraft open(String partnership, SecurityContext security, SectionEditRequest asking) {
+  OpenDraft open(String partnership, SecurityContext security, SectionEditRequest request) {
     return open(
         partnership,
         security,
         caller ->
             new RedirectionException(
                 Response.Status.SEE_OTHER,
-                URI.create(asking.startDraftUrl(OpenDraft.url(caller)))));
+                URI.create(request.startDraftUrl(OpenDraft.url(caller)))));
   }
 
   /**
@@ -78,7 +78,7 @@ public class DraftLoader {
       SecurityContext security,
       Function<Caller, WebApplicationException> none) {
     Caller caller = callers.requireCaller(partnership, security);
-    if (!caller.runs()) {
+    if (!caller.inBusinessUnit()) {
       throw new NotFoundException();
     }
     DraftView draft = casework.drafts().open(caller.who()).orElseThrow(() -> none.apply(caller));
@@ -91,10 +91,10 @@ public class DraftLoader {
    * because one page needs several.
    */
   ParsedDraft read(Caller caller, String yaml) {
-    UploadContext posted =
+    UploadContext upload =
         UploadContext.to(caller.who().partnership(), LondonTime.dayOf(clock.instant()));
     synchronized (cache) {
-      return cache.computeIfAbsent(new Text(posted, yaml), text -> ParsedDraft.of(yaml, posted));
+      return cache.computeIfAbsent(new Text(upload, yaml), text -> ParsedDraft.of(yaml, upload));
     }
   }
 

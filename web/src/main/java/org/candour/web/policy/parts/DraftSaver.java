@@ -89,11 +89,12 @@ public class DraftSaver {
                     policy.examples()),
                 CommandOptionFields.options(formData));
     if (outcome instanceof Outcome.Changed<DraftView> quicker) {
-      return again.apply(409, conflictErrors(draft, quicker.now(), baseRevision(draft, formData)));
+      return again.apply(
+          409, conflictErrors(draft, quicker.current(), baseRevision(draft, formData)));
     }
     return OutcomePage.of(
         outcome,
-        now -> PageResponses.redirectTo(done.apply(now.draft().revision())),
+        view -> PageResponses.redirectTo(done.apply(view.draft().revision())),
         (status, reasons) ->
             again.apply(
                 status, reasons.stream().map(reason -> FieldError.of(reason, "")).toList()));
@@ -103,18 +104,18 @@ public class DraftSaver {
    * Describes each merge conflict: who changed the section while the form was open, and what it
    * says now.
    */
-  private List<FieldError> conflictErrors(OpenDraft draft, DraftView now, int seen) {
-    String newest = text(draft, now.draft().revision()).yaml();
+  private List<FieldError> conflictErrors(OpenDraft draft, DraftView view, int seen) {
+    String newest = text(draft, view.draft().revision()).yaml();
     Optional<PlainPolicy> policy = drafts.read(draft.caller(), newest).policy();
-    FormErrorFormatter plain = FormErrorFormatter.of(newest);
-    return now.clashes().stream()
+    FormErrorFormatter formatter = FormErrorFormatter.of(newest);
+    return view.clashes().stream()
         .map(
             clash ->
-                lastEditor(draft, now, seen, clash.path())
+                lastEditor(draft, view, seen, clash.path())
                     + " changed this while you had it open. "
                     + (clash.newest().isEmpty()
                         ? "It has been removed."
-                        : "It now says: “" + currentWording(policy, clash, plain) + "”.")
+                        : "It now says: “" + currentWording(policy, clash, formatter) + "”.")
                     + " Your entries are still in the form. Save to replace their change, or leave"
                     + " this page to keep it.")
         .distinct()
@@ -125,28 +126,28 @@ public class DraftSaver {
   private static String currentWording(
       Optional<PlainPolicy> policy,
       PolicyTextService.MergeConflict clash,
-      FormErrorFormatter plain) {
+      FormErrorFormatter formatter) {
     List<String> sentences =
         policy.map(plainPolicy -> plainPolicy.sentencesAbout(clash.path())).orElse(List.of());
     return sentences.isEmpty()
-        ? plain.value(clash.newest())
+        ? formatter.value(clash.newest())
         : String.join(" ", sentences).replaceFirst("\\.$", "");
   }
 
   /** Returns the name of the user who last changed a section after the given revision. */
-  private String lastEditor(OpenDraft draft, DraftView now, int seen, String path) {
-    for (int number = now.draft().revision(); number > seen; number--) {
+  private String lastEditor(OpenDraft draft, DraftView view, int seen, String path) {
+    for (int number = view.draft().revision(); number > seen; number--) {
       int at = number;
       if (!valueAt(draft, at, path).equals(valueAt(draft, at - 1, path))) {
-        return now.revisions().stream()
+        return view.revisions().stream()
             .filter(revisionRow -> revisionRow.revision() == at)
             .findFirst()
             .filter(revisionRow -> !revisionRow.by().equals(draft.caller().who().person()))
-            .map(now::name)
+            .map(view::name)
             .orElse("You, in another window,");
       }
     }
-    return now.name(now.newest());
+    return view.name(view.newest());
   }
 
   private Optional<Object> valueAt(OpenDraft draft, int revision, String path) {

@@ -43,8 +43,8 @@ public class DraftUndoController {
         DraftSaver.baseRevision(draft, formData),
         upTo.matches("[0-9]{1,6}") ? Integer.parseInt(upTo) : 0,
         formData,
-        done ->
+        view ->
             PageResponses.redirectTo(
-                draft.sectionUrl("", "") + "&saved=" + done.draft().revision()));
+                draft.sectionUrl("", "") + "&saved=" + view.draft().revision()));
   }
 }

@@ -51,14 +51,15 @@ public record ExampleGroup(
   private static final int SHOWN = 5;
 
   /** A draft with the results of its examples, from which the groups are derived. */
-  record Results(OpenDraft draft, Framework framework, String yaml, ExampleProblems faults) {
+  record Results(OpenDraft draft, Framework framework, String yaml, ExampleProblems problems) {
     private EditablePolicy text() {
       return draft.read().text().orElseThrow();
     }
 
     /** Returns the examples that refer to removed definitions. */
     List<BrokenExampleGroup> orphaned() {
-      return BrokenExampleGroup.groups(faults.defects(), yaml, draft.base().text(), text());
+      return BrokenExampleGroup.groups(
+          problems.frameworkErrors(), yaml, draft.base().text(), text());
     }
 
     /** Returns the other failing examples, grouped by the rule that changed their outcome. */
@@ -68,7 +69,7 @@ public record ExampleGroup(
               .flatMap(brokenExampleGroup -> brokenExampleGroup.examples().stream())
               .collect(Collectors.toSet());
       List<ExampleResult> others =
-          faults.failing().stream()
+          problems.failing().stream()
               .filter(
                   exampleResult ->
                       lost.stream().noneMatch(at -> isIn(exampleResult.place().path(), at)))
@@ -105,10 +106,10 @@ public record ExampleGroup(
           orphaned().stream()
               .filter(brokenExampleGroup -> id(brokenExampleGroup).equals(group))
               .findFirst();
-      ExampleFixer mending = new ExampleFixer(framework, yaml);
+      ExampleFixer fixer = new ExampleFixer(framework, yaml);
       return switch (how) {
-        case "come" -> failing.map(mending::addMissingAttendees).orElse(yaml);
-        case "wanted" -> failing.map(mending::acceptOutcomes).orElse(yaml);
+        case "come" -> failing.map(fixer::addMissingAttendees).orElse(yaml);
+        case "wanted" -> failing.map(fixer::acceptOutcomes).orElse(yaml);
         case "instead" ->
             lost.filter(
                     brokenExampleGroup ->
@@ -139,10 +140,12 @@ public record ExampleGroup(
     }
 
     List<ExampleGroup> all() {
-      FormErrorFormatter plain = draft.plainChecks();
+      FormErrorFormatter formatter = draft.plainChecks();
       return Stream.concat(
-              orphaned().stream().map(brokenExampleGroup -> of(this, plain, brokenExampleGroup)),
-              failing().stream().map(failingExampleGroup -> of(this, plain, failingExampleGroup)))
+              orphaned().stream()
+                  .map(brokenExampleGroup -> of(this, formatter, brokenExampleGroup)),
+              failing().stream()
+                  .map(failingExampleGroup -> of(this, formatter, failingExampleGroup)))
           .toList();
     }
   }
@@ -163,7 +166,8 @@ public record ExampleGroup(
     return count == 1 ? "1 example" : count + " examples";
   }
 
-  private static ExampleGroup of(Results asked, FormErrorFormatter plain, BrokenExampleGroup lost) {
+  private static ExampleGroup of(
+      Results asked, FormErrorFormatter formatter, BrokenExampleGroup lost) {
     int count = lost.examples().size();
     String verb = count == 1 ? " refers" : " refer";
     Optional<EditablePolicy> text = EditablePolicy.of(asked.yaml());
@@ -183,14 +187,17 @@ public record ExampleGroup(
                 : count(count)
                     + verb
                     + " to “"
-                    + plain.value(lost.id())
+                    + formatter.value(lost.id())
                     + "”, which is not in your policy",
         amiss
-            ? lost.defects().stream()
+            ? lost.frameworkErrors().stream()
                 .findFirst()
                 .map(
                     frameworkError ->
-                        "Line " + frameworkError.place().line() + ": " + plain.line(frameworkError))
+                        "Line "
+                            + frameworkError.place().line()
+                            + ": "
+                            + formatter.line(frameworkError))
                 .orElse("")
             : "",
         "",
@@ -204,7 +211,7 @@ public record ExampleGroup(
   }
 
   private static ExampleGroup of(
-      Results asked, FormErrorFormatter plain, FailingExampleGroup group) {
+      Results asked, FormErrorFormatter formatter, FailingExampleGroup group) {
     int count = group.results().size();
     Optional<Rule> rule = Optional.ofNullable(asked.framework().rules().get(group.rule()));
     List<String> lines =
@@ -213,7 +220,7 @@ public record ExampleGroup(
                 exampleResult ->
                     exampleResult.name()
                         + ". "
-                        + plain.withDisplayNames(String.join(" ", exampleResult.differences())))
+                        + formatter.withDisplayNames(String.join(" ", exampleResult.differences())))
             .distinct()
             .toList();
     return new ExampleGroup(

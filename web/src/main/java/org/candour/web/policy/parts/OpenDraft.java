@@ -33,8 +33,8 @@ record OpenDraft(Caller caller, DraftView draft, ParsedDraft read, ParsedDraft b
     return read.policy().orElseThrow();
   }
 
-  List<FrameworkError> defects() {
-    return read.defects();
+  List<FrameworkError> frameworkErrors() {
+    return read.frameworkErrors();
   }
 
   /** Returns the formatter that words validation messages without ids. */

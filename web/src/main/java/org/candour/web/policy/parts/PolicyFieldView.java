@@ -52,7 +52,11 @@ public record PolicyFieldView(
 
   /** Builds the field views of one form. */
   record Factory(
-      OpenDraft draft, String at, Map<?, ?> part, FormData said, List<PolicyFieldError> errors) {
+      OpenDraft draft,
+      String at,
+      Map<?, ?> part,
+      FormData formData,
+      List<PolicyFieldError> errors) {
     List<PolicyFieldView> all(List<FormField> blanks) {
       return blanks.stream()
           .filter(formField -> !formField.kind().isOnSeparatePage())
@@ -63,50 +67,50 @@ public record PolicyFieldView(
     /** Builds a field that is not defined in the schema. */
     PolicyFieldView customField(
         String name, String look, String label, List<PolicyFormOption> picks) {
-      FormField blank =
+      FormField field =
           new FormField(
               name, name, Kind.TEXT, label, "", true, true, List.of(), List.of(), List.of());
-      return view(blank, look, picks);
+      return view(field, look, picks);
     }
 
-    PolicyFieldView field(FormField blank) {
-      return view(blank, widget(blank), picks(blank));
+    PolicyFieldView field(FormField field) {
+      return view(field, widget(field), picks(field));
     }
 
-    private PolicyFieldView view(FormField blank, String look, List<PolicyFormOption> picks) {
-      List<String> chosen = said.all(blank.name());
+    private PolicyFieldView view(FormField field, String look, List<PolicyFormOption> picks) {
+      List<String> chosen = formData.all(field.name());
       boolean boxes = look.equals("boxes") && picks.size() > MANY;
       List<PolicyFormOption> first =
-          boxes ? picks.stream().filter(pick -> chosen.contains(pick.value())).toList() : picks;
+          boxes ? picks.stream().filter(option -> chosen.contains(option.value())).toList() : picks;
       List<PolicyFormOption> rest =
-          boxes ? picks.stream().filter(pick -> !first.contains(pick)).toList() : List.of();
+          boxes ? picks.stream().filter(option -> !first.contains(option)).toList() : List.of();
       return new PolicyFieldView(
-          blank.name(),
-          id(blank.name()),
+          field.name(),
+          id(field.name()),
           look,
-          blank.label(),
-          blank.example().isEmpty() || blank.example().startsWith("{")
+          field.label(),
+          field.example().isEmpty() || field.example().startsWith("{")
               ? ""
-              : "For example, " + blank.example().replaceAll("^\\[|]$", ""),
-          blank.needed(),
-          said.text(blank.name()),
-          said.text(blank.name() + ".unit"),
-          Question.Parts.of(blank.name(), said),
-          groups(blank, first, 0),
-          groups(blank, rest, first.size()),
-          branches(blank),
+              : "For example, " + field.example().replaceAll("^\\[|]$", ""),
+          field.needed(),
+          formData.text(field.name()),
+          formData.text(field.name() + ".unit"),
+          Question.Parts.of(field.name(), formData),
+          groups(field, first, 0),
+          groups(field, rest, first.size()),
+          branches(field),
           errors.stream()
-              .filter(policyFieldError -> policyFieldError.name().equals(id(blank.name())))
+              .filter(policyFieldError -> policyFieldError.name().equals(id(field.name())))
               .map(PolicyFieldError::says)
               .findFirst()
               .orElse(""));
     }
 
-    private List<BranchView> branches(FormField blank) {
+    private List<BranchView> branches(FormField field) {
       List<BranchView> all = new ArrayList<>();
-      for (FormField.Branch branch : blank.branches()) {
-        String id = id(blank.name()) + (all.isEmpty() ? "" : "-" + (all.size() + 1));
-        boolean picked = said.is(blank.name(), branch.key());
+      for (FormField.Branch branch : field.branches()) {
+        String id = id(field.name()) + (all.isEmpty() ? "" : "-" + (all.size() + 1));
+        boolean picked = formData.is(field.name(), branch.key());
         all.add(
             new BranchView(
                 new PickView(id, branch.key(), branch.label(), picked), all(branch.blanks())));
@@ -115,10 +119,10 @@ public record PolicyFieldView(
     }
 
     /** Returns the options, plus any current value that is not among them. */
-    private List<PolicyFormOption> picks(FormField blank) {
-      List<PolicyFormOption> picks = new ArrayList<>(offered(blank));
-      for (String chosen : said.all(blank.name())) {
-        boolean known = picks.stream().anyMatch(pick -> pick.value().equals(chosen));
+    private List<PolicyFormOption> picks(FormField field) {
+      List<PolicyFormOption> picks = new ArrayList<>(offered(field));
+      for (String chosen : formData.all(field.name())) {
+        boolean known = picks.stream().anyMatch(option -> option.value().equals(chosen));
         if (!known && !picks.isEmpty() && !chosen.isBlank()) {
           picks.add(
               0,
@@ -135,32 +139,32 @@ public record PolicyFieldView(
       return draft.read().text().orElseThrow().lexicon().withDisplayNames(written);
     }
 
-    private List<PolicyFormOption> offered(FormField blank) {
-      return switch (blank.kind()) {
+    private List<PolicyFormOption> offered(FormField field) {
+      return switch (field.kind()) {
         case NAME, NAMES ->
-            draft.read().text().orElseThrow().lexicon().options(blank.names(), at, part);
+            draft.read().text().orElseThrow().lexicon().options(field.names(), at, part);
         case STEPS -> draft.read().text().orElseThrow().lexicon().stepsWithAnswers(at, part);
-        case WORDS -> words(blank);
-        case WORD -> withNotStated(blank, words(blank));
+        case WORDS -> words(field);
+        case WORD -> withNotStated(field, words(field));
         case YES_NO ->
             withNotStated(
-                blank,
+                field,
                 List.of(
                     new PolicyFormOption("yes", "Yes", ""), new PolicyFormOption("no", "No", "")));
         default -> List.of();
       };
     }
 
-    private static List<PolicyFormOption> words(FormField blank) {
-      return blank.words().stream()
+    private static List<PolicyFormOption> words(FormField field) {
+      return field.words().stream()
           .map(word -> new PolicyFormOption(word, capitalise(word), ""))
           .toList();
     }
 
     /** Adds a "not stated" option to an optional field, so that a choice can be cleared. */
     private static List<PolicyFormOption> withNotStated(
-        FormField blank, List<PolicyFormOption> picks) {
-      return blank.needed()
+        FormField field, List<PolicyFormOption> picks) {
+      return field.needed()
           ? picks
           : Stream.concat(
                   picks.stream(),
@@ -168,18 +172,18 @@ public record PolicyFieldView(
               .toList();
     }
 
-    private List<GroupView> groups(FormField blank, List<PolicyFormOption> picks, int before) {
+    private List<GroupView> groups(FormField field, List<PolicyFormOption> picks, int before) {
       Map<String, List<PickView>> groups = new LinkedHashMap<>();
       int n = before;
-      for (PolicyFormOption pick : picks) {
-        String id = id(blank.name()) + (n == 0 ? "" : "-" + (n + 1));
+      for (PolicyFormOption option : picks) {
+        String id = id(field.name()) + (n == 0 ? "" : "-" + (n + 1));
         boolean picked =
-            pick.value().isEmpty()
-                ? said.text(blank.name()).isEmpty()
-                : said.all(blank.name()).contains(pick.value());
+            option.value().isEmpty()
+                ? formData.text(field.name()).isEmpty()
+                : formData.all(field.name()).contains(option.value());
         groups
-            .computeIfAbsent(pick.group(), g -> new ArrayList<>())
-            .add(new PickView(id, pick.value(), pick.label(), picked));
+            .computeIfAbsent(option.group(), g -> new ArrayList<>())
+            .add(new PickView(id, option.value(), option.label(), picked));
         n++;
       }
       return groups.entrySet().stream()
@@ -187,10 +191,10 @@ public record PolicyFieldView(
           .toList();
     }
 
-    private static String widget(FormField blank) {
-      return switch (blank.kind()) {
+    private static String widget(FormField field) {
+      return switch (field.kind()) {
         case LINES, LABELS -> "lines";
-        case YES_NO, WORD -> blank.words().size() > MANY ? "select" : "radios";
+        case YES_NO, WORD -> field.words().size() > MANY ? "select" : "radios";
         case WORDS, NAMES, STEPS -> "boxes";
         case NAME -> "select";
         case DAY -> "day";

@@ -18,15 +18,15 @@ import org.candour.web.form.FormData;
  * Adapts a submitted form for the policy editor. A date has three fields in the form and one value
  * in the policy.
  */
-record PolicyFormAdapter(FormData said) implements PolicyFormSubmission {
+record PolicyFormAdapter(FormData formData) implements PolicyFormSubmission {
   private static final Pattern DAY = Pattern.compile("\\d{4}-\\d{2}-\\d{2}");
   private static final String DAY_SUFFIX = "-day";
 
   @Override
   public List<String> all(String name) {
-    return said.fields().containsKey(name + DAY_SUFFIX)
-        ? DateInput.read(name, said).when().stream().map(PolicyFormAdapter::toIsoDate).toList()
-        : said.all(name);
+    return formData.fields().containsKey(name + DAY_SUFFIX)
+        ? DateInput.read(name, formData).when().stream().map(PolicyFormAdapter::toIsoDate).toList()
+        : formData.all(name);
   }
 
   private static String toIsoDate(EventTime when) {
@@ -36,11 +36,11 @@ record PolicyFormAdapter(FormData said) implements PolicyFormSubmission {
   /** Returns an error for each invalid date. */
   List<PolicyFieldError> dateErrors() {
     List<PolicyFieldError> errors = new ArrayList<>();
-    for (String field : said.fields().keySet()) {
+    for (String field : formData.fields().keySet()) {
       if (field.endsWith(DAY_SUFFIX)) {
         String name = field.substring(0, field.length() - DAY_SUFFIX.length());
-        DateInput.read(name, said)
-            .wrong()
+        DateInput.read(name, formData)
+            .errors()
             .ifPresent(message -> errors.add(new PolicyFieldError(name, "The date " + message)));
       }
     }

@@ -52,15 +52,15 @@ public class PolicySectionController {
       @QueryParam("saved") @DefaultValue("") String revision,
       @Context UriInfo here,
       @Context SecurityContext security) {
-    SectionEditRequest asking = SectionEditRequest.of(new FormData(here.getQueryParameters()));
-    OpenDraft draft = drafts.open(partnership, security, asking);
+    SectionEditRequest request = SectionEditRequest.of(new FormData(here.getQueryParameters()));
+    OpenDraft draft = drafts.open(partnership, security, request);
     if (!revision.isEmpty()) {
       return pages.show(
           "policy/parts/saved.vm",
           draft.page("Your change has been saved"),
-          saved.page(draft, asking, revision));
+          saved.page(draft, request, revision));
     }
-    return form(draft, asking);
+    return form(draft, request);
   }
 
   /** Shows the form when its action URL is requested. */
@@ -70,25 +70,25 @@ public class PolicySectionController {
     return form(drafts.open(partnership, security), SectionEditRequest.of(spot));
   }
 
-  private Response form(OpenDraft draft, SectionEditRequest asking) {
+  private Response form(OpenDraft draft, SectionEditRequest request) {
     Optional<EditablePolicy> text = draft.read().text();
     if (text.isEmpty()) {
       return PageResponses.redirectTo(draft.chaptersUrl());
     }
-    EditTarget spot = asking.target(text.get());
-    return switch (spot.look()) {
+    EditTarget target = request.target(text.get());
+    return switch (target.look()) {
       case LIST ->
           pages.show(
               "policy/parts/list.vm",
               draft.page("What do you want to change?"),
-              SectionListPage.of(draft, spot));
+              SectionListPage.of(draft, target));
       case TEXT_ONLY -> PageResponses.redirectTo(draft.url() + "/text");
       default ->
           show(
               200,
               draft,
-              asking,
-              PolicyFormAdapter.initialFormData(asking.sheet(text.get()).currentValues()),
+              request,
+              PolicyFormAdapter.initialFormData(request.sheet(text.get()).currentValues()),
               draft.draft().draft().revision(),
               List.of());
     };
@@ -100,46 +100,47 @@ public class PolicySectionController {
   public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
     OpenDraft draft = drafts.openForWrite(partnership, security);
     FormData formData = new FormData(sent);
-    SectionEditRequest asking = SectionEditRequest.of(formData);
+    SectionEditRequest request = SectionEditRequest.of(formData);
     int seen = DraftSaver.baseRevision(draft, formData);
-    EditablePolicy text = saver.text(draft, seen);
-    Optional<String> silence = PolicySectionForm.unsetKeyword(asking.at());
+    EditablePolicy policy = saver.text(draft, seen);
+    Optional<String> silence = PolicySectionForm.unsetKeyword(request.at());
     if (formData.is("unset", "yes") && silence.isPresent()) {
       return saver.save(
           draft,
           formData,
-          new YamlEdit.Put(asking.at(), silence.get()).applyTo(text.yaml()),
-          revision -> asking.url(draft) + "&saved=" + revision,
-          (status, against) -> showOnNewestRevision(status, security, asking, formData, against));
+          new YamlEdit.Put(request.at(), silence.get()).applyTo(policy.yaml()),
+          revision -> request.url(draft) + "&saved=" + revision,
+          (status, against) -> showOnNewestRevision(status, security, request, formData, against));
     }
-    PolicyEditForm sheet = asking.sheet(text);
+    PolicyEditForm sheet = request.sheet(policy);
     PolicyFormAdapter typed = new PolicyFormAdapter(formData);
     PolicyFormSubmission fields = sheet.normalise(typed);
     List<PolicyFieldError> errors = new ArrayList<>(typed.dateErrors());
     errors.addAll(sheet.validate(fields));
     if (!errors.isEmpty()) {
-      return show(422, draft, asking, formData, seen, errors(errors));
+      return show(422, draft, request, formData, seen, errors(errors));
     }
     List<YamlEdit> edits = sheet.edits(fields);
     return edits.isEmpty()
-        ? PageResponses.redirectTo(PolicySectionPageFactory.chapterUrl(draft, asking.at()))
+        ? PageResponses.redirectTo(PolicySectionPageFactory.chapterUrl(draft, request.at()))
         : saver.save(
             draft,
             formData,
-            YamlEdits.apply(text.yaml(), edits),
-            revision -> asking.url(draft) + "&saved=" + revision,
-            (status, against) -> showOnNewestRevision(status, security, asking, formData, against));
+            YamlEdits.apply(policy.yaml(), edits),
+            revision -> request.url(draft) + "&saved=" + revision,
+            (status, against) ->
+                showOnNewestRevision(status, security, request, formData, against));
   }
 
   /** Shows the form again against the newest revision, so that resubmitting succeeds. */
   private Response showOnNewestRevision(
       int status,
       SecurityContext security,
-      SectionEditRequest asking,
+      SectionEditRequest request,
       FormData formData,
       List<FieldError> against) {
     OpenDraft now = drafts.open(partnership, security);
-    return show(status, now, asking, formData, now.draft().draft().revision(), against);
+    return show(status, now, request, formData, now.draft().draft().revision(), against);
   }
 
   private static List<FieldError> errors(List<PolicyFieldError> errors) {
@@ -154,12 +155,12 @@ public class PolicySectionController {
   private Response show(
       int status,
       OpenDraft draft,
-      SectionEditRequest asking,
+      SectionEditRequest request,
       FormData formData,
       int seen,
       List<FieldError> errors) {
     PolicySectionPage page =
-        new PolicySectionPageFactory(draft, asking, formData, errors).page(seen);
+        new PolicySectionPageFactory(draft, request, formData, errors).page(seen);
     return pages.show(
         status, "policy/parts/part.vm", draft.page(page.title()).failing(!errors.isEmpty()), page);
   }

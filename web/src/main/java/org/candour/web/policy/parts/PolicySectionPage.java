@@ -79,13 +79,13 @@ public record PolicySectionPage(
    * Whether a field is visible at once: the one that the sentence concerns, or else the primary
    * ones.
    */
-  static boolean isPrimary(FormField blank, String focus) {
-    return focus.isEmpty() ? blank.first() : containsKey(blank, focus);
+  static boolean isPrimary(FormField field, String focus) {
+    return focus.isEmpty() ? field.first() : containsKey(field, focus);
   }
 
-  private static boolean containsKey(FormField blank, String focus) {
-    return blank.key().equals(focus)
-        || blank.branches().stream()
+  private static boolean containsKey(FormField field, String focus) {
+    return field.key().equals(focus)
+        || field.branches().stream()
             .flatMap(branch -> branch.blanks().stream())
             .anyMatch(formField -> containsKey(formField, focus));
   }

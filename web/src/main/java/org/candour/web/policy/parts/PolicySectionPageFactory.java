@@ -28,7 +28,7 @@ import org.candour.web.policy.parts.PolicySectionPage.RuleFields;
 
 /** Builds the view model of a section's form, with the input so far. */
 record PolicySectionPageFactory(
-    OpenDraft draft, SectionEditRequest request, FormData said, List<FieldError> errors) {
+    OpenDraft draft, SectionEditRequest request, FormData formData, List<FieldError> errors) {
   private static final List<PolicyFormOption> COMBINATORS =
       List.of(
           new PolicyFormOption("all of", "All of these", ""),
@@ -36,18 +36,18 @@ record PolicySectionPageFactory(
           new PolicyFormOption("none of", "None of these", ""));
 
   PolicySectionPage page(int seen) {
-    EditablePolicy text = draft.read().text().orElseThrow();
-    PolicyEditForm sheet = request.sheet(text);
+    EditablePolicy policy = draft.read().text().orElseThrow();
+    PolicyEditForm sheet = request.sheet(policy);
     if (sheet instanceof PolicySectionForm form) {
-      return part(text, form, seen);
+      return part(policy, form, seen);
     }
     return sheet instanceof ConditionForm cases
-        ? page(text, "In which cases?", seen, cases(cases), List.of())
-        : page(text, "Change the wording", seen, word((NamedTextForm) sheet), List.of());
+        ? page(policy, "In which cases?", seen, cases(cases), List.of())
+        : page(policy, "Change the wording", seen, word((NamedTextForm) sheet), List.of());
   }
 
-  private PolicySectionPage part(EditablePolicy text, PolicySectionForm form, int seen) {
-    String focus = request.adding() || request.only() ? "" : request.target(text).focus();
+  private PolicySectionPage part(EditablePolicy policy, PolicySectionForm form, int seen) {
+    String focus = request.adding() || request.only() ? "" : request.target(policy).focus();
     PolicyFieldView.Factory maker = maker(form.at(), form.value());
     List<FormField> asked =
         form.blanks().stream().filter(formField -> !formField.kind().isOnSeparatePage()).toList();
@@ -63,7 +63,7 @@ record PolicySectionPageFactory(
                 .toList());
     String a = PolicySectionActions.nameWithArticle(form.part());
     PolicySectionPage page =
-        page(text, request.adding() ? "Add " + a : "Change " + the(a), seen, shown, more);
+        page(policy, request.adding() ? "Add " + a : "Change " + the(a), seen, shown, more);
     return new PolicySectionPage(
         page.action(),
         page.back(),
@@ -74,14 +74,14 @@ record PolicySectionPageFactory(
         page.seen(),
         form.rule().isPresent(),
         form.rule()
-            .map(rule -> rule(text, rule, form.part()))
+            .map(rule -> rule(policy, rule, form.part()))
             .orElseGet(PolicySectionPageFactory::none),
         shown,
         more,
         more.stream().anyMatch(view -> !view.error().isEmpty()),
         request.adding() ? List.of() : subsectionLinks(form),
         page.errors(),
-        request.adding() ? "" : notSetValue(text, form.at()),
+        request.adding() ? "" : notSetValue(policy, form.at()),
         exampleDeadline(form));
   }
 
@@ -104,9 +104,9 @@ record PolicySectionPageFactory(
   /**
    * Returns the "not set" value that can replace the section; empty if it already has that value.
    */
-  private static String notSetValue(EditablePolicy text, String at) {
+  private static String notSetValue(EditablePolicy policy, String at) {
     return PolicySectionForm.unsetKeyword(at)
-        .filter(nothing -> !text.layout().value(at).equals(Optional.of(nothing)))
+        .filter(nothing -> !policy.layout().value(at).equals(Optional.of(nothing)))
         .orElse("");
   }
 
@@ -115,18 +115,18 @@ record PolicySectionPageFactory(
   }
 
   private PolicySectionPage page(
-      EditablePolicy text,
+      EditablePolicy policy,
       String title,
       int seen,
       List<PolicyFieldView> shown,
       List<PolicyFieldView> more) {
     String at = request.at();
     return new PolicySectionPage(
-        request.actionUrl(draft, text),
+        request.actionUrl(draft, policy),
         chapterUrl(draft, at),
         "",
         title,
-        text.breadcrumb(at),
+        policy.breadcrumb(at),
         request.hiddenFields(),
         draft.revisionToken(seen),
         false,
@@ -145,7 +145,7 @@ record PolicySectionPageFactory(
         draft,
         at,
         value,
-        said,
+        formData,
         errors.stream()
             .map(
                 fieldError ->
@@ -162,12 +162,12 @@ record PolicySectionPageFactory(
 
   private void collectSubsectionLinks(
       List<FormField> blanks, PolicySectionForm form, List<Link> links) {
-    for (FormField blank : blanks) {
-      if (blank.kind() == Kind.WHICH) {
-        PolicySectionForm.currentBranch(blank, form.value())
+    for (FormField field : blanks) {
+      if (field.kind() == Kind.WHICH) {
+        PolicySectionForm.currentBranch(field, form.value())
             .ifPresent(branch -> collectSubsectionLinks(branch.blanks(), form, links));
-      } else if (blank.kind().isOnSeparatePage()) {
-        links.add(Link.to(blank.label(), draft.sectionUrl(form.at() + "." + blank.key(), "")));
+      } else if (field.kind().isOnSeparatePage()) {
+        links.add(Link.to(field.label(), draft.sectionUrl(form.at() + "." + field.key(), "")));
       }
     }
   }
@@ -188,7 +188,10 @@ record PolicySectionPageFactory(
             new PolicyFormOption(line.at().isEmpty() ? line.value() : line.at(), line.label(), ""));
       }
       cases.options().stream()
-          .filter(pick -> picks.stream().noneMatch(option -> option.value().equals(pick.value())))
+          .filter(
+              policyFormOption ->
+                  picks.stream()
+                      .noneMatch(option -> option.value().equals(policyFormOption.value())))
           .forEach(picks::add);
       String label = i < cases.lines().size() ? "Line " + (i + 1) : "Add another line";
       fields.add(maker.customField(ConditionForm.LINE + i, "select", label, picks));
@@ -206,18 +209,18 @@ record PolicySectionPageFactory(
     return fields;
   }
 
-  private RuleFields rule(EditablePolicy text, RuleForm rule, String part) {
-    List<PolicyFormOption> posts = text.lexicon().options(List.of("posts"), "", Map.of());
+  private RuleFields rule(EditablePolicy policy, RuleForm rule, String part) {
+    List<PolicyFormOption> posts = policy.lexicon().options(List.of("posts"), "", Map.of());
     List<PolicyFormOption> rules =
         new ArrayList<>(List.of(new PolicyFormOption("", "A separate rule", "")));
     if (PolicySectionPage.isNew(rule)) {
-      rules.addAll(text.lexicon().options(List.of("rules"), "", Map.of()));
+      rules.addAll(policy.lexicon().options(List.of("rules"), "", Map.of()));
     }
     return new RuleFields(
         rule.id(),
-        said.text(RuleForm.SAYS),
-        said.text(RuleForm.SECTION),
-        said.text(RuleForm.ASSUMED),
+        formData.text(RuleForm.SAYS),
+        formData.text(RuleForm.SECTION),
+        formData.text(RuleForm.ASSUMED),
         rule.needed(),
         part.equals("question")
             ? "Add a rule to make the question required. Without one, it is optional."
@@ -225,20 +228,20 @@ record PolicySectionPageFactory(
         rule.others(),
         rule.twin(),
         PolicySectionPage.picks(
-            "f-rule-document", text.documents(), List.of(said.text(RuleForm.DOCUMENT))),
+            "f-rule-document", policy.documents(), List.of(formData.text(RuleForm.DOCUMENT))),
         PolicySectionPage.picks(
-            "f-rule-level", PolicySectionPage.LEVELS, List.of(said.text(RuleForm.LEVEL))),
-        PolicySectionPage.picks("f-rule-aside", posts, said.all(RuleForm.ASIDE)),
+            "f-rule-level", PolicySectionPage.LEVELS, List.of(formData.text(RuleForm.LEVEL))),
+        PolicySectionPage.picks("f-rule-aside", posts, formData.all(RuleForm.ASIDE)),
         rules.size() > 1
-            ? PolicySectionPage.picks("f-rule-same", rules, List.of(said.text(RuleForm.SAME)))
+            ? PolicySectionPage.picks("f-rule-same", rules, List.of(formData.text(RuleForm.SAME)))
             : List.of(),
         FieldError.messageFor(PolicyFieldView.id(RuleForm.SAYS), errors),
         FieldError.messageFor(PolicyFieldView.id(RuleForm.DOCUMENT), errors),
         FieldError.messageFor(PolicyFieldView.id(RuleForm.LEVEL), errors),
-        own(said.is(RuleForm.DOCUMENT, NewSourceDocument.OWN)),
-        said.text(NewSourceDocument.NAME),
+        own(formData.is(RuleForm.DOCUMENT, NewSourceDocument.OWN)),
+        formData.text(NewSourceDocument.NAME),
         FieldError.messageFor(PolicyFieldView.id(NewSourceDocument.NAME), errors),
-        said.text(NewSourceDocument.LINK),
+        formData.text(NewSourceDocument.LINK),
         FieldError.messageFor(PolicyFieldView.id(NewSourceDocument.LINK), errors));
   }
 
@@ -284,9 +287,9 @@ record PolicySectionPageFactory(
 
   private static PolicyChapter section(PolicyChapter chapter, String at) {
     return chapter.chapters().stream()
-        .filter(below -> SentenceView.within(at, below.at()))
+        .filter(policyChapter -> SentenceView.within(at, policyChapter.at()))
         .findFirst()
-        .map(below -> section(below, at))
+        .map(policyChapter -> section(policyChapter, at))
         .orElse(chapter);
   }
 }

@@ -30,7 +30,7 @@ record SectionEditRequest(String at, String rule, boolean adding, boolean only) 
         formData.is("only", "yes"));
   }
 
-  EditTarget target(EditablePolicy text) {
+  EditTarget target(EditablePolicy policy) {
     if (at.isEmpty()) {
       return new EditTarget(EditTarget.EditorKind.LIST, "", "framework", "");
     }
@@ -42,11 +42,11 @@ record SectionEditRequest(String at, String rule, boolean adding, boolean only) 
           part.orElse(""),
           "");
     }
-    return EditTarget.of(text, at, rule);
+    return EditTarget.of(policy, at, rule);
   }
 
-  PolicyEditForm sheet(EditablePolicy text) {
-    return PolicyEditForm.of(text, target(text), adding);
+  PolicyEditForm sheet(EditablePolicy policy) {
+    return PolicyEditForm.of(policy, target(policy), adding);
   }
 
   /** Returns the request as hidden fields. */
@@ -64,8 +64,8 @@ record SectionEditRequest(String at, String rule, boolean adding, boolean only) 
    * Returns the form's action URL. A form submitted after the session expired is saved under that
    * URL alone, so the URL must identify the section.
    */
-  String actionUrl(OpenDraft draft, EditablePolicy text) {
-    EditTarget editTarget = target(text);
+  String actionUrl(OpenDraft draft, EditablePolicy policy) {
+    EditTarget editTarget = target(policy);
     // A limit within a step, or a key of a section, is located by the path of its sentence.
     boolean whole =
         !adding
@@ -73,7 +73,7 @@ record SectionEditRequest(String at, String rule, boolean adding, boolean only) 
             && editTarget.focus().isEmpty()
             && !editTarget.at().equals(EditablePolicy.parentPath(at));
     String part = whole ? editTarget.at() : at;
-    boolean alone = only || (whole && !EditTarget.of(text, part, "").equals(editTarget));
+    boolean alone = only || (whole && !EditTarget.of(policy, part, "").equals(editTarget));
     String spot = part.replace(' ', '_').replaceAll("\\[(\\d+)]", "~$1");
     return draft.url()
         + "/part/"

@@ -21,13 +21,13 @@ public record SectionListPage(
   /** One section. */
   public record LineView(String name, String sub, String change, String removal) {}
 
-  static SectionListPage of(OpenDraft draft, EditTarget spot) {
-    EditablePolicy text = draft.read().text().orElseThrow();
-    PolicySectionList parts = PolicySectionList.of(text, spot.at());
+  static SectionListPage of(OpenDraft draft, EditTarget target) {
+    EditablePolicy policy = draft.read().text().orElseThrow();
+    PolicySectionList parts = PolicySectionList.of(policy, target.at());
     return new SectionListPage(
         parts.title(),
-        text.breadcrumb(spot.at()),
-        PolicySectionPageFactory.chapterUrl(draft, spot.at()),
+        policy.breadcrumb(target.at()),
+        PolicySectionPageFactory.chapterUrl(draft, target.at()),
         parts.lines().stream()
             .map(
                 line ->
@@ -37,7 +37,7 @@ public record SectionListPage(
                         draft.sectionUrl(line.at(), "") + (line.alone() ? "&only=yes" : ""),
                         line.removable() ? draft.removalUrl(line.at()) : ""))
             .toList(),
-        parts.what().isEmpty() ? "" : draft.addUrl(spot.at()),
+        parts.what().isEmpty() ? "" : draft.addUrl(target.at()),
         parts.what());
   }
 

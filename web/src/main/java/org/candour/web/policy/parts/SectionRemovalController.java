@@ -61,35 +61,35 @@ public class SectionRemovalController {
     FormData formData = new FormData(sent);
     String at = formData.text("at");
     int seen = DraftSaver.baseRevision(draft, formData);
-    EditablePolicy text = saver.text(draft, seen);
-    if (!text.isCollectionMember(at) && !text.layout().has(at)) {
+    EditablePolicy policy = saver.text(draft, seen);
+    if (!policy.isCollectionMember(at) && !policy.layout().has(at)) {
       throw new NotFoundException();
     }
     return saver.save(
         draft,
         formData,
-        PolicySectionRemoval.of(text, at).text(),
+        PolicySectionRemoval.of(policy, at).text(),
         revision -> draft.sectionUrl(EditablePolicy.parentPath(at), "") + "&saved=" + revision,
         (status, errors) -> show(status, drafts.open(partnership, security), at, errors));
   }
 
   private Response show(int status, OpenDraft draft, String at, List<FieldError> errors) {
-    EditablePolicy text =
+    EditablePolicy policy =
         draft
             .read()
             .text()
             .filter(editablePolicy -> !at.isEmpty() && editablePolicy.layout().has(at))
             .orElseThrow(NotFoundException::new);
-    PolicySectionRemoval out = PolicySectionRemoval.of(text, at);
+    PolicySectionRemoval out = PolicySectionRemoval.of(policy, at);
     SectionRemovalPage page =
         new SectionRemovalPage(
             draft.url() + "/removal",
             PolicySectionPageFactory.chapterUrl(draft, at),
             at,
             draft.revisionToken(draft.draft().draft().revision()),
-            text.breadcrumb(EditablePolicy.parentPath(at)),
-            text.describe(at),
-            out.named().stream().map(defect -> referenceLink(draft, defect)).toList(),
+            policy.breadcrumb(EditablePolicy.parentPath(at)),
+            policy.describe(at),
+            out.named().stream().map(error -> referenceLink(draft, error)).toList(),
             dependentCases(draft, at),
             meetings(draft, at),
             out.kept(),
@@ -99,12 +99,12 @@ public class SectionRemovalController {
         status, "policy/parts/removal.vm", draft.page("Remove").failing(!errors.isEmpty()), page);
   }
 
-  private static Link referenceLink(OpenDraft draft, FrameworkError defect) {
+  private static Link referenceLink(OpenDraft draft, FrameworkError error) {
     String where =
-        draft.read().text().map(text -> text.breadcrumb(defect.place().path())).orElse("");
+        draft.read().text().map(policy -> policy.breadcrumb(error.place().path())).orElse("");
     return Link.to(
-        where.isEmpty() ? draft.plainChecks().message(defect) : where,
-        draft.sectionUrl(defect.place().path(), ""));
+        where.isEmpty() ? draft.plainChecks().message(error) : where,
+        draft.sectionUrl(error.place().path(), ""));
   }
 
   private List<Link> meetings(OpenDraft draft, String at) {

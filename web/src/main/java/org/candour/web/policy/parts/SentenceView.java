@@ -37,10 +37,10 @@ public record SentenceView(
       PolicyStatement policyStatement,
       String topic,
       List<Changed> changes,
-      List<FrameworkError> defects) {
-    EditablePolicy text = draft.read().text().orElseThrow();
+      List<FrameworkError> errors) {
+    EditablePolicy policy = draft.read().text().orElseThrow();
     String rule = clause.rule().id().value();
-    EditTarget spot = EditTarget.of(text, policyStatement.at(), rule);
+    EditTarget target = EditTarget.of(policy, policyStatement.at(), rule);
     Optional<Changed> change =
         changes.stream()
             .filter(
@@ -55,23 +55,23 @@ public record SentenceView(
         policyStatement.says(),
         policyStatement.parts(),
         policyStatement.silent(),
-        spot.hasForm() ? draft.sectionUrl(policyStatement.at(), rule) : "",
-        EditTarget.removablePath(text, clause, policyStatement).map(draft::removalUrl).orElse(""),
+        target.hasForm() ? draft.sectionUrl(policyStatement.at(), rule) : "",
+        EditTarget.removablePath(policy, clause, policyStatement).map(draft::removalUrl).orElse(""),
         change.isPresent(),
         change
             .map(Changed::was)
             .filter(was -> !was.isEmpty())
             .map(PolicyStatement::joinLines)
             .orElse(""),
-        errors(draft, policyStatement, defects));
+        errors(draft, policyStatement, errors));
   }
 
   private static List<String> errors(
       OpenDraft draft, PolicyStatement policyStatement, List<FrameworkError> defects) {
     List<String> errors = new ArrayList<>();
-    for (FrameworkError defect : defects) {
-      if (within(defect.place().path(), policyStatement.at())) {
-        errors.add(draft.plainChecks().line(defect));
+    for (FrameworkError error : defects) {
+      if (within(error.place().path(), policyStatement.at())) {
+        errors.add(draft.plainChecks().line(error));
       }
     }
     return errors;

@@ -95,7 +95,7 @@ public record OpenQuestions(List<Question> notSet, List<Question> readings) {
         RuleLink.to(rule.id().value()),
         policy
             .clauses()
-            .filter(clause -> clause.rule().equals(rule) || clause.beside().contains(rule))
+            .filter(clause -> clause.rule().equals(rule) || clause.additionalRules().contains(rule))
             .flatMap(clause -> clause.statements().stream())
             .findFirst()
             .map(PolicyStatement::at)

@@ -91,7 +91,7 @@ public class SetupTasksController {
                   caller.who(),
                   new PolicyVersionCommand.ConfirmReading(question.get().rule()),
                   CommandOptionFields.options(formData)),
-          done -> PageResponses.redirectTo(url(), FlashMessage.READING_CONFIRMED),
+          view -> PageResponses.redirectTo(url(), FlashMessage.READING_CONFIRMED),
           (status, reasons) ->
               show(status, caller, "", reasons.stream().map(r -> FieldError.of(r, "")).toList()));
     }
@@ -110,6 +110,6 @@ public class SetupTasksController {
   private OpenQuestions open(Caller caller) {
     SetupTaskState left =
         casework.setupTasks().of(caller.who()).orElseThrow(NotFoundException::new);
-    return OpenQuestions.of(PlainPolicy.of(caller.framework()), left.asItIs());
+    return OpenQuestions.of(PlainPolicy.of(caller.framework()), left.acceptedUnchanged());
   }
 }

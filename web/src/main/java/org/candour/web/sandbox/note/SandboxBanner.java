@@ -13,11 +13,12 @@ import org.candour.domain.time.LondonTime;
  *
  * @param on whether the page belongs to a sandbox
  * @param now the sandbox's current time, formatted
- * @param goesBy the policy text that it uses, described
+ * @param policySource the policy text that it uses, described
  * @param plays the name of the user's persona
  * @param href the URL for changing the time and the persona
  */
-public record SandboxBanner(boolean on, String now, String goesBy, String plays, String href) {
+public record SandboxBanner(
+    boolean on, String now, String policySource, String plays, String href) {
   /** The request attribute that holds the sandbox state. */
   public static final String OF_REQUEST = "org.candour.sandbox";
 
@@ -39,7 +40,7 @@ public record SandboxBanner(boolean on, String now, String goesBy, String plays,
                     LondonTime.format(LondonTime.dayOf(sandboxState.now()))
                         + ", "
                         + LondonTime.formatTime(sandboxState.now()),
-                    SandboxState.describe(sandboxState.goesBy()),
+                    SandboxState.describe(sandboxState.policySource()),
                     sandboxState
                         .plays()
                         .flatMap(

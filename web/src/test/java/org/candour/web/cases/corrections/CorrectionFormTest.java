@@ -56,9 +56,9 @@ class CorrectionFormTest {
               form -> {
                 assertTrue(render("choose", form).contains("Choose what was wrong"));
                 for (String id : entry.what().answers().keySet()) {
-                  CorrectionForm filled =
+                  CorrectionForm correctionForm =
                       form(view, scenes.caller(), entry, "field", id).orElseThrow().prefilled();
-                  String html = render("value", filled);
+                  String html = render("value", correctionForm);
                   assertTrue(html.contains("value-" + id), html);
                   assertTrue(html.contains("different from the current one"), id + " in " + html);
                 }

@@ -42,11 +42,11 @@ class OpenedByMistakePagesTest {
     SetAsideForm empty = form(scenes);
     String html = render(empty, "form", empty.errors());
     assertTrue(html.contains("href=\"#reason\">Enter why the case was opened"), html);
-    SetAsideForm filled = form(scenes, "instead", "T-2", "reason", "Sent <twice>");
-    assertEquals(List.of(), filled.errors());
-    String check = render(filled, "check", List.of());
+    SetAsideForm form = form(scenes, "instead", "T-2", "reason", "Sent <twice>");
+    assertEquals(List.of(), form.errors());
+    String check = render(form, "check", List.of());
     assertTrue(check.contains("Sent &lt;twice&gt;"), check);
-    assertEquals(new ReviewCommand.SetAside(Optional.of("T-2"), "Sent <twice>"), filled.command());
+    assertEquals(new ReviewCommand.SetAside(Optional.of("T-2"), "Sent <twice>"), form.command());
   }
 
   @ParameterizedTest
@@ -54,8 +54,8 @@ class OpenedByMistakePagesTest {
   void show_a_field_error_if_the_other_case_does_not_exist(CasePageFixture scenes) {
     Reason none =
         Reason.integrity("instead", "You do not have access to a case with that reference.");
-    SetAsideForm filled = form(scenes, "instead", "T-2", "reason", "Sent twice");
-    String html = render(filled, "form", List.of(SetAsideForm.errors(none)));
+    SetAsideForm form = form(scenes, "instead", "T-2", "reason", "Sent twice");
+    String html = render(form, "form", List.of(SetAsideForm.errors(none)));
     assertTrue(html.contains("href=\"#instead\">You do not have access to a case"), html);
     assertFalse(html.contains("name=\"why\""), html);
   }

@@ -44,7 +44,7 @@ class ReferralDeduplicatorTest {
     Instant opened =
         view.history().stream()
             .filter(entry -> entry.what() instanceof ReviewEvent.ReviewOpened)
-            .map(JournalEntry::stamp)
+            .map(JournalEntry::metadata)
             .findFirst()
             .orElseThrow()
             .recorded();

@@ -130,14 +130,14 @@ class BodyPagesTest {
 
   private BodyView view(PersonId by) {
     LocalDate day = LondonTime.dayOf(NOW);
-    DutyHistory practice = DutyHistory.in("board", journal, day);
+    DutyHistory history = DutyHistory.in("board", journal, day);
     return new BodyView(
         framework,
         "board",
         day,
-        Engine.programme(framework, "board", practice, day, bodyFile().calendar()),
+        Engine.programme(framework, "board", history, day, bodyFile().calendar()),
         List.copyOf(framework.duties().values()),
-        Engine.duties(framework, practice, day, bodyFile().calendar()),
+        Engine.duties(framework, history, day, bodyFile().calendar()),
         framework.bodies().get("board").agenda().items(),
         journal.stream().filter(e -> e.what() instanceof DutyEvent.DutyDone).toList(),
         List.of(),

@@ -45,7 +45,7 @@ class DecisionFormTest {
     formFields.putSingle("option", option);
     return DecisionForm.of(
             meeting,
-            meeting.standing().items().get(0),
+            meeting.status().items().get(0),
             scenes.view(),
             scenes.caller(),
             new FormData(formFields))

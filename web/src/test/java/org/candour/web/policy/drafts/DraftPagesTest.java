@@ -253,7 +253,7 @@ class DraftPagesTest {
             List.of(),
             List.of());
     String html = page("text.vm", view);
-    int line = view.defects().get(0).line();
+    int line = view.frameworkErrors().get(0).line();
     assertTrue(html.contains("href=\"#line-" + line + "\""), html);
     assertTrue(html.contains("id=\"line-" + line + "\">version: none"), html);
     assertEquals("a\nb", DraftTextSelector.restoreLineEndings("a\r\nb", "x\ny"));

@@ -79,12 +79,12 @@ class PolicySectionPageFactoryTest {
       assertFalse(page.contains("nobody-known\""), chapter.title());
       for (PolicyClause clause : chapter.allClauses().toList()) {
         for (PolicyStatement policyStatement : clause.statements()) {
-          SectionEditRequest asking =
+          SectionEditRequest request =
               new SectionEditRequest(
                   policyStatement.at(), clause.rule().id().value(), false, false);
-          EditTarget spot = asking.target(draft.read().text().orElseThrow());
-          if (done.add(spot.at() + spot.focus() + spot.part())) {
-            looks.add(form(draft, asking, spot));
+          EditTarget target = request.target(draft.read().text().orElseThrow());
+          if (done.add(target.at() + target.focus() + target.part())) {
+            looks.add(form(draft, request, target));
           }
         }
       }
@@ -92,25 +92,25 @@ class PolicySectionPageFactoryTest {
     assertTrue(looks.stream().anyMatch(page -> page.contains("What does your document say?")));
   }
 
-  private static String form(OpenDraft draft, SectionEditRequest asking, EditTarget spot) {
-    if (spot.look() == EditTarget.EditorKind.LIST) {
-      String list = renderValid(draft, "list.vm", SectionListPage.of(draft, spot));
-      if (!spot.part().isEmpty()) {
-        SectionEditRequest adding = new SectionEditRequest(spot.at(), "", true, false);
+  private static String form(OpenDraft draft, SectionEditRequest request, EditTarget target) {
+    if (target.look() == EditTarget.EditorKind.LIST) {
+      String list = renderValid(draft, "list.vm", SectionListPage.of(draft, target));
+      if (!target.part().isEmpty()) {
+        SectionEditRequest adding = new SectionEditRequest(target.at(), "", true, false);
         part(draft, adding);
       }
       return list;
     }
-    return part(draft, asking);
+    return part(draft, request);
   }
 
-  private static String part(OpenDraft draft, SectionEditRequest asking) {
+  private static String part(OpenDraft draft, SectionEditRequest request) {
     PolicySectionPageFactory pages =
         new PolicySectionPageFactory(
             draft,
-            asking,
+            request,
             PolicyFormAdapter.initialFormData(
-                asking.sheet(draft.read().text().orElseThrow()).currentValues()),
+                request.sheet(draft.read().text().orElseThrow()).currentValues()),
             List.of());
     return renderValid(draft, "part.vm", pages.page(2));
   }

@@ -36,14 +36,14 @@ class SectionEditRequestTest {
     return clause.rule().id().value();
   }
 
-  private static void assertRoundTrips(OpenDraft draft, SectionEditRequest asking) {
-    EditablePolicy text = draft.read().text().orElseThrow();
-    EditTarget spot = asking.target(text);
-    if (spot.look() != EditTarget.EditorKind.LIST) {
-      String address = asking.actionUrl(draft, text);
+  private static void assertRoundTrips(OpenDraft draft, SectionEditRequest request) {
+    EditablePolicy policy = draft.read().text().orElseThrow();
+    EditTarget target = request.target(policy);
+    if (target.look() != EditTarget.EditorKind.LIST) {
+      String address = request.actionUrl(draft, policy);
       SectionEditRequest again =
           SectionEditRequest.of(address.substring(address.lastIndexOf('/') + 1));
-      assertEquals(spot, again.target(text), address);
+      assertEquals(target, again.target(policy), address);
     }
   }
 
