@@ -80,7 +80,7 @@ class RetentionCoverageTest {
     List<JournalEntry> journal =
         List.of(
             new JournalEntry(
-                JournalSubject.ofBody("panel"), 1, example.metadata(), event, Verdict.plain()));
+                JournalSubject.ofBody("panel"), 1, example.stamp(), event, Verdict.plain()));
     return !MeetingRecords.in(journal).isEmpty() || !PersonRecords.in(journal).entries().isEmpty();
   }
 

@@ -32,7 +32,7 @@ public final class JournalReader {
   private static JournalEntry withCommitments(JournalSubject subject, StoredEntry stored) {
     EntryContent content = JournalFormat.read(stored.content().array(), stored.format());
     return new JournalEntry(
-        subject, stored.place(), content.metadata(), content.what(), content.verdict());
+        subject, stored.place(), content.stamp(), content.what(), content.verdict());
   }
 
   /** Fills in the personal values that have not been erased. */
