@@ -104,7 +104,7 @@ class CorrectionsIT extends BrowserTest {
     facts.put("council-aware", BrowserUser.weekdaysAgo(11).toString());
     String aCase =
         v.refers("child-rapid-review", "dudley-council", BrowserUser.weekdaysAgo(10), facts);
-    v.does(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
+    v.doesManually(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
     page.navigate(aCase + "/history");
     correct(page, "Agency returns requested").click();
     v.answer("field", "withdrawn");
@@ -126,7 +126,7 @@ class CorrectionsIT extends BrowserTest {
     facts.put("council-aware", BrowserUser.weekdaysAgo(11).toString());
     String aCase =
         v.refers("child-rapid-review", "dudley-council", BrowserUser.weekdaysAgo(10), facts);
-    v.does(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
+    v.doesManually(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
     v.arrive(v.schedulesMeeting(aCase, "rapid-review"), "marie-lennox");
     page.locator("summary:has-text('Remove a person recorded by mistake')").click();
     page.locator("a:has-text('Withdraw the arrival of Marie Lennox')").first().click();

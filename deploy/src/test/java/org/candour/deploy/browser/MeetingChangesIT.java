@@ -29,7 +29,7 @@ class MeetingChangesIT extends BrowserTest {
                 "died", "no",
                 "seriously-harmed", "yes",
                 "looked-after", "no"));
-    v.does(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
+    v.doesManually(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
     return aCase;
   }
 

@@ -40,7 +40,7 @@ class ReferralToDecisionIT extends BrowserTest {
             BrowserUser.weekdaysAgo(10),
             child("child-name", "Child Rowan"));
     v.signInAs("Angela Dunn");
-    v.does(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
+    v.doesManually(aCase, "scoping-sent", BrowserUser.weekdaysAgo(9));
     v.namesAgencies(aCase, "dudley-council", "icb", "west-midlands-police");
     v.signInAs("Jo Stanton");
     v.answersForAgency(aCase, "scoping-returned", "return");
