@@ -161,7 +161,7 @@ class KeycloakIT {
       assertThat(main(invitee)).contains("I am Eve Frost").doesNotContain("not verified");
 
       manager.navigate(HOME + "/people");
-      press(manager, "Withdraw the invitation of Eve Frost");
+      press(manager, "Withdraw the invitation to Eve Frost");
     }
 
     @Test
@@ -380,7 +380,7 @@ class KeycloakIT {
       service.change("update sign_in_session set started_at = started_at - interval 590 minute");
       page.reload();
       assertTrue(
-          page.locator(".app-session-end").innerText().contains("whatever you do"),
+          page.locator(".app-session-end").innerText().contains("reaches its time limit"),
           page.locator(".app-session-end").innerText());
       service.change("update sign_in_session set started_at = started_at - interval 11 minute");
       page.reload();

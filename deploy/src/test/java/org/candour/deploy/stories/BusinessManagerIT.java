@@ -25,12 +25,13 @@ class BusinessManagerIT extends AbstractUserStory {
     StoryUser grace = signsIn("Grace Adeyemi");
     seesWhatIsDueToday(grace);
     dayOne(grace);
-    notifiesPeople(grace);
     asksTheAgencies(grace);
+    notifiesPeople(grace);
+    String meeting = booksTheMeeting(grace);
     remindsThem(grace);
     theyAnswer(tom, signsIn("Priya Nair"));
-    String meeting = preparesTheMeeting(grace);
-    makesThePack(grace);
+    createsThePack(grace, meeting);
+    sendsThePack(grace, meeting);
     holdsTheMeeting(grace, meeting);
     writesTheMinutes(grace);
     agreesTheActions(grace);
@@ -74,13 +75,14 @@ class BusinessManagerIT extends AbstractUserStory {
     ReceivedEmail yours = mailTo("grace-adeyemi", reference);
     assertFalse(yours.has("Hawthorn"), yours.text());
     grace.opens(yours.link("/cases/" + reference));
-    grace.follows("Agreement that the threshold is met");
+    grace.follows("Record whether the threshold is met");
     grace.chooses("strategy-meeting");
     grace.presses("Record");
     grace.reads("Your changes have been recorded");
   }
 
   private void notifiesPeople(StoryUser grace) throws Exception {
+    grace.opens(aCase);
     job("Tell people");
     grace.follows("Start the rapid review and notify the panel");
     grace.reads("Susan Bright", "Priya Nair");
@@ -107,7 +109,6 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.opens(aCase);
     job("Who has not answered");
     grace.reads("Thames Valley Police", "Milton Keynes University Hospital");
-    grace.followsTo("/returns");
     grace.presses("Remind all outstanding agencies");
     grace.reads("Reminder sent to");
     job("");
@@ -118,11 +119,12 @@ class BusinessManagerIT extends AbstractUserStory {
     priya.untracked().answersForAgency(aCase, "agency-information", "nothing-held");
   }
 
-  private String preparesTheMeeting(StoryUser grace) {
+  private String booksTheMeeting(StoryUser grace) {
     grace.opens(aCase + "/history");
     grace.waitsFor("was emailed to all recipients");
+    grace.opens(aCase);
     job("Prepare a meeting");
-    grace.takesUp("recommendation", "plan-meeting");
+    grace.follows("Choose a date for the meeting");
     if (grace.page().locator("#meeting-new").count() > 0) {
       grace.ticks("meeting", "new");
     }
@@ -130,18 +132,23 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.answers("starts-time", "0:01");
     grace.presses("Book the meeting");
     if (grace.page().locator("#proposed").count() > 0) { // today may not be a working day
+      job("");
       grace.presses("Book the meeting");
+      job("Prepare a meeting");
     }
     grace.reads("The case is on the agenda");
     grace.expands("Add a joining link");
     grace.answers("link", "https://video.example.org/panel");
     grace.presses("Save the link");
     grace.reads("The joining link has been saved");
+    job("");
     return grace.url();
   }
 
-  private void makesThePack(StoryUser grace) throws IOException {
-    grace.follows("Pack for this meeting");
+  private void createsThePack(StoryUser grace, String meeting) throws IOException {
+    grace.opens(meeting);
+    job("Prepare a meeting");
+    grace.follows("Create the pack");
     grace.presses("Create the pack");
     grace.waitsFor("Download the PDF");
     job("");
@@ -149,6 +156,17 @@ class BusinessManagerIT extends AbstractUserStory {
     assertTrue(pack.contains("OFFICIAL-SENSITIVE"), pack);
     assertTrue(pack.contains("An infant has injuries that nobody can explain."), pack);
     assertTrue(pack.contains("What information does your agency hold?"), pack);
+  }
+
+  private void sendsThePack(StoryUser grace, String meeting) throws Exception {
+    job("Send the pack");
+    grace.follows("Send the pack");
+    grace.reads("We will email a link to", "Susan Bright");
+    grace.presses("Send the pack");
+    grace.reads("The pack has been sent");
+    job("");
+    ReceivedEmail papers = mailTo("susan-bright", "Papers ready: ", path(meeting) + "/packs/1");
+    assertFalse(papers.has("Hawthorn"), papers.text());
   }
 
   private void holdsTheMeeting(StoryUser grace, String meeting) {

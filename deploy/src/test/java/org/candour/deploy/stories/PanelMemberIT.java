@@ -77,7 +77,7 @@ class PanelMemberIT extends AbstractUserStory {
     susan.expands("Your private note");
     susan.page().locator("textarea[name='note']:visible").first().fill("Ask who was on call.");
     susan.presses("Save note");
-    susan.reads("Your note has been saved");
+    susan.reads("Private note saved");
     if (susan.page().locator("button:has-text('Create the PDF')").count() > 0) {
       susan.presses("Create the PDF");
     }

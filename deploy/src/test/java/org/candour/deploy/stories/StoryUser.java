@@ -133,13 +133,6 @@ final class StoryUser {
     navigates(() -> page.locator(task).first().click());
   }
 
-  /** Finds a step among all steps of the current case and starts this act on it. */
-  void takesUp(String step, String act) {
-    follows("All tasks");
-    String task = ".app-tasks a[href$='/steps/" + step + "/" + act + "']";
-    navigates(() -> page.locator(task).first().click());
-  }
-
   void presses(String name) {
     Locator button =
         page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name)).first();
