@@ -7533,6 +7533,9 @@ components:
         next: { type: array, items: { $ref: "#/components/schemas/Offer" } }
         closed: { $ref: "#/components/schemas/Closed" }
         prohibits: { type: array, items: { $ref: "#/components/schemas/Reason" } }
+        progress:
+          allOf: [{ $ref: "#/components/schemas/Progress" }]
+          description: "Omitted unless the caller reads the review in full."
     CaseItselfParts:
       type: object
       description: "The requested parts of a `CaseItself`."

@@ -63,7 +63,8 @@ public record CasePartsResponse(
       Optional<List<StepResponse>> steps,
       Optional<List<OfferResponse>> next,
       Optional<ReviewResponse.ClosedResponse> closed,
-      List<ReasonResponse> prohibits) {}
+      List<ReasonResponse> prohibits,
+      Optional<ProgressResponse> progress) {}
 
   /** The case-level duties with only the requested lists. */
   public record OfItself(
@@ -120,7 +121,8 @@ public record CasePartsResponse(
           ifSelected(whole.steps(), Part.STEPS),
           ifSelected(whole.next(), Part.NEXT),
           whole.closed(),
-          whole.prohibits());
+          whole.prohibits(),
+          whole.progress());
     }
 
     private OfItself from(CaseResponse.ItselfResponse whole) {
