@@ -96,7 +96,7 @@ public class FrameworkCheckResource {
    */
   public record Trial(
       boolean sound,
-      List<DefectResponse> frameworkErrors,
+      List<DefectResponse> defects,
       List<DefectResponse> warnings,
       List<ExampleResponse> examples)
       implements JsonResponse {}
