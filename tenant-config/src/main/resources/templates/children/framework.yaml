@@ -202,7 +202,7 @@ reviews:
         says: The safeguarding partners can request information for a review from any person or organisation, and they must provide it.
         cites: "Children Act, section 16H"
         level: remind
-        answers: { given: Given, nothing-held: No information held }
+        answers: { given: Information provided, nothing-held: No information held }
         set by case: The law does not set a deadline. The partnership sets its own.
       decision:
         decision: Rapid review decision

@@ -82,6 +82,7 @@ public record BrowserUser(Page page, String partnership) {
   public void answersTheRest() {
     page.locator("input[type=radio][name^='answer-'][id]").all().stream()
         .filter(r -> r.getAttribute("id").equals(r.getAttribute("name")))
+        .filter(Locator::isVisible)
         .filter(r -> r.locator("xpath=ancestor::details[not(@open)]").count() == 0)
         .filter(r -> page.locator("[name='" + r.getAttribute("name") + "']:checked").count() == 0)
         .forEach(r -> r.check(FORCED));
@@ -218,9 +219,9 @@ public record BrowserUser(Page page, String partnership) {
         answer("option", option);
       }
       answersTheRest();
-      press("Send return");
+      press(page.getByText("Send reply").count() > 0 ? "Send reply" : "Send return");
     }
-    assertShows("return has been sent");
+    assertShows(" has been sent.");
   }
 
   /** Schedules a meeting for today with the decision on its agenda and ends on the meeting page. */

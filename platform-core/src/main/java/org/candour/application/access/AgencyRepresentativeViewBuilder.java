@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.application.access.AccessView.AgencyRepresentatives;
 import org.candour.application.access.AccessView.Representative;
@@ -37,9 +38,28 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
         authority.isBusinessUnit(person));
   }
 
-  /** Returns every agency, whether or not it is involved in the case yet. */
+  /**
+   * Returns every agency, whether or not it is involved in the case yet, with the people who could
+   * write its return. The business unit and the scrutineer cannot.
+   */
   List<AgencyRepresentatives> all() {
-    return toViews(request.caller().framework().agencies().keySet(), true);
+    Authority authority = authority();
+    Predicate<String> mayRespond =
+        person -> authority.partnershipWidePost(new PersonId(person)).isEmpty();
+    return toViews(request.caller().framework().agencies().keySet(), true).stream()
+        .map(
+            agency ->
+                new AgencyRepresentatives(
+                    agency.agency(),
+                    agency.name(),
+                    agency.named(),
+                    agency.deputies(),
+                    agency.others().stream()
+                        .filter(other -> mayRespond.test(other.person()))
+                        .toList(),
+                    agency.proposed().filter(mayRespond),
+                    agency.sets()))
+        .toList();
   }
 
   private List<AgencyRepresentatives> toViews(Set<String> agencies, boolean proposes) {

@@ -101,7 +101,7 @@ public record ProgressProjector(Assessment assessment) {
   private static Optional<StepStatus> latestRequest(ReviewStatus review) {
     List<StepStatus> requests =
         review.steps().stream()
-            .filter(step -> step.step().owner() instanceof Owner.ByAgency)
+            .filter(step -> review.type().asksForReturn(step.step()))
             .filter(
                 step ->
                     step.state() == StepStatus.State.OPEN
@@ -138,7 +138,7 @@ public record ProgressProjector(Assessment assessment) {
         if (owed.review().equals(review.review())
             && owed.step().equals(id)
             && owners.add(owed.owner().code())) {
-          rows.add(row(owed, task, priority));
+          rows.add(row(review, owed, task, priority));
         }
       }
       priority++;
@@ -146,10 +146,11 @@ public record ProgressProjector(Assessment assessment) {
     return rows;
   }
 
-  private OpenTaskRow row(PendingTask owed, ReviewProgress.Task task, int priority) {
-    Kind kind = kind(owed, task.status().step());
+  private OpenTaskRow row(
+      ReviewStatus review, PendingTask owed, ReviewProgress.Task task, int priority) {
+    Kind kind = kind(review, owed, task.status().step());
     Optional<StepDeadline> deadline =
-        kind == Kind.RETURN
+        task.status().step().owner() instanceof Owner.ByAgency
             ? task.status().due().stream()
                 .filter(due -> due.isOpen() && due.responsibleParty().equals(owed.owner().code()))
                 .min(StepDeadline.SOONEST)
@@ -165,8 +166,8 @@ public record ProgressProjector(Assessment assessment) {
         deadline.filter(StepDeadline::target).isPresent());
   }
 
-  private Kind kind(PendingTask owed, Step step) {
-    if (step.owner() instanceof Owner.ByAgency) {
+  private Kind kind(ReviewStatus review, PendingTask owed, Step step) {
+    if (review.type().asksForReturn(step)) {
       return Kind.RETURN;
     }
     if (owed.atMeeting(assessment)) {

@@ -237,7 +237,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
             "What we need from you",
             "Please sign in to Candour to see who the case is about, and:"));
     body.add(new Passage.Points(tasks));
-    if (!requests.isEmpty()) {
+    if (requests.stream().anyMatch(step -> review().type().asksForReturn(step.step()))) {
       body.add(
           new Passage.Words(
               "Please secure your records now. We need a reply even if you do not know the person or their"

@@ -9,7 +9,6 @@ import org.candour.application.notes.PrivateNote;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.store.CaseRow;
 import org.candour.domain.pathway.Owner;
-import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
@@ -146,24 +145,11 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
     List<String> path =
         List.of("cases", reference, "reviews", task.review(), "steps", task.step(), "return");
     return Optional.of(
-        asksForInformation(step, review.type())
+        review.type().asksForReturn(step)
             ? text.request(
                 review.type().name(), task.owner().name(), meetingThatNeeds(review), path)
             : text.task(
                 step.taskName(), new MailItem.Link("Reply for " + task.owner().name(), path)));
-  }
-
-  /**
-   * Returns whether an agency's step asks what it knows. One that follows a decision and has no
-   * required questions, such as briefing staff, is an ordinary task.
-   */
-  private static boolean asksForInformation(Step step, ReviewType type) {
-    return step.asks().stream().anyMatch(question -> question.rule().isPresent())
-        || type.steps().stream()
-            .filter(
-                earlier ->
-                    earlier instanceof Step.Decision && earlier.owner() instanceof Owner.OfBody)
-            .noneMatch(decision -> type.precedes(decision.id(), step.id()));
   }
 
   private String meetingThatNeeds(ReviewStatus review) {

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.journal.Sitting;
-import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.StepStatus;
@@ -42,7 +41,8 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
         };
     add.accept(record.review().agency(), "Made the referral");
     for (StepStatus step : record.review().steps().stream().filter(included).toList()) {
-      if (step.step() instanceof Step.Obligation duty && duty.owner() instanceof Owner.ByAgency) {
+      if (step.step() instanceof Step.Obligation duty
+          && record.review().type().asksForReturn(duty)) {
         for (String agency : step.agencies()) {
           Optional<String> reason =
               reasonForNoReturn(duty, Optional.ofNullable(step.byAgency().get(agency)));

@@ -7,8 +7,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Enforcement;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.access.ReturnReaders;
@@ -106,6 +108,62 @@ public record ReturnView(
   /** Returns the obligation that this return fulfils. */
   public Step.Obligation duty() {
     return (Step.Obligation) status.step();
+  }
+
+  /** Returns whether this is a return, as opposed to another task that each agency completes. */
+  public boolean isReturn() {
+    return inCase
+        .assessment()
+        .review(at.review())
+        .map(review -> review.type().asksForReturn(duty()))
+        .orElse(true);
+  }
+
+  /** Returns the responses that are not ruled out by a fact that the viewer may read. */
+  public List<Option> possibleResponses() {
+    return duty().answers().stream().filter(option -> !isRuledOut(option.id())).toList();
+  }
+
+  /** Returns the questions to put: those of a possible response whose answer is not yet known. */
+  public List<PathwayQuestion> questions() {
+    return asks.stream()
+        .filter(
+            ask -> ask.onlyFor().isEmpty() || !ask.onlyFor().stream().allMatch(this::isRuledOut))
+        .filter(ask -> !knownAnswers().containsKey(ask.field().id()))
+        .toList();
+  }
+
+  /**
+   * Returns the answers that the case's facts already give. A return that needs approval is
+   * approved as written, so it takes none.
+   */
+  public Map<String, Value> knownAnswers() {
+    return asks.stream()
+        .filter(ask -> !duty().agreedFirst() && knownFact(ask).isPresent() && !isContradicted(ask))
+        .collect(
+            Collectors.toMap(
+                ask -> ask.field().id(),
+                ask -> knownFact(ask).orElseThrow(),
+                (first, second) -> first));
+  }
+
+  private boolean isRuledOut(String response) {
+    return asks.stream()
+        .filter(ask -> ask.onlyFor().contains(response))
+        .filter(ask -> ask.rule().filter(rule -> rule.level() == Enforcement.REFUSE).isPresent())
+        .anyMatch(this::isContradicted);
+  }
+
+  private boolean isContradicted(PathwayQuestion ask) {
+    return knownFact(ask).flatMap(fact -> ask.validate(Map.of(ask.field().id(), fact))).isPresent();
+  }
+
+  /** Only the viewer's own view of the facts is used, so that the form discloses nothing more. */
+  private Optional<Value> knownFact(PathwayQuestion ask) {
+    return ask.mustBe().isEmpty()
+        ? Optional.empty()
+        : Optional.of(inCase.assessment().facts().of(ask.field().id()).open())
+            .filter(fact -> fact instanceof Value.YesNo || fact instanceof Value.Choice);
   }
 
   /** Returns the draft answers, keyed by question. */

@@ -13,7 +13,7 @@ import org.candour.domain.form.PathwayQuestion;
  * Adds a free-text question when a framework asks agencies for information but defines no question.
  * It is optional, so it adds no rule.
  */
-final class DefaultReturnQuestion {
+public final class DefaultReturnQuestion {
   private static final Field FIELD =
       new Field(
           "what-is-known",
@@ -24,6 +24,13 @@ final class DefaultReturnQuestion {
           true);
 
   private DefaultReturnQuestion() {}
+
+  /** Rewords the default question for a task that is not a return. Others are unchanged. */
+  public static Field forTask(Field field) {
+    return field.equals(FIELD)
+        ? new Field(FIELD.id(), "Details", FIELD.hint(), FIELD.kind(), List.of(), true)
+        : field;
+  }
 
   /** Appends the default question if none of these applies to the first response option. */
   static List<PathwayQuestion> addIfMissing(List<PathwayQuestion> asks, List<Option> answers) {

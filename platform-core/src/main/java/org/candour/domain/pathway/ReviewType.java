@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.rule.Rule;
 
@@ -113,6 +114,46 @@ public record ReviewType(
 
   public boolean isOfCase() {
     return id.equals(OF_CASE);
+  }
+
+  /**
+   * Returns whether the step asks each agency for a return: what it knows about the case. A task
+   * that only follows up a decision, such as briefing staff, does not.
+   */
+  public boolean asksForReturn(Step step) {
+    return step.owner() instanceof Owner.ByAgency
+        && (isRequested(step)
+            || precedesAnotherStage(step)
+            || (!hasStages()
+                && step.asks().stream().anyMatch(question -> question.rule().isPresent()))
+            || step.asks().stream().anyMatch(ask -> ask.field().kind() == FieldKind.CHRONOLOGY)
+            || !followsDecisionOfBody(step));
+  }
+
+  private boolean isRequested(Step step) {
+    return step.guard().neededUntil().isPresent()
+        || steps.stream()
+            .anyMatch(
+                other ->
+                    other instanceof Step.Obligation duty
+                        && duty.requests().equals(Optional.of(step.id())));
+  }
+
+  private boolean hasStages() {
+    return steps.stream().anyMatch(step -> step.labels().stage().isPresent());
+  }
+
+  private boolean precedesAnotherStage(Step step) {
+    int position = step.labels().stage().map(StepLabels.Stage::position).orElse(Integer.MAX_VALUE);
+    return steps.stream()
+        .flatMap(other -> other.labels().stage().stream())
+        .anyMatch(stage -> stage.position() > position);
+  }
+
+  private boolean followsDecisionOfBody(Step step) {
+    return steps.stream()
+        .filter(other -> other instanceof Step.Decision && other.owner() instanceof Owner.OfBody)
+        .anyMatch(decision -> precedes(decision.id(), step.id()));
   }
 
   /** Returns the step and all its direct and indirect successors. */

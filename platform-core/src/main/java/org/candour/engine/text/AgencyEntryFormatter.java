@@ -27,7 +27,10 @@ record AgencyEntryFormatter(CaseNames names) {
   private EntryText asked(AgenciesAsked agenciesAsked) {
     return EntryText.of(
         (agenciesAsked.again() ? "Reminder sent: " : "Requested: ")
-            + names.step(agenciesAsked.review(), agenciesAsked.step()),
+            + names
+                .findStep(agenciesAsked.review(), agenciesAsked.step())
+                .map(step -> step.labels().task().orElse(step.name()))
+                .orElse(agenciesAsked.step()),
         agencyNames(agenciesAsked.agencies())
             + agenciesAsked.by().map(day -> " to reply by " + LondonTime.format(day)).orElse("")
             + ".");

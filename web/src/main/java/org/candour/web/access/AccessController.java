@@ -16,6 +16,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriBuilder;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.access.AccessView;
 import org.candour.application.command.AccessCommand;
@@ -113,7 +114,14 @@ public class AccessController {
         CaseHeader.subpage(caller, view.reference(), view.title(), "Who can see this case")
             .withBanner(banner)
             .failing(!errors.isEmpty()),
-        AccessPage.of(view, CaseHeader.url(caller, view.reference()), formData, errors));
+        AccessPage.of(
+            view,
+            CaseHeader.url(caller, view.reference()),
+            formData,
+            errors,
+            caller.inBusinessUnit()
+                ? Optional.empty()
+                : casework.home().contact(caller.who(), reference)));
   }
 
   private AccessView view(Caller caller) {

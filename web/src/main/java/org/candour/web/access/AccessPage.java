@@ -2,9 +2,12 @@ package org.candour.web.access;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.candour.application.access.AccessView;
+import org.candour.application.home.BusinessUnitContact;
 import org.candour.engine.access.AccessDecision;
+import org.candour.web.common.ContactCard;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
@@ -15,6 +18,7 @@ import org.candour.web.form.Question.Parts;
  *
  * @param people the other people known to the partnership, for whom a conflict of interest can be
  *     declared
+ * @param contact whom to ask for a colleague's account; empty for the business unit
  */
 public record AccessPage(
     String caseTitle,
@@ -32,7 +36,8 @@ public record AccessPage(
     String reason,
     String personError,
     String key,
-    ErrorSummary errors) {
+    ErrorSummary errors,
+    List<ContactCard> contact) {
   /** A person with access. Access that was granted on request can be revoked. */
   public record Reader(
       String person, String name, String capacity, List<String> accessReasons, boolean onRequest) {}
@@ -54,7 +59,12 @@ public record AccessPage(
   /** An option in the person selector. */
   public record Person(String value, String label, boolean picked) {}
 
-  static AccessPage of(AccessView view, String address, FormData formData, List<FieldError> wrong) {
+  static AccessPage of(
+      AccessView view,
+      String address,
+      FormData formData,
+      List<FieldError> wrong,
+      Optional<BusinessUnitContact> contact) {
     return new AccessPage(
         view.title().contains(view.reference())
             ? view.title()
@@ -86,7 +96,8 @@ public record AccessPage(
         formData.text(AccessForm.REASON),
         FieldError.messageFor("person", wrong),
         UUID.randomUUID().toString(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(wrong),
+        ContactCard.of(contact));
   }
 
   private static Reader reader(AccessView.Reader reader) {

@@ -88,10 +88,10 @@ public record AgencyCard(
   private static String deputies(AgencyRepresentatives agencyRepresentatives) {
     return agencyRepresentatives.deputies().isEmpty()
         ? "This agency has no contact for the case."
-        : "No contact has been chosen. Until one is, the case can be opened by "
+        : "The case can be opened by "
             + Sentence.and(
                 agencyRepresentatives.deputies().stream().map(Representative::name).toList())
-            + ".";
+            + (agencyRepresentatives.sets() ? ", until you set one contact for it." : ".");
   }
 
   private static String contactLabel(AgencyRepresentatives agencyRepresentatives) {

@@ -12,11 +12,14 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
+import org.candour.application.Casework;
 import org.candour.application.admin.InvitationLinkService;
 import org.candour.application.admin.InvitationLinkService.InvitationDetails;
 import org.candour.application.admin.InvitationLinkService.Standing;
 import org.candour.application.auth.SessionService;
+import org.candour.application.command.TenantUser;
 import org.candour.application.people.AccountProfile;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.DemoSignIns;
 import org.candour.http.OidcLogin;
@@ -42,6 +45,7 @@ public class JoinController {
   private static final int REFUSED = 422;
 
   @Inject InvitationLinkService invitationLinks;
+  @Inject Casework casework;
   @Inject PageResponses pages;
   @Inject SessionService sessions;
   @Inject OidcLogin oidc;
@@ -75,11 +79,18 @@ public class JoinController {
     if (invited.status() == Standing.OPEN) {
       return invited.first()
           ? PageResponses.redirectTo(Urls.of("p", id, "policy", "tasks"))
-          : PageResponses.redirectTo(
-              Urls.of("p", id, "people", "person") + "?who=" + Urls.encode(person.value()),
-              FlashMessage.JOINED);
+          : PageResponses.redirectTo(landingUrl(person), FlashMessage.JOINED);
     }
     return respond(invited, REFUSED);
+  }
+
+  /** An agency contact who was invited for a request goes to it. Others see their new roles. */
+  private String landingUrl(PersonId person) {
+    return casework
+        .home()
+        .soleRequest(new TenantUser(new PartnershipId(id), person))
+        .map(reference -> Urls.of("p", id, "cases", reference))
+        .orElse(Urls.of("p", id, "people", "person") + "?who=" + Urls.encode(person.value()));
   }
 
   /** Read from the ID token in the session, so that no readable copy of the address is stored. */

@@ -11,7 +11,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.returns.ReturnLocator;
 import org.candour.application.returns.ReturnView;
 import org.candour.domain.form.FieldKind;
-import org.candour.domain.pathway.Owner;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
@@ -47,8 +47,7 @@ public record AgencyRequestCard(
     List<ReturnLocator> owed = new ArrayList<>();
     for (ReviewStatus review : view.assessment().reviews()) {
       for (StepStatus step : review.steps()) {
-        if (step.state() == StepStatus.State.OPEN
-            && step.step().owner() instanceof Owner.ByAgency) {
+        if (step.state() == StepStatus.State.OPEN && review.type().asksForReturn(step.step())) {
           step.due().stream()
               .filter(StepDeadline::isOpen)
               .flatMap(due -> due.agency().stream())
@@ -122,20 +121,27 @@ public record AgencyRequestCard(
   }
 
   private static String needed(ReturnView request) {
-    long chronologies =
-        request.asks().stream()
+    List<PathwayQuestion> chronologies =
+        request.questions().stream()
             .filter(question -> question.field().kind() == FieldKind.CHRONOLOGY)
-            .count();
-    long questions = request.asks().size() - chronologies;
+            .toList();
+    int questions = request.questions().size() - chronologies.size();
+    boolean chronologyExpected =
+        !chronologies.isEmpty()
+            && (questions == 0 || chronologies.stream().anyMatch(ask -> ask.rule().isPresent()));
     List<String> parts = new ArrayList<>();
     if (questions > 0) {
       parts.add("answer " + (questions == 1 ? "1 question" : "up to " + questions + " questions"));
     }
-    if (chronologies > 0) {
+    if (chronologyExpected) {
       parts.add("give a chronology of your contact");
     }
     return parts.isEmpty()
         ? "Tell us whether your service has been involved. You can attach files."
-        : Sentence.capitalise(Sentence.and(parts)) + ". You can save as you go.";
+        : Sentence.capitalise(Sentence.and(parts))
+            + (chronologies.isEmpty() || chronologyExpected
+                ? ""
+                : ". You can also add dated events")
+            + ". You can save as you go.";
   }
 }

@@ -2,12 +2,14 @@ package org.candour.web.cases;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.candour.application.cases.CaseView;
+import org.candour.application.returns.Respondents;
 import org.candour.domain.rule.Sentence;
 import org.candour.web.common.Link;
 
 /** Finds the matters other than tasks that need attention in a case. */
-public record CaseNotices(CaseView view, String base) {
+public record CaseNotices(CaseView view, String base, Map<String, Respondents> respondents) {
 
   public List<Link> links() {
     CasePageFactory pages = new CasePageFactory(view);
@@ -27,7 +29,7 @@ public record CaseNotices(CaseView view, String base) {
         .map(
             due ->
                 Sentence.capitalise(due.owesName())
-                    + (due.agency().isPresent() ? " has no contact" : " is vacant"))
+                    + due.agency().map(this::missingContact).orElse(" is vacant"))
         .distinct()
         .forEach(text -> notices.add(Link.to(text, base + "/steps#nobody")));
     if (!pages.withheldReasons().isEmpty()) {
@@ -41,5 +43,11 @@ public record CaseNotices(CaseView view, String base) {
               base + "/access"));
     }
     return notices;
+  }
+
+  private String missingContact(String agency) {
+    return respondents.getOrDefault(agency, Respondents.NONE).invitees().isEmpty()
+        ? " has no contact"
+        : ": the contact has not accepted their invitation yet";
   }
 }

@@ -90,6 +90,8 @@ public enum FlashMessage {
   RETURN_SAVED("Your draft has been saved. Only your agency can see it until you send it."),
   CHRONOLOGY("The chronology has been saved. Only your agency can see it until you send it."),
   RETURN_SENT("Your return has been sent."),
+
+  REPLY_SENT("Your reply has been sent."),
   ASKED_TO_AGREE(
       "Your manager has been asked to approve the return. It will be sent when they do."),
   HANDED_BACK("The return has been sent back to its author for changes."),

@@ -106,7 +106,13 @@ final class AgencyOptionsBuilder {
   private AgencyOption option(String agency, String name, boolean organisation) {
     Optional<AgencyRepresentatives> known =
         representatives.stream().filter(of -> of.agency().equals(agency)).findFirst();
-    List<Contact> contacts = directory.contactsOf(agency);
+    boolean noRespondent =
+        !organisation
+            && known.filter(of -> of.named().isEmpty() && of.others().isEmpty()).isPresent();
+    List<Contact> contacts =
+        directory.contactsOf(agency).stream()
+            .filter(contact -> contact.invited() || !noRespondent)
+            .toList();
     boolean needsContact = contacts.stream().allMatch(contact -> contact.address().isEmpty());
     ContactFields newContact = AgencyRequestForm.newContact(agency, form);
     boolean offersNew = target.step().isPresent() && (needsContact || !organisation);

@@ -31,6 +31,7 @@ import org.candour.domain.journal.ReviewStepKey;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Page;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
@@ -107,7 +108,7 @@ public class ReturnController {
             option ->
                 pages.show(
                     "returns/nil.vm",
-                    CaseHeader.subpage(view.inCase(), "Send a nil return?"),
+                    frame(user, view, "Send a nil return?"),
                     NilReturnPage.of(view, option, files(user, view.at()))))
         .orElseGet(() -> show(200, user, view, FormData.empty(), List.of(), done));
   }
@@ -138,7 +139,7 @@ public class ReturnController {
               returnForm,
               new ReturnCommand.TakeBackReturn(review, step, agency),
               FlashMessage.RETURN_TAKEN_BACK);
-      case "send" -> send(user, returnForm);
+      case "send", ReturnForm.SEND_INCOMPLETE -> send(user, returnForm);
       case "chronology" ->
           saveAndRedirect(
               user, returnForm, ReturnPage.url(returnForm.view()) + ChronologyPage.PATH);
@@ -183,7 +184,7 @@ public class ReturnController {
   /** Saves the form, then asks a manager to approve the whole return. */
   private Response requestApproval(TenantUser user, ReturnForm form) {
     if (form.option().isEmpty() && !form.options().isEmpty()) {
-      FieldError choose = FieldError.input(ReturnForm.OPTION, "Select the type of return");
+      FieldError choose = noOption(form);
       return show(REFUSED, user, form.view(), form.formData(), List.of(choose), null);
     }
     if (form.requestApproval().isEmpty()) {
@@ -211,7 +212,7 @@ public class ReturnController {
       return show(CONFLICT, user, form.view(), form.formData(), List.of(unseen), null);
     }
     if (form.option().isEmpty() && !form.options().isEmpty()) {
-      FieldError choose = FieldError.input(ReturnForm.OPTION, "Select the type of return");
+      FieldError choose = noOption(form);
       return show(REFUSED, user, form.view(), form.formData(), List.of(choose), null);
     }
     if (form.lacksContent() && files(user, form.view().at()).isEmpty()) {
@@ -221,7 +222,28 @@ public class ReturnController {
               "Enter what your agency knows or attach a file. If you hold no information, send a nil return");
       return show(REFUSED, user, form.view(), form.formData(), List.of(empty), null);
     }
-    return execute(user, form, form.send(), FlashMessage.RETURN_SENT);
+    if (form.formData().is("do", "send") && !form.blankExpectedQuestions().isEmpty()) {
+      return show(200, user, form.view(), form.formData(), List.of(), null);
+    }
+    return execute(
+        user,
+        form,
+        form.send(),
+        form.view().isReturn() ? FlashMessage.RETURN_SENT : FlashMessage.REPLY_SENT);
+  }
+
+  private static FieldError noOption(ReturnForm form) {
+    return FieldError.input(
+        ReturnForm.OPTION,
+        form.view().isReturn() ? "Select the type of return" : "Select your reply");
+  }
+
+  /** An agency contact whose only request this is gets no menu. */
+  private Page frame(TenantUser user, ReturnView view, String title) {
+    Page frame = CaseHeader.subpage(view.inCase(), title);
+    return frame.agencyContact() && casework.home().soleRequest(user).equals(Optional.of(reference))
+        ? frame.withoutNavigation()
+        : frame;
   }
 
   private Response execute(
@@ -257,7 +279,7 @@ public class ReturnController {
     return pages.show(
         status,
         "returns/return.vm",
-        CaseHeader.subpage(view.inCase(), "Your return")
+        frame(user, view, view.isReturn() ? "Your return" : view.duty().taskName())
             .failing(!wrong.isEmpty())
             .withBanner(FlashMessage.textFor(done)),
         ReturnPage.of(view, files(user, view.at()), formData, wrong, casework.now()));

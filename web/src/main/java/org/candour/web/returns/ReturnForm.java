@@ -13,6 +13,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FieldFingerprints;
@@ -29,9 +30,12 @@ record ReturnForm(ReturnView view, FormData formData) {
   static final String MANAGER = "manager";
   static final String REASON = "reason";
 
+  /** The action that sends a return although expected questions are blank. */
+  static final String SEND_INCOMPLETE = "send-incomplete";
+
   /** Returns the fields of this form. A chronology has its own pages. */
   List<Field> fields() {
-    return view.asks().stream()
+    return view.questions().stream()
         .map(PathwayQuestion::field)
         .filter(field -> field.kind() != FieldKind.CHRONOLOGY)
         .toList();
@@ -46,12 +50,12 @@ record ReturnForm(ReturnView view, FormData formData) {
    * themselves.
    */
   List<Option> options() {
-    return view.duty().answers().stream().filter(o -> !isNilReturn(o)).toList();
+    return view.possibleResponses().stream().filter(o -> !isNilReturn(o)).toList();
   }
 
   /** Whether the option is a nil return: it needs no further answers and no approval. */
   boolean isNilReturn(Option answer) {
-    return !view.duty().agreedFirst() && view.duty().needsNoDetails(answer.id());
+    return view.isReturn() && !view.duty().agreedFirst() && view.duty().needsNoDetails(answer.id());
   }
 
   /** Returns the option to send: the only one, or else the one selected now or in the draft. */
@@ -145,6 +149,27 @@ record ReturnForm(ReturnView view, FormData formData) {
         && answersToSend().values().stream().allMatch(ReturnForm::blank);
   }
 
+  /**
+   * Returns the labels of the blank questions that the policy expects an answer to. Empty while a
+   * compulsory question is blank, because that is refused with its own error.
+   */
+  List<String> blankExpectedQuestions() {
+    Map<String, Value> answers = answersToSend();
+    String chosen = option().orElse("");
+    List<PathwayQuestion> unanswered =
+        view.questions().stream()
+            .filter(ask -> ask.onlyFor().isEmpty() || ask.onlyFor().contains(chosen))
+            .filter(ask -> ask.rule().isPresent() && !ask.isExcusedBy(answers))
+            .filter(ask -> blank(answers.getOrDefault(ask.field().id(), new Value.Text(""))))
+            .toList();
+    boolean refused =
+        unanswered.stream()
+            .map(ask -> ask.rule().orElseThrow().level())
+            .anyMatch(
+                level -> level == Enforcement.REFUSE || level == Enforcement.REFUSE_UNLESS_REASON);
+    return refused ? List.of() : unanswered.stream().map(ask -> ask.field().label()).toList();
+  }
+
   private static boolean blank(Value value) {
     return (value.open() instanceof Value.Text text && text.text().isBlank())
         || (value.open() instanceof Value.Rows rows && rows.rows().isEmpty());
@@ -154,6 +179,7 @@ record ReturnForm(ReturnView view, FormData formData) {
   private Map<String, Value> answersToSend() {
     Map<String, Value> all = new HashMap<>(view.answers());
     all.putAll(changes());
+    all.putAll(view.knownAnswers());
     String chosen = option().orElse("");
     all.entrySet()
         .removeIf(

@@ -17,6 +17,7 @@ import org.candour.application.returns.ReturnView.Saved;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.DefaultReturnQuestion;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.web.cases.CaseHeader;
@@ -31,6 +32,8 @@ import org.candour.web.form.Question.Pick;
 /**
  * View model of the page on which an agency writes its return.
  *
+ * @param task the name of the task; empty if it is a return
+ * @param unanswered the blank questions to confirm before sending; empty until Send is pressed
  * @param who the name and date of birth of the person that the request is about
  * @param readers who will be able to read the return
  * @param due the deadlines as text; lateness is stated but blocks nothing
@@ -47,6 +50,8 @@ import org.candour.web.form.Question.Pick;
  */
 public record ReturnPage(
     String reference,
+    String task,
+    List<String> unanswered,
     String who,
     List<String> readers,
     String agency,
@@ -73,18 +78,20 @@ public record ReturnPage(
   /**
    * A group of questions.
    *
-   * @param heading the option that they apply to; empty if they apply to all
+   * @param option the only option that they apply to, under which they are shown; otherwise empty
+   * @param heading the options that they apply to; empty if they apply to all
    */
-  public record Section(String heading, List<Question> questions) {}
+  public record Section(String option, String heading, List<Question> questions) {}
 
   /**
    * A requested chronology.
    *
-   * @param heading the option that it applies to; empty if it applies to all
+   * @param option the only option that it applies to; otherwise empty
+   * @param heading the options that it applies to; empty if it applies to all
    * @param says how much has been entered
    */
   public record ChronologyLine(
-      String heading, String label, String hint, String says, String error) {}
+      String option, String heading, String label, String hint, String says, String error) {}
 
   /**
    * An attachment.
@@ -103,6 +110,8 @@ public record ReturnPage(
     String address = CaseHeader.url(view.inCase().caller(), view.at().reference());
     return new ReturnPage(
         view.inCase().reference(),
+        view.isReturn() ? "" : view.duty().taskName(),
+        formData.is("do", "send") && wrong.isEmpty() ? form.blankExpectedQuestions() : List.of(),
         CaseSubject.of(view.inCase().assessment().facts()).words(),
         view.readers(),
         view.agencyName(),
@@ -215,26 +224,34 @@ public record ReturnPage(
     FormData shown = form.revision().forRedisplay();
     Map<Set<String>, List<Question>> by = new LinkedHashMap<>();
     by.put(Set.of(), new ArrayList<>());
-    for (PathwayQuestion question : form.view().asks()) {
+    for (PathwayQuestion question : form.view().questions()) {
       if (!form.fields().contains(question.field())) {
         continue;
       }
       Set<String> only = form.options().size() < 2 ? Set.of() : question.onlyFor();
-      by.computeIfAbsent(only, none -> new ArrayList<>()).add(question(question, shown, wrong));
+      by.computeIfAbsent(only, none -> new ArrayList<>())
+          .add(question(question, form.view().isReturn(), shown, wrong));
     }
     return by.entrySet().stream()
         .filter(group -> !group.getValue().isEmpty())
-        .map(group -> new Section(heading(group.getKey(), form.options()), group.getValue()))
+        .map(
+            group ->
+                new Section(
+                    soleOption(group.getKey(), form),
+                    heading(group.getKey(), form.options()),
+                    group.getValue()))
         .toList();
   }
 
   /** A required question is marked as such, without the rule that requires it. */
   private static Question question(
-      PathwayQuestion pathwayQuestion, FormData form, List<FieldError> errors) {
+      PathwayQuestion pathwayQuestion, boolean isReturn, FormData form, List<FieldError> errors) {
     Question question =
         Question.of(
             FormAnswers.ANSWER + pathwayQuestion.field().id(),
-            pathwayQuestion.field(),
+            isReturn
+                ? pathwayQuestion.field()
+                : DefaultReturnQuestion.forTask(pathwayQuestion.field()),
             Optional.empty(),
             false,
             form,
@@ -245,13 +262,28 @@ public record ReturnPage(
   private static ChronologyLine chronology(
       DraftChronology draftChronology, ReturnForm form, List<FieldError> wrong) {
     return new ChronologyLine(
+        soleOption(draftChronology.question().onlyFor(), form),
         form.options().size() < 2
             ? ""
             : heading(draftChronology.question().onlyFor(), form.options()),
-        draftChronology.field().label(),
+        draftChronology.field().label()
+            + (draftChronology.question().rule().isEmpty() && !form.fields().isEmpty()
+                ? " (optional)"
+                : ""),
         draftChronology.field().hint().orElse(""),
         draftChronology.summary(),
         FieldError.messageFor(FormAnswers.ANSWER + draftChronology.field().id(), wrong));
+  }
+
+  private static String soleOption(Set<String> only, ReturnForm form) {
+    List<String> options = form.options().stream().map(Option::id).filter(only::contains).toList();
+    return form.options().size() > 1 && options.size() == 1 ? options.get(0) : "";
+  }
+
+  /** Returns whether any question is shown under this option. */
+  public boolean hasQuestionsFor(String option) {
+    return sections.stream().anyMatch(section -> section.option().equals(option))
+        || chronology.stream().anyMatch(line -> line.option().equals(option));
   }
 
   private static String heading(Set<String> only, List<Option> options) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.access.AccessView;
 import org.candour.application.command.AccessCommand;
+import org.candour.application.home.BusinessUnitContact;
 import org.candour.application.request.Caller;
 import org.candour.domain.journal.AccessEvent.AnswerAgreed;
 import org.candour.domain.rule.Reason;
@@ -80,7 +81,14 @@ class AccessPagesTest {
     return TestPageRenderer.page(
         "access/access.vm",
         Page.of(DESK, MenuSection.CASES, "Who can see this case"),
-        AccessPage.of(view, "/p/x/cases/T-1", FormData.empty(), wrong));
+        AccessPage.of(
+            view,
+            "/p/x/cases/T-1",
+            FormData.empty(),
+            wrong,
+            Optional.of(
+                new BusinessUnitContact(
+                    "Grace Field", "business manager", Optional.of("01632 960118")))));
   }
 
   @Test
@@ -154,7 +162,8 @@ class AccessPagesTest {
   @Test
   void show_who_answers_for_an_agency_and_propose_its_contact() {
     String html = render(view(true, true), List.of());
-    assertTrue(html.contains("the case can be opened by Bob."), html);
+    assertTrue(html.contains("The case can be opened by Bob, until you set"), html);
+    assertTrue(html.contains("ring Grace Field on"), html);
     assertTrue(html.contains("action=\"/p/x/cases/T-1/access/contact\""), html);
     assertTrue(html.contains("<option value=\"p-4\" selected>Di, Officer"), html);
     assertFalse(html.contains("/access/no-longer"), "nobody was named");

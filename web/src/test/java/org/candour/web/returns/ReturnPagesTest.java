@@ -10,6 +10,7 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.ReturnCommand;
@@ -184,6 +185,96 @@ class ReturnPagesTest {
         .contains(new Value.Choice(second));
     assertThat(render(saved, FormData.empty(), List.of()))
         .contains("value=\"" + second + "\" checked");
+  }
+
+  private static Stream<ReturnView> returns() {
+    return asking().map(fixture -> of(fixture.advance().view()));
+  }
+
+  @Test
+  void show_a_task_that_follows_a_decision_under_its_own_name() {
+    ReturnView task = returns().filter(view -> !view.isReturn()).findFirst().orElseThrow();
+
+    assertThat(render(task, FormData.empty(), List.of()))
+        .contains(task.duty().taskName() + "</h1>", "Send reply")
+        .doesNotContain("nil return", "Return from", "What information does your agency hold?");
+  }
+
+  @Test
+  void count_only_requests_for_information_as_returns() {
+    assertThat(
+            CasePageFixture.all()
+                .map(fixture -> fixture.type)
+                .flatMap(
+                    type ->
+                        type.steps().stream()
+                            .filter(
+                                step ->
+                                    step.owner() instanceof Owner.ByAgency
+                                        && !type.asksForReturn(step)))
+                .map(step -> step.id()))
+        .containsOnly("inspectorates-told", "staff-briefed", "learning-taken-forward");
+  }
+
+  @Test
+  void put_questions_under_their_option_and_do_not_ask_for_a_known_fact() {
+    ReturnView view =
+        returns().filter(each -> !each.knownAnswers().isEmpty()).findFirst().orElseThrow();
+
+    assertThat(render(view, FormData.empty(), List.of()))
+        .containsSubsequence(
+            "value=\"summary\"",
+            "answer-basic-facts",
+            "Key events (optional)",
+            "value=\"death-forms\"",
+            "answer-good-enough")
+        .doesNotContain("answer-died");
+    assertThat(
+            ((ReturnCommand.SendReturn)
+                    new ReturnForm(view, formData("option", "death-forms")).send())
+                .answers())
+        .containsEntry("died", new Value.YesNo(true));
+  }
+
+  @Test
+  void offer_no_response_that_a_known_fact_rules_out() {
+    ReturnView died =
+        returns().filter(each -> !each.knownAnswers().isEmpty()).findFirst().orElseThrow();
+    List<PathwayQuestion> opposite =
+        died.asks().stream()
+            .map(
+                ask ->
+                    ask.mustBe().isEmpty()
+                        ? ask
+                        : new PathwayQuestion(
+                            ask.field(), ask.rule(), ask.onlyFor(), ask.onlyWhen(), Set.of("no")))
+            .toList();
+    ReturnView view =
+        ReturnViewFixture.of(
+            died.inCase(),
+            died.at(),
+            "The police",
+            died.status(),
+            opposite,
+            Optional.empty(),
+            List.of(),
+            Optional.empty());
+
+    assertThat(render(view, FormData.empty(), List.of()))
+        .contains("answer-basic-facts")
+        .doesNotContain("death-forms", "answer-died", "answer-good-enough");
+  }
+
+  @Test
+  void ask_for_confirmation_only_when_expected_questions_are_blank() {
+    ReturnView view =
+        returns().filter(each -> !each.knownAnswers().isEmpty()).findFirst().orElseThrow();
+    FormData partial = formData("do", "send", "option", "summary", "answer-basic-facts", "x");
+
+    assertThat(new ReturnForm(view, partial).blankExpectedQuestions()).hasSize(4);
+    assertThat(render(view, partial, List.of()))
+        .contains("value=\"send-incomplete\"", "x</textarea>");
+    assertThat(render(view, FormData.empty(), List.of())).doesNotContain("send-incomplete");
   }
 
   @Test

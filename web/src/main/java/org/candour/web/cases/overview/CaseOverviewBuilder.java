@@ -9,7 +9,6 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
@@ -79,7 +78,7 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
         FamilyCard.of(view),
         MeetingLine.next(view, now()),
         MeetingBooking.outstanding(view),
-        new CaseNotices(view, head.base()).links(),
+        new CaseNotices(view, head.base(), returns.respondents()).links(),
         new CasePageFactory(view).latestEvents(LATEST_ENTRIES),
         UUID.randomUUID().toString());
   }
@@ -105,7 +104,7 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
   private Stream<StepStatus> currentReturns(ReviewStatus review, ReviewProgress progress) {
     return review.steps().stream()
         .filter(step -> view.reads(review.review()))
-        .filter(step -> step.step().owner() instanceof Owner.ByAgency && !step.agencies().isEmpty())
+        .filter(step -> review.type().asksForReturn(step.step()) && !step.agencies().isEmpty())
         .filter(
             step ->
                 progress.outcome().isEmpty()

@@ -4,9 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.domain.pathway.Owner;
 import org.candour.engine.assessment.Offer.Act;
-import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 
@@ -23,9 +21,9 @@ public final class OutstandingReturnsWarning {
   /** Returns each such agency with what it was asked for. */
   public static List<String> of(CaseView view, String review) {
     return view.assessment().review(review).stream()
-        .map(ReviewStatus::steps)
-        .flatMap(List::stream)
-        .filter(step -> step.step().owner() instanceof Owner.ByAgency)
+        .flatMap(
+            status ->
+                status.steps().stream().filter(step -> status.type().asksForReturn(step.step())))
         .filter(step -> step.state() == StepStatus.State.OPEN)
         .flatMap(OutstandingReturnsWarning::open)
         .distinct()

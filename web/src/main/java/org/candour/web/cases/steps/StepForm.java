@@ -152,7 +152,10 @@ final class StepForm {
 
   private String legend() {
     return switch (offer.act()) {
-      case DO -> "What is the answer?";
+      case DO ->
+          stepStatus.step().owner() instanceof Owner.ByAgency
+              ? "What did the agency reply?"
+              : "What is the answer?";
       case ENDORSE -> "What was answered?";
       case EXTEND -> "Which date?";
       default -> "What is the decision?";
