@@ -14,6 +14,7 @@ import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** A page driver: a browser user who works through one partnership's pages, one form at a time. */
 public record BrowserUser(Page page, String partnership) {
@@ -196,6 +197,14 @@ public record BrowserUser(Page page, String partnership) {
       open("/policy/draft");
     }
     press("Start a draft");
+  }
+
+  /** Sets the policy text directly, because Chromium is very slow to type thousands of lines. */
+  public void editsDraftText(UnaryOperator<String> edit) {
+    Locator text = page.locator("#text");
+    assertThat(text).isEditable(new LocatorAssertions.IsEditableOptions().setTimeout(15_000));
+    page.waitForLoadState(LoadState.DOMCONTENTLOADED);
+    text.evaluate("(field, value) => { field.value = value; }", edit.apply(text.inputValue()));
   }
 
   public void namesAgencies(String aCase, String... agencies) {

@@ -26,7 +26,7 @@ class SandboxIT extends BrowserTest {
     assertTrue(!says.contains("not acting as anyone yet"), says);
 
     v.open("/policy/draft/text");
-    page.locator("#text").fill(page.locator("#text").inputValue() + "\n# Tried.\n");
+    v.editsDraftText(text -> text + "\n# Tried.\n");
     v.press("Save");
     v.open("/sandbox");
     v.assertShows("The draft has changed since it was opened");
