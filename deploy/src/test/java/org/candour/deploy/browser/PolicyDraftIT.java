@@ -37,7 +37,8 @@ class PolicyDraftIT extends BrowserTest {
     v.assertShows("Your current policy has not changed");
 
     page.locator("a:has-text('or edit it as text')").click();
-    v.editsDraftText(text -> text.replace("referral: Form A", "referral: Form " + from.getDayOfMonth()));
+    v.editsDraftText(
+        text -> text.replace("referral: Form A", "referral: Form " + from.getDayOfMonth()));
     checkPage(looks, page, "draft-text");
     v.press("Save");
     v.assertShows("One sentence changed");

@@ -122,7 +122,11 @@ class AttacksIT extends AbstractHttpTestCase {
             "paper",
             "part",
             "template",
-            "letter")) {
+            "letter",
+            "action",
+            "guide",
+            "member",
+            "section")) {
       parts.put(part, "x");
     }
     parts.put("partnership", "mk-together");
