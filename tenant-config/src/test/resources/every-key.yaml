@@ -210,7 +210,7 @@ reviews:
         when: { fact: harmed }
         asks:
           harmed: { rule: WS-A-01, for: told, must be: yes }
-          letter: { name: Is there a letter?, hint: Look., takes: yes or no, personal: no, when: { fact: harmed }, must be: yes, rule: WS-A-01, unless answered: why }
+          letter: { name: Is there a letter?, hint: Look., takes: yes or no, personal: no, when: { fact: harmed }, must be: yes, rule: WS-A-01, unless answered: why, prefill: whether the referral is in the pack }
           kind: { name: Which kind?, one of: { short: Short, long: Long } }
           others: { name: Who else?, repeats: { name: { name: Name, takes: text }, met-on: { name: Met on, takes: date } }, up to: 40, or none: Nobody, one for each: household }
           why: { name: Why?, takes: text, more than yes or no: yes, or none: No reason }

@@ -410,7 +410,7 @@ reviews:
             hint: Add only the significant contacts. They are merged with those of the other agencies. A full chronology is not needed.
             takes: chronology
             for: return
-            columns: { day: Date, event: What happened, meaning: Response or outcome, comment: Your agency's comment, subject-seen: "Was the child seen?", key-event: "Is this a key event?" }
+            columns: { day: Date, event: What happened, meaning: Response or outcome, comment: Agency's comment, subject-seen: "Was the child seen?", key-event: "Is this a key event?" }
         limits:
           - rule: DU-H-03
             says: Agencies return the template within 5 working days.
@@ -434,9 +434,9 @@ reviews:
         level: warn
         tells: rapid-review-meeting
         asks:
-          referral-form: { name: Is the referral form in the pack?, takes: yes or no, personal: no, must be: yes, rule: DU-M-01 }
+          referral-form: { name: Is the referral form in the pack?, takes: yes or no, prefill: whether the referral is in the pack, personal: no, must be: yes, rule: DU-M-01 }
           notification: { name: Is the local authority's notification in the pack?, takes: yes or no, personal: no, must be: yes, rule: DU-M-01 }
-          returns: { name: Are all the scoping returns in the pack?, takes: yes or no, personal: no, must be: yes, rule: DU-M-01 }
+          returns: { name: Are all the scoping returns in the pack?, takes: yes or no, prefill: whether all returns are in the pack, personal: no, must be: yes, rule: DU-M-01 }
         set by case: "Before the meeting, where possible."
       rapid-review:
         decision: Outcome of the Rapid Review
@@ -500,7 +500,7 @@ reviews:
             says: If the meeting decides against a practice review, it considers whether an alternative form of learning review is appropriate.
             cites: Framework, The Rapid Review meeting
             level: refuse
-          national-review: { name: "Is a national review needed, and why?", hint: This is needed for the report to the national Panel., takes: text }
+          national-review: { name: "Is a national review needed, and why?", hint: This is needed for the report to the national Panel., takes: text, prefill: agencies that did not take part }
           learning-spread: { name: "What learning has already been identified, and how will it be shared?", hint: This is needed for the report to the national Panel., takes: text }
           agencies-missing: { name: "Did any agency that you would expect to contribute not take part, and why?", hint: This is needed for the report to the national Panel., takes: text }
           template-agreed:

@@ -327,7 +327,7 @@ reviews:
             hint: Add only the significant contacts. They are merged with those of the other agencies. A full chronology is not needed.
             takes: chronology
             for: summary
-            columns: { day: Date, event: What happened, meaning: Response or outcome, comment: Your agency's comment, subject-seen: "Was the child seen?", key-event: "Is this a key event?" }
+            columns: { day: Date, event: What happened, meaning: Response or outcome, comment: Agency's comment, subject-seen: "Was the child seen?", key-event: "Is this a key event?" }
           died:
             for: death-forms
             must be: yes
@@ -497,16 +497,17 @@ reviews:
             level: refuse
           children-safe: { name: What immediate safeguarding arrangements are in place for any children involved?, takes: text, rule: KE-G-04 }
           case-facts: { name: What happened?, hint: Give a concise summary of the facts. A detailed chronology is not needed., takes: text, rule: KE-G-04 }
-          agencies-involved: { name: Which agencies took part in the rapid review?, takes: text, rule: KE-G-04 }
+          agencies-involved: { name: Which agencies took part in the rapid review?, takes: text, prefill: agencies that took part, rule: KE-G-04 }
           agencies-missing:
             name: Did any agency that you would expect to contribute not take part, and why?
             hint: Enter “none” if all the expected agencies took part.
             takes: text
+            prefill: agencies that did not take part
             rule: KE-L-06
             says: The record must explain the absence of any agency that would usually be expected to contribute.
             cites: Framework, Rapid Review meeting
             level: refuse
-          who-decided: { name: Who was involved in making the decision?, takes: text, rule: KE-G-04 }
+          who-decided: { name: Who was involved in making the decision?, takes: text, prefill: decision makers, rule: KE-G-04 }
           learning:
             name: What learning has been identified, either new or repeated from previous reviews?
             takes: text

@@ -39,6 +39,11 @@ class QuestionDescriberTest {
     return asking(ask).onlyErrorKind();
   }
 
+  @Test
+  void a_prefill_must_suit_the_kind_of_answer() {
+    assertThat(errorKind("who: { name: Who?, takes: date, prefill: decision makers }")).isEqualTo(Kind.NOT_TOGETHER);
+  }
+
   @Nested
   class With_an_alternative {
     private static final String EITHER =

@@ -202,6 +202,27 @@ public final class CasePageFixture {
     return this;
   }
 
+  /** Records these events as having happened elsewhere, as the business unit reports them. */
+  public CasePageFixture reported(JournalEvent... what) {
+    Proposal report =
+        new Proposal(List.of(what), new AtInstant(NOW), NOW, new Actor(TEAM, "Business unit"), EntryBasis.REPORT, Optional.of("Agreed by email."));
+    Ruling ruling = Engine.validate(caseFile(), report);
+    if (!(ruling instanceof Ruling.Admitted admitted)) {
+      throw new IllegalArgumentException(ruling.toString());
+    }
+    journal.addAll(admitted.entries());
+    return this;
+  }
+
+  /** Creates a case of a bundled partnership's first review type that has this step. */
+  public static CasePageFixture withStep(String partnership, String step) {
+    return all()
+        .filter(scenes -> scenes.framework.partnership().value().equals(partnership))
+        .filter(scenes -> scenes.type.step(step).isPresent())
+        .findFirst()
+        .orElseThrow();
+  }
+
   /** Checks whether any step could be done without a choice or a meeting. */
   public boolean anyDone() {
     return view().assessment().reviews().get(0).steps().stream()

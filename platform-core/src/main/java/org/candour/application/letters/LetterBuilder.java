@@ -329,9 +329,12 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
   }
 
   private static String outcome(StepStatus decision) {
-    return "The outcome on "
+    boolean recommends = decision.step() instanceof Step.Decision step && step.recommends();
+    return (recommends ? "The recommendation" : "The decision")
+        + ", made on "
         + LondonTime.format(decision.met().orElseThrow().day())
-        + " was: "
-        + Sentence.withFullStop(decision.outcomeLabel().orElseThrow());
+        + ", was “"
+        + decision.outcomeLabel().orElseThrow()
+        + "”.";
   }
 }

@@ -1,6 +1,7 @@
 package org.candour.application.packs;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.form.PathwayQuestion;
@@ -12,6 +13,7 @@ import org.candour.domain.tenancy.PersonId;
  * @param recipients the expected attendees who may read a case in it, except the sender
  * @param tasks the outstanding tasks of sending the papers, in the cases on the agenda
  * @param questions the questions of the tasks that sending completes, each once
+ * @param suggested the answers that follow from the contents of the pack, by question id
  * @param omitted the number of papers added since the last pack was created
  */
 public record PackDispatch(
@@ -20,11 +22,13 @@ public record PackDispatch(
     List<Recipient> recipients,
     List<Task> tasks,
     List<PathwayQuestion> questions,
+    Map<String, Boolean> suggested,
     int omitted) {
   public PackDispatch {
     recipients = List.copyOf(recipients);
     tasks = List.copyOf(tasks);
     questions = List.copyOf(questions);
+    suggested = Map.copyOf(suggested);
   }
 
   /** A person for whom the pack is meant. */

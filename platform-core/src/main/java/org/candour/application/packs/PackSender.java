@@ -84,7 +84,29 @@ record PackSender(
                         task.obstacle()))
             .toList(),
         List.copyOf(questions.values()),
+        suggestedAnswers(tasks),
         PackService.newParts(content, packs).size());
+  }
+
+  /** A question that several cases share is answered Yes only if that is true of them all. */
+  private Map<String, Boolean> suggestedAnswers(List<PapersTask> tasks) {
+    Map<String, Boolean> answers = new HashMap<>();
+    for (PapersTask task : tasks.stream().filter(t -> t.obstacle().isEmpty()).toList()) {
+      PartnershipData.Loaded loaded = request.data().caseFile(task.row().id(), request.now());
+      PackedEntries packed =
+          new PackedEntries(
+              task.row().id(),
+              loaded.assessment().review(task.review()).orElseThrow(),
+              loaded.journal().entries(),
+              packedKeys().collect(Collectors.toSet()));
+      for (PathwayQuestion question : questions(task)) {
+        question
+            .prefill()
+            .flatMap(packed::answer)
+            .ifPresent(yes -> answers.merge(question.field().id(), yes, Boolean::logicalAnd));
+      }
+    }
+    return answers;
   }
 
   /** Sending again emails only those who have not had the latest pack. */
@@ -203,10 +225,14 @@ record PackSender(
   }
 
   private boolean isInPack(MeetingStatus.ItemStanding item) {
+    return packedKeys().anyMatch(key -> key.startsWith(item.caseId() + "/"));
+  }
+
+  private Stream<String> packedKeys() {
     return packs.stream()
         .flatMap(pack -> pack.layout().stream())
         .flatMap(layout -> PackLayout.read(layout).slots().stream())
-        .anyMatch(slot -> slot.key().startsWith(item.caseId() + "/"));
+        .map(PackLayout.Slot::key);
   }
 
   private List<PersonId> recipients() {

@@ -9,6 +9,7 @@ import org.candour.application.files.FileView;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
@@ -99,7 +100,7 @@ record ReviewPartsBuilder(PackReviewSnapshot of) {
   }
 
   private PackedPart answered(PaperSource drawn) {
-    String name = drawn.step().equals(Paper.REFERRAL) ? "The referral" : drawn.stepName();
+    String name = drawn.step().equals(Paper.REFERRAL) ? "The referral" : isNilReturn(drawn) ? "Nil return" : drawn.stepName();
     boolean back = of.takenBack().contains(drawn.place());
     List<Passage> passages = new ArrayList<>();
     if (back) {
@@ -116,6 +117,14 @@ record ReviewPartsBuilder(PackReviewSnapshot of) {
             + (of.corrected().containsKey(drawn.place()) ? ", since corrected" : ""),
         back ? "back" : "",
         passages);
+  }
+
+  private boolean isNilReturn(PaperSource drawn) {
+    return drawn.agency().isPresent()
+        && of.review().type().step(drawn.step()).orElse(null) instanceof Step.Obligation duty
+        && duty.answers().stream()
+            .filter(answer -> drawn.cameTo().equals(Optional.of(answer.label())))
+            .anyMatch(answer -> duty.needsNoDetails(answer.id()));
   }
 
   /** Returns the version of the file that was the newest when the pack was created. */

@@ -29,6 +29,11 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
    * @param included selects the steps to consider
    */
   public static Contributions of(ReviewRecord record, Predicate<StepStatus> included) {
+    return of(record, included, Optional.empty());
+  }
+
+  /** Also counts attendance at a meeting that has not yet recorded its decision. */
+  static Contributions of(ReviewRecord record, Predicate<StepStatus> included, Optional<Sitting> current) {
     Map<String, List<String>> contributed = new TreeMap<>();
     Map<String, String> absent = new TreeMap<>();
     BiConsumer<String, String> add =
@@ -40,7 +45,8 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
           }
         };
     add.accept(record.review().agency(), "Made the referral");
-    for (StepStatus step : record.review().steps().stream().filter(included).toList()) {
+    List<StepStatus> steps = record.review().steps().stream().filter(included).toList();
+    for (StepStatus step : steps) {
       if (step.step() instanceof Step.Obligation duty
           && record.review().type().asksForReturn(duty)) {
         for (String agency : step.agencies()) {
@@ -51,7 +57,8 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
               () -> add.accept(agency, "Sent a return"));
         }
       }
-      for (Sitting meeting : record.meetings(step).toList()) {
+    }
+      for (Sitting meeting : Stream.concat(steps.stream().flatMap(record::meetings), current.stream()).toList()) {
         for (Attendee attendee : meeting.present()) {
           boolean chaired = meeting.chair().equals(Optional.of(attendee.person()));
           attendee
@@ -61,7 +68,6 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
                       add.accept(agency, chaired ? "Chaired the meeting" : "Attended the meeting"));
         }
       }
-    }
     // An agency that attended but sent nothing is listed once, with both facts.
     contributed.forEach(
         (agency, ways) -> {

@@ -7,6 +7,7 @@ import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 
@@ -19,6 +20,7 @@ import org.candour.domain.rule.Rule;
  * @param mustBe the answers that let the act through; empty: any answer, "none" included
  * @param each the fact that has several entries, of which each is to have one here; empty: none
  * @param unlessAnswered another question of the same form whose answer makes this one optional
+ * @param prefill what the form suggests as the answer
  */
 public record PathwayQuestion(
     Field field,
@@ -27,7 +29,8 @@ public record PathwayQuestion(
     Optional<Criterion> onlyWhen,
     Set<String> mustBe,
     Optional<Field> each,
-    Optional<String> unlessAnswered) {
+    Optional<String> unlessAnswered,
+    Optional<Prefill> prefill) {
   public PathwayQuestion {
     onlyFor = Set.copyOf(onlyFor);
     mustBe = Set.copyOf(mustBe);
@@ -40,7 +43,7 @@ public record PathwayQuestion(
       Set<String> onlyFor,
       Optional<Criterion> onlyWhen,
       Set<String> mustBe) {
-    this(field, rule, onlyFor, onlyWhen, mustBe, Optional.empty(), Optional.empty());
+    this(field, rule, onlyFor, onlyWhen, mustBe, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** Returns the number of entries required, or empty if the facts do not determine it. */
@@ -69,7 +72,7 @@ public record PathwayQuestion(
                     onlyWhen,
                     mustBe,
                     each,
-                    unlessAnswered))
+                    unlessAnswered, prefill))
         .orElse(this);
   }
 
@@ -99,6 +102,16 @@ public record PathwayQuestion(
                           .orElse("Enter an answer. If there is nothing to report, say so.")));
     }
     return field.validate(value).or(() -> checkAllowedAnswer(value.open()));
+  }
+
+  /** Whether the answer is not the required one, under a rule that does not always refuse. */
+  public boolean isDeparture(Map<String, Value> answers) {
+    Value value = answers.get(field.id());
+    return value != null
+        && !Field.isBlank(value)
+        && field.validate(value).isEmpty()
+        && checkAllowedAnswer(value.open()).isPresent()
+        && rule.filter(r -> r.level() != Enforcement.REFUSE).isPresent();
   }
 
   /** Whether the question that may be answered in place of this one has an answer. */

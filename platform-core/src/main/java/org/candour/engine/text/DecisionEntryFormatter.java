@@ -75,8 +75,13 @@ record DecisionEntryFormatter(CaseNames names) {
   }
 
   private EntryText decided(DecisionMade decisionMade) {
+    boolean recommends =
+        names
+            .findStep(decisionMade.review(), decisionMade.step())
+            .filter(step -> step instanceof Step.Decision decision && decision.recommends())
+            .isPresent();
     return EntryText.of(
-        "Decision recorded: "
+        (recommends ? "Recommendation recorded: " : "Decision recorded: ")
             + names.choice(decisionMade.review(), decisionMade.step(), decisionMade.option()),
         decisionMade.step(),
         adopting(sitting(decisionMade.sitting()), decisionMade.adopts()));

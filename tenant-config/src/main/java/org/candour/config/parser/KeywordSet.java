@@ -12,6 +12,7 @@ import org.candour.config.yaml.YamlNode;
 import org.candour.domain.body.ChairTerm;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.Prefill;
 import org.candour.domain.pathway.EndorsementOutcome.Effect;
 import org.candour.domain.pathway.NoResponseRule;
 import org.candour.domain.pathway.ReportTemplate;
@@ -68,6 +69,8 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
           .and("not set", NoResponseRule.NOT_SET);
 
   static final KeywordSet<ReportTemplate.Listing> REPORT_LISTINGS = reportListings();
+
+  static final KeywordSet<Optional<Prefill>> PREFILLS = prefills();
 
   static final KeywordSet<Integer> TIMES =
       new KeywordSet<>(1).and("once", 1).and("twice", 2).and("three times", 3);
@@ -159,6 +162,14 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
     KeywordSet<ReportTemplate.Listing> all = new KeywordSet<>(ReportTemplate.Listing.CASE_DETAILS);
     for (ReportTemplate.Listing listing : ReportTemplate.Listing.values()) {
       all = all.and(listing.keyword(), listing);
+    }
+    return all;
+  }
+
+  private static KeywordSet<Optional<Prefill>> prefills() {
+    KeywordSet<Optional<Prefill>> all = new KeywordSet<>(Optional.empty());
+    for (Prefill prefill : Prefill.values()) {
+      all = all.and(prefill.keyword(), Optional.of(prefill));
     }
     return all;
   }

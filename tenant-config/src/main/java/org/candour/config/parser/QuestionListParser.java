@@ -14,6 +14,7 @@ import org.candour.domain.criteria.Criterion;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.form.Prefill;
 import org.candour.domain.rule.Rule;
 
 /**
@@ -60,7 +61,19 @@ final class QuestionListParser {
         when,
         mustBe(section, field),
         each(section, field),
-        alternative.map(YamlNode.Text::text));
+        alternative.map(YamlNode.Text::text),
+        prefill(section, field));
+  }
+
+  private Optional<Prefill> prefill(YamlSection section, Field field) {
+    Optional<YamlNode.Text> keyword = section.optionalText("prefill");
+    Optional<Prefill> prefill =
+        keyword.flatMap(text -> KeywordSet.PREFILLS.of(keyword, context.frameworkErrors()));
+    if (prefill.filter(source -> source.kind() != field.kind()).isPresent()) {
+      section.reportError(
+          Kind.NOT_TOGETHER, "prefill", "“" + field.label() + "”, which takes another kind of answer");
+    }
+    return prefill;
   }
 
   /**

@@ -37,7 +37,7 @@ record RequiredContentParser(FrameworkParseContext context, Rule rule) {
     Field field =
         new Field(
             section.id(),
-            "Does it include this? " + section.text("name"),
+            "Have you included “" + section.text("name") + "”?",
             Optional.empty(),
             FieldKind.YES_NO,
             List.of(),

@@ -53,8 +53,10 @@ record QuestionDescriber(
             .each()
             .map(fact -> "; one entry for each of " + FrameworkDisplayNames.quoted(fact.label()))
             .orElse("");
+    String prefill =
+        question.prefill().map(source -> "; filled in from the record: " + source.keyword()).orElse("");
     return new ConditionDescriber(displayNames, question.onlyWhen())
-        .appendTo(describeField(question.field()) + only + must + each + alternative(question));
+        .appendTo(describeField(question.field()) + only + must + each + alternative(question) + prefill);
   }
 
   private String alternative(PathwayQuestion question) {

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.web.common.Urls;
 
 /**
@@ -14,18 +15,23 @@ import org.candour.web.common.Urls;
  */
 public record MeetingLine(String body, String when, String href, Instant starts, Instant over) {
 
-  /** Returns the case's next meeting, if any. */
+  /** Returns the case's next meeting that still has something to decide, if any. */
   public static List<MeetingLine> next(CaseView view, Instant now) {
-    return all(view).stream()
+    return undecided(view).stream()
         .filter(row -> !LondonTime.dayOf(row.over()).isBefore(LondonTime.dayOf(now)))
         .min(Comparator.comparing(MeetingLine::starts))
         .stream()
         .toList();
   }
 
-  private static List<MeetingLine> all(CaseView view) {
+  private static boolean isDecided(CaseView view, CaseView.MeetingLink link) {
+    return view.assessment().review(link.review()).flatMap(review -> review.step(link.step())).filter(StepStatus::isDone).isPresent();
+  }
+
+  private static List<MeetingLine> undecided(CaseView view) {
     String base = Urls.of("p", view.caller().who().partnership().value(), "meetings");
     return view.meetings().stream()
+        .filter(link -> !isDecided(view, link))
         .map(
             m ->
                 new MeetingLine(

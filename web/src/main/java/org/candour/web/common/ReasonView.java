@@ -20,6 +20,11 @@ public record ReasonView(
     this(says, remedy, rule, cites, assumed, "");
   }
 
+  /** Returns a copy with other advice on what to do. */
+  public ReasonView withRemedy(String other) {
+    return new ReasonView(says, other, rule, cites, assumed, states);
+  }
+
   public static ReasonView of(Reason reason) {
     return new ReasonView(
         reason.says(),

@@ -61,6 +61,11 @@ public record CommandOptionFields(
         formData.key());
   }
 
+  /** Whether the user has given a reason for not following the procedure. */
+  public static boolean hasReason(FormData formData) {
+    return !formData.text(WHY).isEmpty();
+  }
+
   /** Whether the form includes the version tag of the state that the user saw. */
   public static boolean hasVersionTag(FormData formData) {
     return !formData.text(SEEN).isEmpty();

@@ -27,6 +27,15 @@ public record FieldError(String control, ReasonView reason, boolean yields, Stri
         reason.rule().map(Rule::says).orElse(""));
   }
 
+  /** Returns a copy that the user can override by giving a reason. */
+  FieldError askingForReason() {
+    return new FieldError(
+        control,
+        reason.withRemedy("Change your answer, or give a reason for not following the procedure."),
+        true,
+        ruleSays);
+  }
+
   /** Returns the error message for a control, or empty if it has none. */
   public static String messageFor(String control, List<FieldError> all) {
     return all.stream()

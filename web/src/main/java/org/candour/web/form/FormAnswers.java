@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
@@ -42,6 +44,28 @@ public record FormAnswers(Map<String, Value> values, List<FieldError> errors) {
       }
     }
     return new FormAnswers(read.values(), wrong);
+  }
+
+  /**
+   * As {@link #of}, for a form that can ask why the procedure was not followed. An answer that
+   * breaks a rule is accepted with a reason, unless the rule always refuses.
+   */
+  public static FormAnswers allowingDepartures(List<PathwayQuestion> asks, FormData formData) {
+    FormAnswers strict = of(asks, formData);
+    Set<String> departures =
+        asks.stream()
+            .filter(question -> question.isDeparture(strict.values()))
+            .map(question -> ANSWER + question.field().id())
+            .collect(Collectors.toSet());
+    List<FieldError> wrong = new ArrayList<>();
+    for (FieldError error : strict.errors()) {
+      if (!departures.contains(error.control())) {
+        wrong.add(error);
+      } else if (!CommandOptionFields.hasReason(formData)) {
+        wrong.add(error.askingForReason());
+      }
+    }
+    return new FormAnswers(strict.values(), wrong);
   }
 
   private static Consumer<org.candour.domain.rule.Reason> put(List<FieldError> wrong, String name) {

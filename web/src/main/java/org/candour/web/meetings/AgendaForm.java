@@ -111,11 +111,7 @@ record AgendaForm(
         step.step().name(),
         owner.name(),
         step.escalationPosition().isPresent(),
-        step.due().stream()
-            .filter(StepDeadline::isOpen)
-            .map(StepDeadline::says)
-            .distinct()
-            .toList(),
+        limits(step.due()),
         meetings.stream()
             .map(
                 m ->
@@ -138,6 +134,23 @@ record AgendaForm(
         FieldError.messageFor("meeting", wrong),
         CommandOptionFields.of(formData, wrong.stream().anyMatch(FieldError::yields), "", wrong),
         ErrorSummary.of(wrong));
+  }
+
+  /** Describes the open limits, soonest first, without offering dates after the soonest deadline. */
+  static List<String> limits(List<StepDeadline> deadlines) {
+    List<StepDeadline> open =
+        deadlines.stream().filter(StepDeadline::isOpen).sorted(StepDeadline.SOONEST).toList();
+    return open.stream().map(limit -> describe(limit, open.get(0))).distinct().toList();
+  }
+
+  private static String describe(StepDeadline limit, StepDeadline soonest) {
+    if (limit.opens().isPresent()) {
+      boolean cutShort = !soonest.target() && limit.calculation().isPresent() && StepDeadline.SOONEST.compare(soonest, limit) < 0;
+      return cutShort ? "Not before " + limit.opens().orElseThrow().words() : limit.says();
+    }
+    return limit.calculation().filter(due -> limit.says().startsWith(due.date())).isPresent()
+        ? "Decision due by " + limit.says()
+        : limit.says();
   }
 
   List<FieldError> errors() {

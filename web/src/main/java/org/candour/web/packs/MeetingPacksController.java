@@ -9,21 +9,26 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.PackCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.packs.PackDispatch;
 import org.candour.application.packs.PackTarget;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormAnswers;
 import org.candour.web.form.FormData;
@@ -54,7 +59,10 @@ public class MeetingPacksController extends AbstractPacksController {
   @Path("send")
   @Heavy
   public Response sendForm(@Context SecurityContext security) {
-    return showSendForm(200, dispatch(security), FormData.empty(), List.of());
+    PackDispatch dispatch = dispatch(security);
+    MultivaluedMap<String, String> known = new MultivaluedHashMap<>();
+    dispatch.suggested().forEach((id, yes) -> known.putSingle(FormAnswers.ANSWER + id, yes ? "yes" : "no"));
+    return showSendForm(200, dispatch, new FormData(known), List.of());
   }
 
   @POST
@@ -64,9 +72,11 @@ public class MeetingPacksController extends AbstractPacksController {
   public Response send(MultivaluedMap<String, String> form, @Context SecurityContext security) {
     PackDispatch dispatch = dispatch(security);
     FormData formData = new FormData(form);
-    FormAnswers answers = FormAnswers.of(dispatch.questions(), formData);
-    if (!answers.errors().isEmpty()) {
-      return showSendForm(422, dispatch, formData, answers.errors());
+    FormAnswers answers = FormAnswers.allowingDepartures(dispatch.questions(), formData);
+    List<FieldError> wrong = new ArrayList<>(answers.errors());
+    wrong.addAll(CommandOptionFields.checkLength("why", formData));
+    if (!wrong.isEmpty()) {
+      return showSendForm(422, dispatch, formData, wrong);
     }
     // Sending is idempotent, so a double submission needs no key.
     return OutcomePage.of(
@@ -74,7 +84,7 @@ public class MeetingPacksController extends AbstractPacksController {
             dispatch.meeting().caller().who(),
             target(),
             new PackCommand.SendPack(answers.values()),
-            CommandOptions.now()),
+            new CommandOptions(EntryBasis.ACT, Optional.empty(), Optional.of(formData.text("why")).filter(why -> !why.isEmpty()), Optional.empty(), Optional.empty())),
         sent -> {
           SendPackPage page = sendPage(sent, formData, List.of());
           return PageResponses.redirectTo(page.meetingUrl(), page.confirmation());

@@ -10,6 +10,7 @@ import org.candour.engine.meetings.MeetingStatus;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormAnswers;
@@ -26,6 +27,7 @@ import org.candour.web.meetings.MeetingTaskLinks;
  * @param omitted the number of papers added since the last pack was created
  * @param emailed the names of the recipients who will be emailed
  * @param notEmailed the names of the other recipients
+ * @param prefilled whether any answer is suggested from the contents of the pack
  */
 public record SendPackPage(
     String meeting,
@@ -40,6 +42,8 @@ public record SendPackPage(
     List<String> notEmailed,
     List<Task> tasks,
     List<Question> questions,
+    boolean prefilled,
+    CommandOptionFields commandOptions,
     ErrorSummary errors) {
   /**
    * A task of sending the papers.
@@ -47,7 +51,12 @@ public record SendPackPage(
    * @param obstacle why sending will not complete it; empty if it will
    * @param manualUrl the URL for recording that the papers were sent another way
    */
-  public record Task(String name, Link inCase, String obstacle, String manualUrl) {}
+  public record Task(String name, Link inCase, String obstacle, String manualUrl) {
+    /** Returns the URL for attaching a file to the case. */
+    public String attachUrl() {
+      return inCase.href() + "/files#attach";
+    }
+  }
 
   static SendPackPage of(
       PackDispatch dispatch, boolean emailEnabled, FormData formData, List<FieldError> wrong) {
@@ -83,6 +92,8 @@ public record SendPackPage(
                         formData,
                         wrong))
             .toList(),
+        !dispatch.suggested().isEmpty(),
+        CommandOptionFields.of(formData, dispatch.suggested().containsValue(false) || wrong.stream().anyMatch(FieldError::yields), "", wrong),
         ErrorSummary.of(wrong));
   }
 

@@ -106,6 +106,7 @@ final class StepForm {
         ReasonView.of(offer.refused()),
         byMembers().explanation(),
         OutstandingReturnsWarning.of(view, place.review(), offer.act()),
+        EarlierDecision.answeredBy(view, view.assessment().review(place.review()).orElseThrow(), place.step()),
         choosing,
         choosesFirst() ? chosen().map(Offer.Choice::label).orElse("") : "",
         formData.text("option"),
@@ -156,7 +157,7 @@ final class StepForm {
           stepStatus.step().owner() instanceof Owner.ByAgency
               ? "What did the agency reply?"
               : "What is the answer?";
-      case ENDORSE -> "What was answered?";
+      case ENDORSE -> view.isTheirs(place.review(), offer) ? "What is your response?" : "What was their response?";
       case EXTEND -> "Which date?";
       default -> "What is the decision?";
     };
@@ -227,7 +228,7 @@ final class StepForm {
     if (!agencies().isEmpty() && formData.text("agency").isEmpty()) {
       wrong.add(FieldError.input("agency", "Select the agency that sent this return"));
     }
-    wrong.addAll(FormAnswers.of(asks(), formData).errors());
+    wrong.addAll(FormAnswers.allowingDepartures(asks(), formData).errors());
     wrong.addAll(day().validate());
     if (ACTS_NEEDING_REASON.contains(offer.act()) && formData.text("reason").isEmpty()) {
       wrong.add(FieldError.input("reason", missingReasonMessage()));

@@ -15,6 +15,7 @@ import org.candour.web.reports.ReportSummary;
  *
  * @param together how a body agrees, and which members have agreed to what
  * @param notAnswered for a decision, the agencies with outstanding returns
+ * @param earlier the decisions that this step responds to
  * @param choosing whether this page only chooses the option, with the questions to follow
  * @param day the date field, if there is one
  * @param notice the email panel, if the step is a notice
@@ -33,6 +34,7 @@ public record StepPage(
     List<ReasonView> refused,
     List<String> together,
     List<String> notAnswered,
+    List<EarlierDecision> earlier,
     boolean choosing,
     String chosen,
     String chosenId,

@@ -11,10 +11,17 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.CastingVote;
+import org.candour.domain.quorum.vote.Poll;
 import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.quorum.vote.VoteVerdict;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.web.form.AnswerLine;
+import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 
@@ -93,6 +100,79 @@ record BallotFields(
     return unknown
         ? List.of(FieldError.input("votes", "Choose for, against or abstained for each vote"))
         : List.of();
+  }
+
+  /**
+   * Checks that the votes carry the decision, so that the user finds out where they enter them. A
+   * decision that is reported afterwards is flagged instead of refused.
+   *
+   * @param escalationRule the rule that applies if members disagree
+   */
+  List<FieldError> checkCarried(Optional<Rule> escalationRule) {
+    if (formData.is("basis", "report") || voters().isEmpty() || constitution().isEmpty()) {
+      return List.of();
+    }
+    Constitution constitution = constitution().orElseThrow();
+    VoteVerdict verdict =
+        constitution
+            .voting()
+            .evaluate(
+                new Poll(
+                    constitution.body().seatsFor(facts),
+                    item.sitting().present(),
+                    votes(),
+                    item.sitting().chair(),
+                    business,
+                    facts));
+    return switch (verdict.state()) {
+      case CARRIED, NOT_SET -> List.of();
+      case NOT_CARRIED -> refusal(constitution.votingRule(), whyNotCarried(verdict));
+      case DISAGREEMENT ->
+          refusal(
+              escalationRule.or(constitution::votingRule),
+              "There is no agreement, because "
+                  + whoVoted(Ballot.NO)
+                  + " voted against. "
+                  + (escalationRule.isPresent()
+                      ? "Select Change beside the decision, then record a disagreement."
+                      : "Record the decision when all members agree."));
+    };
+  }
+
+  private List<FieldError> refusal(Optional<Rule> rule, String message) {
+    Enforcement level = rule.map(Rule::level).orElse(Enforcement.REFUSE);
+    boolean refused =
+        level == Enforcement.REFUSE
+            || (level == Enforcement.REFUSE_UNLESS_REASON
+                && !CommandOptionFields.hasReason(formData));
+    Reason reason = new Reason(Reason.Kind.RULE, message, Optional.empty(), rule, Optional.empty());
+    return refused ? List.of(FieldError.of(reason, "votes")) : List.of();
+  }
+
+  private String whyNotCarried(VoteVerdict verdict) {
+    List<String> missing =
+        voters().stream()
+            .filter(voter -> cast(voter).findAny().isEmpty())
+            .map(this::name)
+            .toList();
+    if (!verdict.notVoted().isEmpty() && !missing.isEmpty()) {
+      return "Select how " + Sentence.and(missing) + " voted";
+    }
+    String against = whoVoted(Ballot.NO);
+    String abstained = whoVoted(Ballot.ABSTAIN);
+    return "These votes do not carry the decision. "
+        + (against.isEmpty() ? "" : against + " voted against. ")
+        + (abstained.isEmpty() ? "" : abstained + " abstained. ")
+        + "Check the votes, or change the decision.";
+  }
+
+  private String whoVoted(Ballot ballot) {
+    List<String> names =
+        voters().stream()
+            .filter(voter -> cast(voter).anyMatch(ballot::equals))
+            .map(this::name)
+            .toList();
+    return names.isEmpty() ? "" : Sentence.and(names);
   }
 
   private Stream<Vote> vote(Attendee voter) {

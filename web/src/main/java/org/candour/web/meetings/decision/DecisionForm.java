@@ -1,5 +1,7 @@
 package org.candour.web.meetings.decision;
 
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -8,6 +10,7 @@ import org.candour.application.command.AgendaCommand;
 import org.candour.application.command.MeetingCommand;
 import org.candour.application.meetings.Challenge;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.reports.RecordedAnswers;
 import org.candour.application.request.Caller;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.form.PathwayQuestion;
@@ -15,6 +18,7 @@ import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
 import org.candour.engine.assessment.EscalationPosition;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.Offer.Act;
@@ -23,6 +27,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.TestView;
+import org.candour.web.cases.steps.EarlierDecision;
 import org.candour.web.cases.steps.OutstandingReturnsWarning;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
@@ -107,6 +112,7 @@ record DecisionForm(
             view.reference(),
             ChallengeView.mayAnswer(view)),
         OutstandingReturnsWarning.of(view, item.review()),
+        EarlierDecision.answeredBy(view, review, step.id()),
         offer.map(o -> ReasonView.of(o.refused())).orElse(List.of()),
         options(),
         step.option(formData.text("option")).map(o -> o.label()).orElse(""),
@@ -261,10 +267,28 @@ record DecisionForm(
     if (!isChosen()) {
       wrong.add(notChosen());
     }
-    wrong.addAll(FormAnswers.of(asks(), formData).errors());
-    wrong.addAll(ballots().validate());
+    wrong.addAll(FormAnswers.allowingDepartures(asks(), formData).errors());
+    List<FieldError> invalidVotes = ballots().validate();
+    wrong.addAll(invalidVotes.isEmpty() ? ballots().checkCarried(escalationRule()) : invalidVotes);
     wrong.addAll(CommandOptionFields.validate(formData));
     return wrong;
+  }
+
+  private Optional<Rule> escalationRule() {
+    return step.escalationPath().map(view.framework().escalationPaths()::get).map(EscalationPath::rule);
+  }
+
+  /** Returns the form with the answers that the record already holds, for the user to edit. */
+  DecisionForm prefilled() {
+    MultivaluedMap<String, String> fields = new MultivaluedHashMap<>(formData.fields());
+    RecordedAnswers recorded = new RecordedAnswers(view, review, item.sitting(), meeting.names());
+    for (PathwayQuestion question : asks()) {
+      question
+          .prefill()
+          .flatMap(recorded::text)
+          .ifPresent(text -> fields.putSingle(FormAnswers.ANSWER + question.field().id(), text));
+    }
+    return new DecisionForm(meeting, item, view, review, step, caller, new FormData(fields));
   }
 
   static FieldError notChosen() {

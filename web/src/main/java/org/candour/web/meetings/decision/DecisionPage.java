@@ -1,6 +1,7 @@
 package org.candour.web.meetings.decision;
 
 import java.util.List;
+import org.candour.web.cases.steps.EarlierDecision;
 import org.candour.web.common.ReasonView;
 import org.candour.web.form.AnswerLine;
 import org.candour.web.form.CommandOptionFields;
@@ -16,6 +17,7 @@ import org.candour.web.meetings.ChallengeView;
  * @param quorum the quorum status, as text
  * @param settles the disagreement that it settles; empty for an ordinary decision
  * @param challenges the scrutineer's unanswered challenges in the case
+ * @param earlier the decisions that this one responds to
  * @param adoptable the reports without effect that this decision may adopt
  * @param ladder where a disagreement is escalated; empty if the framework sets no path or there is
  *     no higher level
@@ -32,6 +34,7 @@ public record DecisionPage(
     String settles,
     List<ChallengeView> challenges,
     List<String> notAnswered,
+    List<EarlierDecision> earlier,
     List<ReasonView> refused,
     List<OptionView> options,
     String chosen,

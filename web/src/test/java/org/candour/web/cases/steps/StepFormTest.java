@@ -1,5 +1,6 @@
 package org.candour.web.cases.steps;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +13,8 @@ import java.util.Locale;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.ProgressCommand;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.Offer;
@@ -54,6 +57,31 @@ class StepFormTest {
         assertTrue(html.contains("value=\"31\""), html);
       }
     }
+  }
+
+  @Test
+  void shows_the_recommendation_that_a_decision_answers() {
+    CasePageFixture scenes = CasePageFixture.withStep("stockport", "chair-decision").advance();
+    decide(scenes, "panel-decision", "scr-consideration");
+    decide(scenes, "service-director-recommendation", "scr-required");
+    CaseView view = scenes.view();
+    Offer offer =
+        view.assessment().reviews().get(0).offers().stream()
+            .filter(o -> o.step().equals("chair-decision") && o.act() == Offer.Act.DECIDE)
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(render(scenes, view, offer, FormData.empty(), List.of()))
+        .contains("recommendation: A Serious Case Review is required")
+        .contains("What are the reasons for your recommendation?");
+  }
+
+  private static void decide(CasePageFixture scenes, String step, String option) {
+    List<PathwayQuestion> asks =
+        scenes.type.step(step).orElseThrow().asks().stream()
+            .filter(question -> question.applies(option, scenes.view().assessment().facts()))
+            .toList();
+    scenes.reported(new DecisionEvent.DecisionMade("review-1", step, option, CasePageFixture.answers(asks, 0, true), Optional.empty(), Optional.empty()));
   }
 
   @Nested
