@@ -41,7 +41,8 @@ class QuestionDescriberTest {
 
   @Test
   void a_prefill_must_suit_the_kind_of_answer() {
-    assertThat(errorKind("who: { name: Who?, takes: date, prefill: decision makers }")).isEqualTo(Kind.NOT_TOGETHER);
+    assertThat(errorKind("who: { name: Who?, takes: date, prefill: decision makers }"))
+        .isEqualTo(Kind.NOT_TOGETHER);
   }
 
   @Nested

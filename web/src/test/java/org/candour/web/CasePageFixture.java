@@ -205,9 +205,16 @@ public final class CasePageFixture {
   /** Records these events as having happened elsewhere, as the business unit reports them. */
   public CasePageFixture reported(JournalEvent... what) {
     Proposal report =
-        new Proposal(List.of(what), new AtInstant(NOW), NOW, new Actor(TEAM, "Business unit"), EntryBasis.REPORT, Optional.of("Agreed by email."));
+        new Proposal(
+            List.of(what),
+            new AtInstant(NOW),
+            NOW,
+            new Actor(TEAM, "Business unit"),
+            EntryBasis.REPORT,
+            Optional.of("Agreed by email."));
     Ruling ruling = Engine.validate(caseFile(), report);
-    if (!(ruling instanceof Ruling.Admitted admitted)) {
+    if (!(ruling instanceof Ruling.Admitted admitted)
+        || !admitted.entries().stream().allMatch(JournalEntry::effective)) {
       throw new IllegalArgumentException(ruling.toString());
     }
     journal.addAll(admitted.entries());

@@ -34,7 +34,10 @@ record PackedEntries(
                           && opened.review().equals(review.review())));
       case RETURNS_IN_PACK ->
           review.steps().stream()
-              .filter(step -> step.step() instanceof Step.Obligation duty && review.type().asksForReturn(duty))
+              .filter(
+                  step ->
+                      step.step() instanceof Step.Obligation duty
+                          && review.type().asksForReturn(duty))
               .filter(step -> step.state() != StepStatus.State.WAITS)
               .filter(step -> step.state() != StepStatus.State.NOT_ASKED)
               .flatMap(step -> step.agencies().stream().map(agency -> hasReturn(step, agency)))

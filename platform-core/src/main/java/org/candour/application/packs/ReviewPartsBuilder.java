@@ -100,7 +100,10 @@ record ReviewPartsBuilder(PackReviewSnapshot of) {
   }
 
   private PackedPart answered(PaperSource drawn) {
-    String name = drawn.step().equals(Paper.REFERRAL) ? "The referral" : isNilReturn(drawn) ? "Nil return" : drawn.stepName();
+    String name =
+        drawn.step().equals(Paper.REFERRAL)
+            ? "The referral"
+            : isNilReturn(drawn) ? "Nil return" : drawn.stepName();
     boolean back = of.takenBack().contains(drawn.place());
     List<Passage> passages = new ArrayList<>();
     if (back) {

@@ -33,7 +33,8 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
   }
 
   /** Also counts attendance at a meeting that has not yet recorded its decision. */
-  static Contributions of(ReviewRecord record, Predicate<StepStatus> included, Optional<Sitting> current) {
+  static Contributions of(
+      ReviewRecord record, Predicate<StepStatus> included, Optional<Sitting> current) {
     Map<String, List<String>> contributed = new TreeMap<>();
     Map<String, String> absent = new TreeMap<>();
     BiConsumer<String, String> add =
@@ -58,16 +59,17 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
         }
       }
     }
-      for (Sitting meeting : Stream.concat(steps.stream().flatMap(record::meetings), current.stream()).toList()) {
-        for (Attendee attendee : meeting.present()) {
-          boolean chaired = meeting.chair().equals(Optional.of(attendee.person()));
-          attendee
-              .agency()
-              .ifPresent(
-                  agency ->
-                      add.accept(agency, chaired ? "Chaired the meeting" : "Attended the meeting"));
-        }
+    for (Sitting meeting :
+        Stream.concat(steps.stream().flatMap(record::meetings), current.stream()).toList()) {
+      for (Attendee attendee : meeting.present()) {
+        boolean chaired = meeting.chair().equals(Optional.of(attendee.person()));
+        attendee
+            .agency()
+            .ifPresent(
+                agency ->
+                    add.accept(agency, chaired ? "Chaired the meeting" : "Attended the meeting"));
       }
+    }
     // An agency that attended but sent nothing is listed once, with both facts.
     contributed.forEach(
         (agency, ways) -> {
@@ -84,7 +86,7 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
       return Optional.of("No return received");
     }
     return duty.answers().stream()
-        .filter(option -> option.id().equals(answer.get()) && duty.needsNoDetails(option.id()))
+        .filter(option -> option.label().equals(answer.get()) && duty.needsNoDetails(option.id()))
         .map(option -> "Nil return: " + Sentence.uncapitalise(option.label()))
         .findFirst();
   }

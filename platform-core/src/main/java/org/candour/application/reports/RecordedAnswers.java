@@ -42,7 +42,9 @@ public record RecordedAnswers(
         ? Optional.empty()
         : Optional.of(
             Contributions.of(
-                ReviewRecord.current(view, review), RecordedAnswers::hasStarted, Optional.of(sitting)));
+                ReviewRecord.current(view, review),
+                RecordedAnswers::hasStarted,
+                Optional.of(sitting)));
   }
 
   private static boolean hasStarted(StepStatus step) {
@@ -66,7 +68,10 @@ public record RecordedAnswers(
   private String decisionMakers() {
     List<Attendee> deciding =
         sitting.present().stream()
-            .filter(attendee -> chairs(attendee) || (attendee.as().seated() && attendee.terms().countsOrVotes()))
+            .filter(
+                attendee ->
+                    chairs(attendee)
+                        || (attendee.as().seated() && attendee.terms().countsOrVotes()))
             .toList();
     return deciding.stream().map(this::describe).distinct().collect(Collectors.joining("\n"));
   }
@@ -76,7 +81,9 @@ public record RecordedAnswers(
   }
 
   private String describe(Attendee attendee) {
-    return Optional.ofNullable(names.get(attendee.person().value())).map(name -> name + ", ").orElse("")
+    return Optional.ofNullable(names.get(attendee.person().value()))
+            .map(name -> name + ", ")
+            .orElse("")
         + attendee.shownAs()
         + (chairs(attendee) ? ", chair" : "");
   }

@@ -43,7 +43,15 @@ public record PathwayQuestion(
       Set<String> onlyFor,
       Optional<Criterion> onlyWhen,
       Set<String> mustBe) {
-    this(field, rule, onlyFor, onlyWhen, mustBe, Optional.empty(), Optional.empty(), Optional.empty());
+    this(
+        field,
+        rule,
+        onlyFor,
+        onlyWhen,
+        mustBe,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Returns the number of entries required, or empty if the facts do not determine it. */
@@ -72,7 +80,8 @@ public record PathwayQuestion(
                     onlyWhen,
                     mustBe,
                     each,
-                    unlessAnswered, prefill))
+                    unlessAnswered,
+                    prefill))
         .orElse(this);
   }
 

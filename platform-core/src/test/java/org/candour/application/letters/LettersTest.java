@@ -78,7 +78,9 @@ class LettersTest {
     for (LetterKind kind : List.of(LetterKind.AGENCY, LetterKind.REFERRER)) {
       String letter = letter(decidedCase, "manager", kind, "police").orElseThrow();
       assertTrue(letter.contains("(ZO)"), letter);
-      assertThat(letter).contains("The decision, made on 19 January 2026, was “").doesNotContain("TO FILL IN");
+      assertThat(letter)
+          .contains("The decision, made on 19 January 2026, was “")
+          .doesNotContain("TO FILL IN");
       assertFalse(letter.contains("Zoë"), letter);
       assertFalse(letter.contains("It was serious."), letter);
       assertFalse(letter.contains("A fall."), letter);

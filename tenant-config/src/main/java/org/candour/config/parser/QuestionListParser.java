@@ -71,7 +71,9 @@ final class QuestionListParser {
         keyword.flatMap(text -> KeywordSet.PREFILLS.of(keyword, context.frameworkErrors()));
     if (prefill.filter(source -> source.kind() != field.kind()).isPresent()) {
       section.reportError(
-          Kind.NOT_TOGETHER, "prefill", "“" + field.label() + "”, which takes another kind of answer");
+          Kind.NOT_TOGETHER,
+          "prefill",
+          "“" + field.label() + "”, which takes another kind of answer");
     }
     return prefill;
   }

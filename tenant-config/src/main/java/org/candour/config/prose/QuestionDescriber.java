@@ -54,9 +54,13 @@ record QuestionDescriber(
             .map(fact -> "; one entry for each of " + FrameworkDisplayNames.quoted(fact.label()))
             .orElse("");
     String prefill =
-        question.prefill().map(source -> "; filled in from the record: " + source.keyword()).orElse("");
+        question
+            .prefill()
+            .map(source -> "; filled in from the record: " + source.keyword())
+            .orElse("");
     return new ConditionDescriber(displayNames, question.onlyWhen())
-        .appendTo(describeField(question.field()) + only + must + each + alternative(question) + prefill);
+        .appendTo(
+            describeField(question.field()) + only + must + each + alternative(question) + prefill);
   }
 
   private String alternative(PathwayQuestion question) {

@@ -25,7 +25,11 @@ public record MeetingLine(String body, String when, String href, Instant starts,
   }
 
   private static boolean isDecided(CaseView view, CaseView.MeetingLink link) {
-    return view.assessment().review(link.review()).flatMap(review -> review.step(link.step())).filter(StepStatus::isDone).isPresent();
+    return view.assessment()
+        .review(link.review())
+        .flatMap(review -> review.step(link.step()))
+        .filter(StepStatus::isDone)
+        .isPresent();
   }
 
   private static List<MeetingLine> undecided(CaseView view) {

@@ -136,7 +136,9 @@ record AgendaForm(
         ErrorSummary.of(wrong));
   }
 
-  /** Describes the open limits, soonest first, without offering dates after the soonest deadline. */
+  /**
+   * Describes the open limits, soonest first, without offering dates after the soonest deadline.
+   */
   static List<String> limits(List<StepDeadline> deadlines) {
     List<StepDeadline> open =
         deadlines.stream().filter(StepDeadline::isOpen).sorted(StepDeadline.SOONEST).toList();
@@ -145,7 +147,10 @@ record AgendaForm(
 
   private static String describe(StepDeadline limit, StepDeadline soonest) {
     if (limit.opens().isPresent()) {
-      boolean cutShort = !soonest.target() && limit.calculation().isPresent() && StepDeadline.SOONEST.compare(soonest, limit) < 0;
+      boolean cutShort =
+          !soonest.target()
+              && limit.calculation().isPresent()
+              && StepDeadline.SOONEST.compare(soonest, limit) < 0;
       return cutShort ? "Not before " + limit.opens().orElseThrow().words() : limit.says();
     }
     return limit.calculation().filter(due -> limit.says().startsWith(due.date())).isPresent()

@@ -61,7 +61,9 @@ public class MeetingPacksController extends AbstractPacksController {
   public Response sendForm(@Context SecurityContext security) {
     PackDispatch dispatch = dispatch(security);
     MultivaluedMap<String, String> known = new MultivaluedHashMap<>();
-    dispatch.suggested().forEach((id, yes) -> known.putSingle(FormAnswers.ANSWER + id, yes ? "yes" : "no"));
+    dispatch
+        .suggested()
+        .forEach((id, yes) -> known.putSingle(FormAnswers.ANSWER + id, yes ? "yes" : "no"));
     return showSendForm(200, dispatch, new FormData(known), List.of());
   }
 
@@ -84,7 +86,12 @@ public class MeetingPacksController extends AbstractPacksController {
             dispatch.meeting().caller().who(),
             target(),
             new PackCommand.SendPack(answers.values()),
-            new CommandOptions(EntryBasis.ACT, Optional.empty(), Optional.of(formData.text("why")).filter(why -> !why.isEmpty()), Optional.empty(), Optional.empty())),
+            new CommandOptions(
+                EntryBasis.ACT,
+                Optional.empty(),
+                Optional.of(formData.text("why")).filter(why -> !why.isEmpty()),
+                Optional.empty(),
+                Optional.empty())),
         sent -> {
           SendPackPage page = sendPage(sent, formData, List.of());
           return PageResponses.redirectTo(page.meetingUrl(), page.confirmation());

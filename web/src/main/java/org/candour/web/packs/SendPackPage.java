@@ -93,7 +93,12 @@ public record SendPackPage(
                         wrong))
             .toList(),
         !dispatch.suggested().isEmpty(),
-        CommandOptionFields.of(formData, dispatch.suggested().containsValue(false) || wrong.stream().anyMatch(FieldError::yields), "", wrong),
+        CommandOptionFields.of(
+            formData,
+            dispatch.suggested().containsValue(false)
+                || wrong.stream().anyMatch(FieldError::yields),
+            "",
+            wrong),
         ErrorSummary.of(wrong));
   }
 

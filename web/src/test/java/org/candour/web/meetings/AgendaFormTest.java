@@ -2,7 +2,12 @@ package org.candour.web.meetings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
 import org.junit.jupiter.api.Test;
@@ -11,7 +16,18 @@ class AgendaFormTest {
   @Test
   void offers_no_date_after_the_soonest_deadline() {
     StepStatus decision =
-        CasePageFixture.withStep("dudley", "pack-shared").advance().view().assessment().reviews().get(0).step("rapid-review").orElseThrow();
+        CasePageFixture.withStep("dudley", "pack-shared")
+            .advance()
+            .reported(
+                new ReviewEvent.FactsRecorded(
+                    Map.of(
+                        "council-aware", new Value.Moment(new OnDate(LocalDate.of(2026, 2, 24))))))
+            .view()
+            .assessment()
+            .reviews()
+            .get(0)
+            .step("rapid-review")
+            .orElseThrow();
 
     List<String> limits = AgendaForm.limits(decision.due());
 

@@ -106,7 +106,8 @@ final class StepForm {
         ReasonView.of(offer.refused()),
         byMembers().explanation(),
         OutstandingReturnsWarning.of(view, place.review(), offer.act()),
-        EarlierDecision.answeredBy(view, view.assessment().review(place.review()).orElseThrow(), place.step()),
+        EarlierDecision.answeredBy(
+            view, view.assessment().review(place.review()).orElseThrow(), place.step()),
         choosing,
         choosesFirst() ? chosen().map(Offer.Choice::label).orElse("") : "",
         formData.text("option"),
@@ -157,7 +158,10 @@ final class StepForm {
           stepStatus.step().owner() instanceof Owner.ByAgency
               ? "What did the agency reply?"
               : "What is the answer?";
-      case ENDORSE -> view.isTheirs(place.review(), offer) ? "What is your response?" : "What was their response?";
+      case ENDORSE ->
+          view.isTheirs(place.review(), offer)
+              ? "What is your response?"
+              : "What was their response?";
       case EXTEND -> "Which date?";
       default -> "What is the decision?";
     };

@@ -151,10 +151,7 @@ record BallotFields(
 
   private String whyNotCarried(VoteVerdict verdict) {
     List<String> missing =
-        voters().stream()
-            .filter(voter -> cast(voter).findAny().isEmpty())
-            .map(this::name)
-            .toList();
+        voters().stream().filter(voter -> cast(voter).findAny().isEmpty()).map(this::name).toList();
     if (!verdict.notVoted().isEmpty() && !missing.isEmpty()) {
       return "Select how " + Sentence.and(missing) + " voted";
     }

@@ -72,7 +72,10 @@ public class DecisionController {
       return show(422, form, DecisionStage.CHOOSE, List.of(DecisionForm.notChosen()));
     }
     return show(
-        200, form.prefilled(), form.isChosen() ? DecisionStage.ANSWER : DecisionStage.CHOOSE, List.of());
+        200,
+        form.prefilled(),
+        form.isChosen() ? DecisionStage.ANSWER : DecisionStage.CHOOSE,
+        List.of());
   }
 
   @POST

@@ -275,7 +275,9 @@ record DecisionForm(
   }
 
   private Optional<Rule> escalationRule() {
-    return step.escalationPath().map(view.framework().escalationPaths()::get).map(EscalationPath::rule);
+    return step.escalationPath()
+        .map(view.framework().escalationPaths()::get)
+        .map(EscalationPath::rule);
   }
 
   /** Returns the form with the answers that the record already holds, for the user to edit. */

@@ -15,6 +15,8 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.command.ProgressCommand;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.Offer;
@@ -62,8 +64,23 @@ class StepFormTest {
   @Test
   void shows_the_recommendation_that_a_decision_answers() {
     CasePageFixture scenes = CasePageFixture.withStep("stockport", "chair-decision").advance();
-    decide(scenes, "panel-decision", "scr-consideration");
-    decide(scenes, "service-director-recommendation", "scr-required");
+    Step.Decision panel = (Step.Decision) scenes.type.step("panel-decision").orElseThrow();
+    Sitting met = scenes.meeting(panel).status().items().get(0).sitting();
+    Sitting chaired =
+        new Sitting(
+            met.body(),
+            met.meeting(),
+            met.item(),
+            met.place(),
+            met.hash(),
+            Optional.of(met.present().get(0).person()),
+            met.present(),
+            met.votes(),
+            met.withdrawn(),
+            met.filled(),
+            met.aside());
+    decide(scenes, "panel-decision", "scr-consideration", Optional.of(chaired));
+    decide(scenes, "service-director-recommendation", "scr-required", Optional.empty());
     CaseView view = scenes.view();
     Offer offer =
         view.assessment().reviews().get(0).offers().stream()
@@ -76,12 +93,20 @@ class StepFormTest {
         .contains("What are the reasons for your recommendation?");
   }
 
-  private static void decide(CasePageFixture scenes, String step, String option) {
+  private static void decide(
+      CasePageFixture scenes, String step, String option, Optional<Sitting> sitting) {
     List<PathwayQuestion> asks =
         scenes.type.step(step).orElseThrow().asks().stream()
             .filter(question -> question.applies(option, scenes.view().assessment().facts()))
             .toList();
-    scenes.reported(new DecisionEvent.DecisionMade("review-1", step, option, CasePageFixture.answers(asks, 0, true), Optional.empty(), Optional.empty()));
+    scenes.reported(
+        new DecisionEvent.DecisionMade(
+            "review-1",
+            step,
+            option,
+            CasePageFixture.answers(asks, 0, true),
+            sitting,
+            Optional.empty()));
   }
 
   @Nested

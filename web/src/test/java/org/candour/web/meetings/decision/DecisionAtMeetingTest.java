@@ -16,12 +16,20 @@ import org.candour.web.form.FormData;
 import org.junit.jupiter.api.Test;
 
 class DecisionAtMeetingTest {
-  private final CasePageFixture kent = CasePageFixture.withStep("kent", "agency-summaries").advance();
-  private final MeetingView meeting = kent.meeting((Step.Decision) kent.type.step("decision").orElseThrow());
-  private final MultivaluedMap<String, String> fields = new MultivaluedHashMap<>(Map.of("option", "lcspr"));
+  private final CasePageFixture kent =
+      CasePageFixture.withStep("kent", "agency-summaries").advance();
+  private final MeetingView meeting =
+      kent.meeting((Step.Decision) kent.type.step("decision").orElseThrow());
+  private final MultivaluedMap<String, String> fields =
+      new MultivaluedHashMap<>(Map.of("option", "lcspr"));
 
   private DecisionForm form() {
-    return DecisionForm.of(meeting, meeting.status().items().get(0), kent.view(), kent.caller(), new FormData(fields))
+    return DecisionForm.of(
+            meeting,
+            meeting.status().items().get(0),
+            kent.view(),
+            kent.caller(),
+            new FormData(fields))
         .orElseThrow();
   }
 
@@ -53,17 +61,32 @@ class DecisionAtMeetingTest {
   @Test
   void fills_in_who_took_part_from_the_record() {
     String agency =
-        kent.view().assessment().reviews().get(0).step("agency-summaries").orElseThrow().agencies().iterator().next();
+        kent.view()
+            .assessment()
+            .reviews()
+            .get(0)
+            .step("agency-summaries")
+            .orElseThrow()
+            .agencies()
+            .iterator()
+            .next();
     kent.reported(
-        new ProgressEvent.StepDone("review-1", "agency-summaries", Optional.of(agency), Optional.of("nothing-held"), Map.of()));
+        new ProgressEvent.StepDone(
+            "review-1",
+            "agency-summaries",
+            Optional.of(agency),
+            Optional.of("nothing-held"),
+            Map.of()));
 
     FormData filled = form().prefilled().formData();
 
-    assertThat(filled.text("answer-agencies-involved")).contains("Made the referral", "Attended the meeting");
+    assertThat(filled.text("answer-agencies-involved"))
+        .contains("Made the referral", "Attended the meeting");
     assertThat(filled.text("answer-agencies-involved") + filled.text("answer-agencies-missing"))
         .contains("Nil return", "No return received")
         .doesNotContain("Sent a return");
-    assertThat(filled.text("answer-who-decided")).contains(form().page(List.of()).ballots().get(0).label());
+    assertThat(filled.text("answer-who-decided"))
+        .contains(form().page(List.of()).ballots().get(0).label());
     assertThat(filled.text("answer-reasons")).isEmpty();
   }
 }
