@@ -13,6 +13,7 @@
         incident-on: T-5
         council-aware: T-4 11:00
         panel-notified: true
+        panel-notified-on: T-2
         abuse: suspected
         died: false
         seriously-harmed: true
@@ -26,7 +27,8 @@
         - details: { name: Ross Tiller, relationship: mothers-partner, sex: male, born: P31Y2M9D, household: true }
       answers:
         national-reference: NP-0533
-        initial-assessment: Alfie was admitted to hospital with a head injury that suggests shaking. He is stable, and a joint investigation has begun. The review should consider what was known about his mother's new partner.
+        what-happened: Alfie was admitted to hospital with a head injury that suggests shaking. He is stable, and a joint investigation has begun.
+        initial-assessment: The review should consider what was known about his mother's new partner.
     - { by: diane-whitlock, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-2 09:45 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: summaries-requested, basis: report, happened: T-2 16:00 }
     - { by: diane-whitlock, do: name-agencies, review: review-1, agencies: [county-council, kent-police, icb] }
@@ -51,6 +53,7 @@
         incident-on: T-14
         council-aware: T-13 09:00
         panel-notified: true
+        panel-notified-on: T-10
         abuse: known
         died: true
         seriously-harmed: { notKnown: true }
@@ -63,7 +66,8 @@
         - details: { name: Erik Lindqvist, relationship: brother, born: P13Y6M18D, household: true }
       answers:
         national-reference: NP-0498
-        initial-assessment: Sophie died in a house fire while she was at home alone. Neglect had been a concern for three years.
+        what-happened: Sophie died in a house fire while she was at home alone. Neglect had been a concern for three years.
+        initial-assessment: The review should consider how agencies responded to long-term neglect.
     - { by: diane-whitlock, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-10 10:30 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: summaries-requested, basis: report, happened: T-10 15:00 }
     - { by: diane-whitlock, do: name-agencies, review: review-1, agencies: [county-council, kent-police, icb] }
@@ -85,6 +89,7 @@
         incident-on: T-24
         council-aware: T-23 10:00
         panel-notified: true
+        panel-notified-on: T-20
         abuse: suspected
         died: false
         seriously-harmed: true
@@ -96,7 +101,8 @@
         - details: { name: Tanya Adair, relationship: mother, born: P40Y7M, household: false }
       answers:
         national-reference: NP-0461
-        initial-assessment: Marcus, who is in care, was stabbed near his placement. He is recovering. Criminal exploitation is suspected.
+        what-happened: Marcus, who is in care, was stabbed near his placement. He is recovering. Criminal exploitation is suspected.
+        initial-assessment: The review should consider how his placements were chosen, and what was known about the risk of exploitation.
     - { by: diane-whitlock, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-20 10:00 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: summaries-requested, basis: report, happened: T-20 14:00 }
     - { by: diane-whitlock, do: name-agencies, review: review-1, agencies: [county-council, kent-police, icb] }

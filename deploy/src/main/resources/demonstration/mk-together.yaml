@@ -326,6 +326,7 @@
     - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, basis: report, happened: T-11 11:00 }
     - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkuh] }
     - { by: grace-adeyemi, do: do-step, step: serious-incident-notification, basis: report, happened: T-9 12:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: national-panel-notice, basis: report, happened: T-9 14:00, answers: { panel-reference: NP-0409 } }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: strategy-minutes, basis: report, happened: T-8 10:00, answers: { decided: A single-agency enquiry by children's social care. } }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, basis: report, happened: T-5 15:00, answers: { what-is-known: Isla was in hospital for two nights. The ward sister gave the family a lockable box and showed them how to use it. } }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: facilitate, basis: report, happened: T-2 16:00 }

@@ -239,6 +239,7 @@ reviews:
       by: [local-authority]
       facts: [child-name, born, incident-on, council-aware, panel-notified, panel-notified-on, abuse, died, seriously-harmed, place, normally-resident, looked-after]
       asks:
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview and starts the draft report.", takes: text }
         national-reference: { name: What is the national Panel's reference?, hint: "This is the reference for the serious incident notification. The Panel's online form asks for the date, time and place of the incident, and each child's age, health and address.", takes: short text, personal: no, rule: KE-F-02 }
         initial-assessment:
           name: Which key areas should the rapid review consider?
@@ -871,7 +872,7 @@ reviews:
         what-happened:
           name: What happened
           hint: Give the facts and their context in brief. Do not include a long chronology.
-          drafted from: [died, seriously-harmed, abuse, case-facts]
+          drafted from: [died, seriously-harmed, abuse, what-happened, case-facts]
           covers: [what-happened]
         immediate-safety:
           name: Immediate safety

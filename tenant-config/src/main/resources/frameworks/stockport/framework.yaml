@@ -86,7 +86,7 @@ facts:
       other: Any other ethnic group
   immigration-status:
     name: Immigration status
-    one of: { asylum-seeker: Asylum seeker, exceptional-leave: Exceptional leave to remain, refugee: Refugee status }
+    one of: { asylum-seeker: Asylum seeker, exceptional-leave: Exceptional leave to remain, refugee: Refugee status, none-of-these: "None of these, for example a British citizen" }
   incident-kind:
     name: Type of incident
     one of: { critical-incident: Critical incident or inter-agency concern, death: Death }

@@ -223,6 +223,8 @@ reviews:
       level: warn
       assumed: Anyone in an agency can make a referral.
       facts: [person-name, born, incident-on, council-aware, abuse, died, seriously-harmed, place, lives-here, looked-after]
+      asks:
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text }
     stages: [Agency returns, Decision, Review, Publication]
     steps:
       panel-notified:
@@ -477,6 +479,8 @@ reviews:
     referral:
       rule: NA-C-05
       facts: [person-name, born, incident-on, council-aware, abuse, died, looked-after, care-leaver]
+      asks:
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text }
 
   adult-review:
     name: Safeguarding adults review
@@ -508,6 +512,8 @@ reviews:
       level: warn
       assumed: Anyone in an agency can make a referral.
       facts: [person-name, born, incident-on, abuse, died, seriously-harmed, care-needs, working-together]
+      asks:
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text }
     stages: [Agency returns, Decision, Review]
     steps:
       agency-facts:
@@ -612,6 +618,8 @@ reviews:
       level: warn
       assumed: This comes from the 2016 guidance. Other agencies can also make a referral.
       facts: [person-name, born, incident-on, died, close-person]
+      asks:
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text }
     stages: [Scoping, Decision, Review, Publication]
     steps:
       scoping:

@@ -170,6 +170,8 @@ reviews:
       level: warn
       assumed: Anyone in an agency can make a referral.
       facts: [person-name, born, incident-on, council-aware, abuse, died, seriously-harmed, place, lives-here, looked-after]
+      asks:
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text }
     stages: [Agency returns, Decision, Review, Publication]
     steps:
       panel-notified:
@@ -424,6 +426,8 @@ reviews:
     referral:
       rule: NA-C-05
       facts: [person-name, born, incident-on, council-aware, abuse, died, looked-after, care-leaver]
+      asks:
+        what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text }
 
 rules:
   - rule: NA-C-08

@@ -115,6 +115,7 @@ public record BrowserUser(Page page, String partnership) {
     page.locator("#agency").selectOption(agency);
     facts(facts);
     answersTheRest();
+    page.locator("#answer-family-none").all().forEach(box -> box.check(FORCED));
     happened(received);
     press("Continue");
     press("Send the referral");

@@ -201,4 +201,14 @@ class DemoContentTest {
             .toList()
             .isEmpty());
   }
+
+  @Test
+  void finds_each_task_once_on_the_home_page() {
+    List<List<Object>> tasks =
+        casework.home().view(who("owen-pritchard")).orElseThrow().tasks().dated().stream()
+            .map(row -> List.<Object>of(row.reference(), row.stepName(), row.owesName()))
+            .toList();
+
+    assertEquals(tasks.stream().distinct().toList(), tasks);
+  }
 }

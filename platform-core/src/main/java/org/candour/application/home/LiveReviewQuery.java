@@ -3,13 +3,17 @@ package org.candour.application.home;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.request.ListRows;
 import org.candour.application.request.RequestContext;
+import org.candour.application.request.StoredCase;
 import org.candour.application.store.AccessScope;
 import org.candour.application.store.CaseMeetingRow;
+import org.candour.application.store.CaseRow;
 import org.candour.application.store.MeetingRow;
 import org.candour.application.store.progress.OpenTaskRow;
 import org.candour.application.store.progress.ProgressRepository;
@@ -21,12 +25,16 @@ import org.candour.application.worklist.VisibleProgress;
 import org.candour.application.worklist.WorkListQueries;
 import org.candour.domain.body.Register;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.Limit;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.Lateness;
+import org.candour.engine.reports.ReportTask;
 
 /** Finds the most urgent live reviews with a fixed number of bounded queries. */
 record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
@@ -92,13 +100,52 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
             .ofCases(
                 request().partnership(),
                 visible.stream().map(review -> review.inCase().id()).toList());
+    Map<String, CaseFile> reporting = casesWithReportToSend(visible);
     return visible.stream()
         .filter(review -> review.row().phase() != Phase.COMPLETED)
-        .map(review -> row(review, meetings))
+        .map(review -> row(review, meetings, reporting))
         .toList();
   }
 
-  private LiveReviews.Review row(VisibleProgress.Review review, List<CaseMeetingRow> meetings) {
+  /** A report's status is not projected, so these cases are read, in one batch. */
+  private Map<String, CaseFile> casesWithReportToSend(List<VisibleProgress.Review> visible) {
+    List<CaseRow> cases =
+        visible.stream()
+            .filter(review -> sendingTask(review).isPresent())
+            .map(VisibleProgress.Review::inCase)
+            .distinct()
+            .toList();
+    Map<String, CaseFile> files = new HashMap<>();
+    if (!cases.isEmpty()) {
+      List<StoredCase> stored = request().data().storedCases(cases);
+      for (int i = 0; i < cases.size(); i++) {
+        files.put(cases.get(i).id(), stored.get(i).caseFile());
+      }
+    }
+    return files;
+  }
+
+  private Optional<OpenTaskRow> sendingTask(VisibleProgress.Review review) {
+    return Optional.ofNullable(request().caller().framework().reviews().get(review.row().type()))
+        .flatMap(ReviewType::report)
+        .flatMap(
+            report ->
+                review.tasks().stream()
+                    .filter(task -> report.sentAt().contains(task.step()))
+                    .min(Comparator.comparingInt(OpenTaskRow::priority)));
+  }
+
+  private Optional<String> reportTask(String review, CaseFile caseFile) {
+    Instant now = request().now();
+    return Engine.assess(caseFile, now, now)
+        .review(review)
+        .flatMap(status -> ReportTask.outstanding(status, caseFile.journal()));
+  }
+
+  private LiveReviews.Review row(
+      VisibleProgress.Review review,
+      List<CaseMeetingRow> meetings,
+      Map<String, CaseFile> reporting) {
     ReviewProgressRow row = review.row();
     return new LiveReviews.Review(
         review.inCase().reference(),
@@ -108,7 +155,10 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
         row.clock().map(clock -> clock.at(request().now(), request().data().calendar())),
         meeting(review, meetings),
         row.outcome().isEmpty() && isDecidedByBody(row.type()),
-        nextTask(review));
+        nextTask(
+            review,
+            Optional.ofNullable(reporting.get(review.inCase().id()))
+                .flatMap(caseFile -> reportTask(review.row().review(), caseFile))));
   }
 
   private Optional<MeetingRow> meeting(VisibleProgress.Review review, List<CaseMeetingRow> all) {
@@ -132,18 +182,27 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
         .anyMatch(step -> step instanceof Step.Decision && step.owner() instanceof Owner.OfBody);
   }
 
-  /** A task may have become overdue since the priorities were projected, and then comes first. */
-  private Optional<LiveReviews.NextTask> nextTask(VisibleProgress.Review review) {
+  /**
+   * A task may have become overdue since the priorities were projected, and then comes first. An
+   * unfinished report comes next, as it does on the case overview.
+   */
+  private Optional<LiveReviews.NextTask> nextTask(
+      VisibleProgress.Review review, Optional<String> reportTask) {
+    Optional<OpenTaskRow> sending = reportTask.flatMap(name -> sendingTask(review));
     Instant now = request().now();
     return review.tasks().stream()
         .min(
             Comparator.comparing((OpenTaskRow task) -> !task.isOverdue(now))
+                .thenComparing(task -> !sending.equals(Optional.of(task)))
                 .thenComparingInt(OpenTaskRow::priority)
                 .thenComparing(task -> task.dueAt().orElse(Instant.MAX)))
         .map(
             task ->
                 new LiveReviews.NextTask(
-                    task, agencies(task, review.tasks()), lateBy(task, review.row().type())));
+                    task,
+                    agencies(task, review.tasks()),
+                    lateBy(task, review.row().type()),
+                    sending.filter(task::equals).flatMap(row -> reportTask)));
   }
 
   private List<String> agencies(OpenTaskRow next, List<OpenTaskRow> tasks) {

@@ -51,8 +51,14 @@ public record LiveReviews(
    * @param agencies for returns, the names of the overdue agencies or, if none is, the outstanding
    *     ones
    * @param lateBy how late it is, such as "2 working days"
+   * @param reportTask if the task is to send a report that is not signed off, the name of what has
+   *     to be done first
    */
-  public record NextTask(OpenTaskRow task, List<String> agencies, Optional<String> lateBy) {}
+  public record NextTask(
+      OpenTaskRow task,
+      List<String> agencies,
+      Optional<String> lateBy,
+      Optional<String> reportTask) {}
 
   /** The end of a review's clock. */
   public record TimeLimit(String reference, String subject, String caption, LocalDate day) {}

@@ -66,7 +66,7 @@ public record ProgressProjector(Assessment assessment) {
       ReviewStatus review, ReviewProgress progress, List<OpenTaskRow> tasks) {
     Phase phase = phase(review, progress);
     Optional<ClockSnapshot> clock = progress.clock().map(ClockSnapshot::of);
-    Optional<StepStatus> returns = latestRequest(review);
+    Optional<StepStatus> returns = latestRequest(review, progress);
     return new ReviewProgressRow(
         review.review(),
         review.type().id(),
@@ -97,11 +97,15 @@ public record ProgressProjector(Assessment assessment) {
     return initial ? Phase.INITIAL : Phase.FOLLOW_UP;
   }
 
-  /** Returns the first request that agencies are still answering, or else the last one made. */
-  private static Optional<StepStatus> latestRequest(ReviewStatus review) {
+  /**
+   * Returns the first request that agencies are still answering, or else the last one made. As on
+   * the case overview, a step outside the stages does not count once the review is decided.
+   */
+  private static Optional<StepStatus> latestRequest(ReviewStatus review, ReviewProgress progress) {
     List<StepStatus> requests =
         review.steps().stream()
             .filter(step -> review.type().asksForReturn(step.step()))
+            .filter(step -> progress.outcome().isEmpty() || progress.isInStage(step))
             .filter(
                 step ->
                     step.state() == StepStatus.State.OPEN

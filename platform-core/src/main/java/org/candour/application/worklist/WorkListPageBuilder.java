@@ -2,7 +2,9 @@ package org.candour.application.worklist;
 
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -19,6 +21,7 @@ import org.candour.application.store.AccessScope;
 import org.candour.application.store.CaseFilter;
 import org.candour.application.store.DueFilter;
 import org.candour.application.store.DueItem;
+import org.candour.application.store.DueRow;
 import org.candour.application.store.actions.ActionItem;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.time.LondonTime;
@@ -32,6 +35,8 @@ import org.candour.domain.time.LondonTime;
  */
 record WorkListPageBuilder(
     WorkListQueries lists, ListRows.WorkFilter which, Set<String> mine, List<LazyRow> own) {
+  /** The most deadlines that are read to count a user's tasks. */
+  private static final int MAX_DEADLINES = 100;
 
   /**
    * A row with a lazily loaded display form, because an action's text has to be read from its case.
@@ -167,6 +172,37 @@ record WorkListPageBuilder(
   private long count(AccessScope scope, Due due, long most) {
     DueFilter filter = lists.dueFilter(new ListRows.WorkFilter(which.mine(), due), mine);
     return request().tx().dueDates().countUpTo(request().partnership(), scope, filter, most + 1);
+  }
+
+  /** Returns the first tasks. A step with several time limits is listed once, by the earliest. */
+  ListRows.Page<WorkRow> firstTasks(AccessScope scope, int size) {
+    List<DueItem> deadlines =
+        request()
+            .tx()
+            .dueDates()
+            .next(
+                request().partnership(), scope, lists.dueFilter(which, mine), 0, MAX_DEADLINES + 1);
+    Map<List<Object>, DueItem> earliest = new LinkedHashMap<>();
+    for (DueItem item : deadlines) {
+      DueRow row = item.row();
+      earliest.putIfAbsent(
+          List.of(item.subject(), row.review(), row.step(), row.responsibleParty()), item);
+    }
+    WorkRowMapper mapper = new WorkRowMapper(request(), mine);
+    List<LazyRow> others = own(which.due());
+    return new ListRows.Page<>(
+        Stream.concat(
+                earliest.values().stream().limit(size).map(item -> LazyRow.of(mapper.of(item))),
+                others.stream())
+            .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))
+            .limit(size)
+            .sorted(Comparator.comparing(lazyRow -> !lazyRow.row().overdue()))
+            .map(lazyRow -> lazyRow.shown().get())
+            .toList(),
+        1,
+        size,
+        (long) earliest.size() + others.size(),
+        deadlines.size() > MAX_DEADLINES);
   }
 
   /**

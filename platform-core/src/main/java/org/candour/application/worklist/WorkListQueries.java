@@ -131,7 +131,7 @@ public record WorkListQueries(RequestContext request) {
   public ListRows.Page<ListRows.WorkRow> firstTasks(AccessScope scope, int most) {
     return WorkListPageBuilder.of(
             request, new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL))
-        .page(scope, 1, most);
+        .firstTasks(scope, most);
   }
 
   /** Returns the meeting records that the caller has yet to confirm. */

@@ -68,6 +68,15 @@ record ClockScale(LocalDate start, LocalDate due, Unit unit, int length, Working
     };
   }
 
+  /** Returns the date of day 1, or the start of month 1. */
+  LocalDate firstDay() {
+    LocalDate day = start;
+    while (day.isBefore(due) && position(day) < 1) {
+      day = day.plusDays(1);
+    }
+    return day;
+  }
+
   /** Returns the share of the clock that has passed by the end of a date. */
   double elapsed(LocalDate day) {
     return clamp(

@@ -129,6 +129,7 @@ record ClockSelector(ReviewStatus review, Instant now) {
         caption,
         deadline,
         scale.start(),
+        scale.firstDay(),
         scale.due(),
         scale.unit(),
         scale.length(),

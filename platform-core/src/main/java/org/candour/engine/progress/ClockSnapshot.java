@@ -46,9 +46,15 @@ public record ClockSnapshot(
         new ClockScale(
             start, due(), unit, length, countsClosures ? calendar.withOfficeOpen() : calendar);
     LocalDate today = LondonTime.dayOf(now);
-    return new Reading(this, scale.position(today), scale.elapsed(today), !now.isBefore(dueBefore));
+    return new Reading(
+        this,
+        scale.position(today),
+        scale.elapsed(today),
+        !now.isBefore(dueBefore),
+        scale.firstDay());
   }
 
   /** A clock at one instant. The components are as in {@link StatutoryClock}. */
-  public record Reading(ClockSnapshot clock, int position, double elapsed, boolean passed) {}
+  public record Reading(
+      ClockSnapshot clock, int position, double elapsed, boolean passed, LocalDate firstDay) {}
 }

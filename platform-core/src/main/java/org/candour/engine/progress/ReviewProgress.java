@@ -42,6 +42,11 @@ public record ReviewProgress(
     return stages.stream().filter(stage -> stage.state() == ReviewStage.State.CURRENT).findFirst();
   }
 
+  /** Whether a step belongs to one of the stages, rather than being a side task. */
+  public boolean isInStage(StepStatus step) {
+    return stages.stream().anyMatch(stage -> stage.contains(step.step().id()));
+  }
+
   /** Returns the most urgent step that can be done now, whoever owes it. */
   public Optional<Task> nextTask() {
     return tasks.stream().findFirst();

@@ -2,6 +2,7 @@ package org.candour.engine.progress;
 
 import java.time.LocalDate;
 import java.util.List;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 
 /**
@@ -9,6 +10,7 @@ import org.candour.engine.assessment.StepDeadline;
  *
  * @param caption what is due, such as "Report due with the national Panel"
  * @param deadline the deadline that it counts down to, with its calculation and rule
+ * @param firstDay the date of day 1
  * @param length the number of units from start to due date
  * @param position the unit that today falls in: 0 before the first, more than {@code length} once
  *     the due date has passed
@@ -20,6 +22,7 @@ public record StatutoryClock(
     String caption,
     StepDeadline deadline,
     LocalDate start,
+    LocalDate firstDay,
     LocalDate due,
     Unit unit,
     int length,
@@ -33,6 +36,9 @@ public record StatutoryClock(
 
   /** Describes the position, such as "Working day 9 of 15" or "2 working days overdue". */
   public String headline() {
+    if (!passed && position == 0) {
+      return unit.heading + " 1 of " + length + " is " + LondonTime.format(firstDay);
+    }
     if (!passed) {
       return unit.heading + " " + position + " of " + length;
     }

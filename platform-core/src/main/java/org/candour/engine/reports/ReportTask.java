@@ -64,6 +64,26 @@ public record ReportTask(
                                 dueDate(review, template))));
   }
 
+  /**
+   * Names what has to be done before a decided review's report can be sent, whoever owes it. Empty
+   * once it is signed off.
+   */
+  public static Optional<String> outstanding(ReviewStatus review, List<JournalEntry> journal) {
+    ReportStatus.State state = ReportStatus.of(review.review(), journal).state();
+    String verb =
+        switch (state) {
+          case AWAITING_SIGN_OFF -> "Sign off the ";
+          case CHANGES_REQUESTED -> "Make the chair’s changes to the ";
+          case DRAFT, SIGNED_OFF -> "Prepare the ";
+        };
+    return review
+        .type()
+        .report()
+        .filter(template -> state != ReportStatus.State.SIGNED_OFF)
+        .filter(template -> ReportStatus.isDecided(review, template))
+        .map(template -> verb + template.nameInSentence());
+  }
+
   /** Returns the last day for sending a report, while that is outstanding. */
   public static Optional<LocalDate> dueDate(ReviewStatus review, ReportTemplate template) {
     return template.sentAt().stream()

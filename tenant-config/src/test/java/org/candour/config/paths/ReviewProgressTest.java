@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import org.candour.application.journal.ProgressProjector;
+import org.candour.application.store.progress.ReviewProgressRow;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.error.FrameworkError;
@@ -230,5 +232,34 @@ class ReviewProgressTest {
         .hasSize(1);
     assertThat(read(FRAMEWORK.replace("until: decide", "until: report")).frameworkErrors())
         .hasSize(1);
+  }
+
+  @Test
+  void on_the_day_of_receipt_the_clock_says_when_day_1_is() {
+    assertThat(progress(asked(FRAMEWORK)).clock().orElseThrow().headline())
+        .isEqualTo("Working day 1 of 15 is 3 March 2026");
+  }
+
+  @Test
+  void a_side_task_for_agencies_is_not_counted_as_the_returns() {
+    String yaml =
+        FRAMEWORK.replace(
+            "      publish:\n",
+            """
+                  inspectorate:
+                    duty: Inspectorate told
+                    who: each involved agency
+                    after: [decide]
+                    rule: NS-G-01
+                    set by case: No deadline.
+                  publish:
+            """);
+    ReviewProgressRow row =
+        new ProgressProjector(decided(yaml, "2026-03-10", "review").assessment())
+            .project()
+            .reviews()
+            .get(0);
+
+    assertThat(row.returnsReceived()).isEqualTo(1);
   }
 }

@@ -28,8 +28,10 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
         .filter(due -> due.unassignedReason().isPresent() && due.dueBefore().isPresent())
         .map(
             due ->
-                Sentence.capitalise(due.owesName())
-                    + due.agency().map(this::missingContact).orElse(" is vacant"))
+                due.agency()
+                    .map(agency -> Sentence.capitalise(due.owesName()) + missingContact(agency))
+                    .orElse(
+                        "No one has been appointed for: " + Sentence.capitalise(due.owesName())))
         .distinct()
         .forEach(text -> notices.add(Link.to(text, base + "/steps#nobody")));
     if (!pages.withheldReasons().isEmpty()) {

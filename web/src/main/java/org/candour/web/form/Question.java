@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.rule.Rule;
 
 /**
@@ -79,6 +80,30 @@ public record Question(
           formData.text(name + "-year"),
           formData.text(name + "-time"));
     }
+  }
+
+  /**
+   * Builds a question of a step or decision. If it is required and cannot be answered in words, it
+   * offers "Not known", unless its rule accepts only certain answers.
+   */
+  public static Question of(PathwayQuestion question, FormData formData, List<FieldError> wrong) {
+    return of(
+        FormAnswers.ANSWER + question.field().id(),
+        question.field(),
+        question.rule(),
+        offersNotKnown(question),
+        formData,
+        wrong);
+  }
+
+  /** Whether a question of a step or decision needs a "Not known" control. */
+  public static boolean offersNotKnown(PathwayQuestion question) {
+    FieldKind kind = question.field().kind();
+    return question.rule().isPresent()
+        && question.mustBe().isEmpty()
+        && kind != FieldKind.TEXT
+        && kind != FieldKind.NARRATIVE
+        && kind != FieldKind.CHRONOLOGY;
   }
 
   /** Builds the question for a framework field, under the given form field name. */

@@ -13,7 +13,6 @@ import org.candour.web.common.Link;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.FormAnswers;
 import org.candour.web.form.FormData;
 import org.candour.web.form.Question;
 import org.candour.web.meetings.MeetingPage;
@@ -82,15 +81,7 @@ public record SendPackPage(
         byEmail.getOrDefault(false, List.of()),
         dispatch.tasks().stream().map(task -> task(task, caller)).toList(),
         dispatch.questions().stream()
-            .map(
-                question ->
-                    Question.of(
-                        FormAnswers.ANSWER + question.field().id(),
-                        question.field(),
-                        question.rule(),
-                        false,
-                        formData,
-                        wrong))
+            .map(question -> Question.of(question, formData, wrong))
             .toList(),
         !dispatch.suggested().isEmpty(),
         CommandOptionFields.of(

@@ -11,7 +11,6 @@ import org.candour.engine.text.NameComparator;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
-import org.candour.web.form.FormAnswers;
 import org.candour.web.form.FormData;
 import org.candour.web.form.Question;
 import org.candour.web.organisations.OrganisationFields;
@@ -85,15 +84,7 @@ public record AgencyRequestPage(
         target.takesDueDate(),
         Question.Parts.of(AgencyRequestForm.DUE, form),
         target.questions(request.facts()).stream()
-            .map(
-                question ->
-                    Question.of(
-                        FormAnswers.ANSWER + question.field().id(),
-                        question.field(),
-                        question.rule(),
-                        false,
-                        form,
-                        errors))
+            .map(question -> Question.of(question, form, errors))
             .toList(),
         form.text(AgencyRequestForm.MESSAGE),
         deadlineAgencies(register, target, groups, form),

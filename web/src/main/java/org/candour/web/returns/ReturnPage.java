@@ -253,7 +253,7 @@ public record ReturnPage(
                 ? pathwayQuestion.field()
                 : DefaultReturnQuestion.forTask(pathwayQuestion.field()),
             Optional.empty(),
-            false,
+            Question.offersNotKnown(pathwayQuestion),
             form,
             errors);
     return pathwayQuestion.rule().isPresent() ? question.asRequired() : question;

@@ -22,6 +22,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.text.NameComparator;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.CaseHeader;
@@ -93,13 +94,25 @@ public record ReturnsPageBuilder(
     return new ReturnsPage.Section(
         step.step().id(),
         review.type().name() + ": " + step.step().name(),
-        rows.isEmpty()
-            ? "Agency returns"
-            : "Agency returns: " + received + " of " + rows.size() + " received",
+        heading(review, step.step(), received, rows.size()),
         rows,
         ReturnUrls.request(view, review.review()),
         canAsk ? ReturnUrls.request(view, review.review(), step.step().id()) : "",
         several && mailServer ? "Remind all outstanding agencies" : "");
+  }
+
+  /** A step after the decision is named, so that it is not mistaken for the earlier returns. */
+  private String heading(ReviewStatus review, Step step, long received, int asked) {
+    boolean followsDecision =
+        ReviewProgress.of(review, view.assessment().about())
+            .outcome()
+            .filter(outcome -> review.type().precedes(outcome.decision().step().id(), step.id()))
+            .isPresent();
+    if (asked == 0) {
+      return "Agency returns";
+    }
+    String count = ": " + received + " of " + asked;
+    return followsDecision ? step.name() + count : "Agency returns" + count + " received";
   }
 
   private ReturnRow row(ReviewStatus review, StepStatus step, String agency) {

@@ -73,7 +73,9 @@ public record HomePage(
                 view.tasks().dated().stream().map(row -> TaskLine.of(row, caller, view.now())),
                 view.tasks().undated().stream().map(task -> TaskLine.of(task, caller, view.now())))
             .toList();
-    boolean more = view.tasks().total() > tasks.size() && !view.tasks().more();
+    // The headline also counts the items needing attention, which the full list leaves out.
+    boolean more =
+        view.tasks().total() > tasks.size() && !view.tasks().more() && attention.isEmpty();
     return new HomePage(
         caller.role(),
         base,

@@ -22,6 +22,7 @@ import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
+import org.candour.web.reports.ReportSummary;
 
 /**
  * View model for the table of live reviews.
@@ -153,7 +154,9 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
         (clock.unit() == StatutoryClock.Unit.MONTH ? "Month " : "Day ") + reading.position();
     DueLabel due = DueLabel.of(clock.dueBefore(), clock.target(), Optional.empty(), now);
     return new Clock(
-        reading.position() > clock.length() ? position : position + " of " + clock.length(),
+        reading.position() == 0
+            ? "Day 1 is " + CaseDates.brief(reading.firstDay(), LondonTime.dayOf(now))
+            : reading.position() > clock.length() ? position : position + " of " + clock.length(),
         reading.passed() ? new DueLabel(due.text(), "late") : due,
         clock.length(),
         String.format(Locale.ROOT, "%.2f", reading.elapsed() * clock.length()),
@@ -181,6 +184,11 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
 
   private static Link nextTask(LiveReviews.NextTask next, String reference, HomeView view) {
     boolean runs = view.caller().inBusinessUnit();
+    if (next.reportTask().isPresent()) {
+      String caseUrl = CaseHeader.url(view.caller(), reference);
+      return Link.to(
+          next.reportTask().get(), runs ? ReportSummary.url(caseUrl, next.task().review()) : "");
+    }
     if (next.agencies().isEmpty()) {
       return Link.to(
           next.task().name(), runs ? TaskLine.href(view.caller(), reference, next.task()) : "");

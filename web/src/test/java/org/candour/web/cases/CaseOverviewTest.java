@@ -11,6 +11,8 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.organisations.Contact;
 import org.candour.application.request.Caller;
 import org.candour.application.returns.Respondents;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
@@ -178,5 +180,24 @@ class CaseOverviewTest {
           .doesNotHaveDuplicates()
           .allMatch(x -> x > 0 && x < 100);
     }
+  }
+
+  @Test
+  void collating_is_not_offered_before_any_return_has_arrived() {
+    CasePageFixture fixture =
+        CasePageFixture.all()
+            .filter(
+                each ->
+                    each.type.step("collated").isPresent()
+                        && each.type.step("summaries-requested").isPresent())
+            .findFirst()
+            .orElseThrow();
+    fixture.with(
+        new AgencyEvent.AgenciesNamed(
+            "review-1", Set.of(fixture.framework.agencies().keySet().iterator().next())),
+        new ProgressEvent.StepDone(
+            "review-1", "summaries-requested", Optional.empty(), Optional.empty(), Map.of()));
+
+    assertThat(html(fixture.view(), page(fixture.view(), null))).doesNotContain("Collate");
   }
 }

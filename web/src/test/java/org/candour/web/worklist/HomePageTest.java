@@ -137,7 +137,9 @@ class HomePageTest {
         Optional.of(clock.at(NOW, CALENDAR)),
         Optional.empty(),
         true,
-        Optional.of(new LiveReviews.NextTask(task, List.of("The hospital"), Optional.empty())));
+        Optional.of(
+            new LiveReviews.NextTask(
+                task, List.of("The hospital"), Optional.empty(), Optional.empty())));
   }
 
   private static LiveReviews only(LiveReviews.Review review, long total) {
@@ -238,5 +240,32 @@ class HomePageTest {
     model.put("demo", true);
 
     assertThat(templates.render("auth/accessibility.vm", model)).contains("fictional");
+  }
+
+  @Test
+  void an_unfinished_report_is_the_next_task() {
+    LiveReviews.Review waiting = waitingForHospital(NOW.plusSeconds(1));
+    LiveReviews.Review reporting =
+        new LiveReviews.Review(
+            waiting.reference(),
+            waiting.subject(),
+            waiting.typeName(),
+            waiting.progress(),
+            waiting.clock(),
+            waiting.meeting(),
+            false,
+            waiting
+                .nextTask()
+                .map(
+                    next ->
+                        new LiveReviews.NextTask(
+                            next.task(),
+                            List.of(),
+                            Optional.empty(),
+                            Optional.of("Prepare the report"))));
+
+    assertThat(render(view(PrimaryRole.BUSINESS_UNIT, only(reporting, 1))))
+        .contains("Prepare the report", "/reviews/review-1/report")
+        .doesNotContain("Send your return");
   }
 }

@@ -109,8 +109,7 @@ public record CaseOverviewBuilder(CaseView view, CaseHeader head) {
             step ->
                 progress.outcome().isEmpty()
                     ? step.state() == StepStatus.State.OPEN || step.state() == StepStatus.State.MET
-                    : step.state() == StepStatus.State.OPEN
-                        && progress.stages().stream().anyMatch(s -> s.contains(step.step().id())));
+                    : step.state() == StepStatus.State.OPEN && progress.isInStage(step));
   }
 
   private List<OverviewTask> tasks(ReviewStatus review, ReviewProgress progress) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -37,6 +38,9 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
             .toList();
     List<OverviewTask> tasks = new ArrayList<>(report(progress).stream().toList());
     for (ReviewProgress.Task task : progress.tasks()) {
+      if (!task.isOverdue() && awaitsFirstReturn(task.status().step())) {
+        continue;
+      }
       Optional<ToDoListBuilder.RequiredTask> mine =
           own.stream().filter(t -> t.step().equals(task.status().step().id())).findFirst();
       tasks.add(
@@ -53,6 +57,28 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
                     .noneMatch(t -> t.status().step().id().equals(mine.step())))
         .forEach(mine -> tasks.add(own(mine, Optional.empty())));
     return tasks;
+  }
+
+  /**
+   * Whether a step works on returns of which none has arrived. Such a step is the duty that comes
+   * directly after the returns, in their stage, and opens with them.
+   */
+  private boolean awaitsFirstReturn(Step step) {
+    List<Step> steps = review.type().steps();
+    int index = steps.indexOf(step);
+    if (index < 1 || !(step instanceof Step.Obligation) || step.owner() instanceof Owner.ByAgency) {
+      return false;
+    }
+    Step returns = steps.get(index - 1);
+    return returns.owner() instanceof Owner.ByAgency
+        && step.labels().stage().isPresent()
+        && step.labels().stage().equals(returns.labels().stage())
+        && step.guard().prerequisites().toList().equals(returns.guard().prerequisites().toList())
+        && review
+            .step(returns.id())
+            .filter(
+                status -> status.state() == StepStatus.State.OPEN && status.byAgency().isEmpty())
+            .isPresent();
   }
 
   /** The review's report is a task from the decision until it is signed off or has been sent. */
@@ -80,7 +106,8 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
               deadline,
               OverviewTask.Priority.NORMAL));
     }
-    if (sending.isEmpty() || !ReportStatus.isDecided(review, template)) {
+    Optional<String> name = ReportTask.outstanding(review, view.history());
+    if (sending.isEmpty() || name.isEmpty()) {
       return Optional.empty();
     }
     Optional<PersonId> chair = ReportStatus.of(review.review(), view.history()).awaitedChair();
@@ -91,7 +118,7 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
             .orElse("the business unit");
     return Optional.of(
         task(
-            (chair.isPresent() ? "Sign off the " : "Prepare the ") + template.nameInSentence(),
+            name.get(),
             mine ? summary.get().href() : "",
             mine ? "It has been drafted from the case record" : "For " + owner,
             deadline,

@@ -2,6 +2,7 @@ package org.candour.web.cases.referral;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,9 @@ import java.util.stream.Stream;
 import org.candour.application.command.ReferralCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.GroupSubfield;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.family.Family;
@@ -22,6 +26,7 @@ import org.candour.web.form.AnswerLine;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormAnswers;
 import org.candour.web.form.FormData;
+import org.candour.web.form.Question;
 
 /**
  * The family and household on a referral form. Each relative is described by their relationship to
@@ -30,6 +35,7 @@ import org.candour.web.form.FormData;
 record ReferralFamilyForm(Framework framework, FormData submitted) {
   private static final int SLOTS = 25;
   private static final String SUBJECT = "subject-";
+  private static final String FAMILY_QUESTION = "family";
 
   private static final List<Field> RELATIVE_FIELDS =
       FamilyFields.ofRelative(List.of()).stream()
@@ -70,6 +76,80 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
   Optional<ReferralCommand.ReferredFamily> family() {
     return ReferralCommand.ReferredFamily.of(
         FamilyQuestions.known(subject().values()), relatives());
+  }
+
+  /**
+   * Whether a framework's question asks for a list of relatives with details that this form has.
+   */
+  static boolean canAnswer(Field question) {
+    return question.id().equals(FAMILY_QUESTION)
+        && question.kind() == FieldKind.GROUP
+        && question.parts().stream().allMatch(part -> source(part.field()).isPresent());
+  }
+
+  private static Optional<Field> source(Field part) {
+    return RELATIVE_FIELDS.stream()
+        .filter(field -> field.id().equals(part.id()))
+        .filter(
+            field ->
+                part.kind() == FieldKind.TEXT
+                    || (part.kind() == FieldKind.DAY && field.kind() == FieldKind.DAY))
+        .findFirst();
+  }
+
+  /**
+   * Answers the framework's question from the relatives or, if there are none, as it was posted.
+   */
+  FormAnswers answer(PathwayQuestion question) {
+    Field field = question.field();
+    FormAnswers posted = FormAnswers.read(FormAnswers.ANSWER, List.of(field), submitted);
+    if (relatives().isEmpty()) {
+      boolean missing =
+          question.rule().isPresent() && posted.values().isEmpty() && posted.errors().isEmpty();
+      return missing
+          ? error(
+              field,
+              "Add a family or household member, or select “"
+                  + field.none().orElse("Not known")
+                  + "”")
+          : posted;
+    }
+    Value ticked = posted.values().get(field.id());
+    if (ticked instanceof Value.Nil || ticked instanceof Value.NotKnown) {
+      String label = ticked instanceof Value.Nil ? field.none().orElse("") : "Not known";
+      return error(
+          field, "You have added a person and also selected “" + label + "”. Remove one of them");
+    }
+    List<Map<String, Value>> rows =
+        relatives().stream().limit(field.most()).map(relative -> row(field, relative)).toList();
+    return new FormAnswers(Map.of(field.id(), new Value.Rows(rows)), List.of());
+  }
+
+  private static FormAnswers error(Field field, String message) {
+    return new FormAnswers(
+        Map.of(), List.of(FieldError.input(FormAnswers.ANSWER + field.id(), message)));
+  }
+
+  private static Map<String, Value> row(Field question, Map<String, Value> relative) {
+    Map<String, Value> row = new LinkedHashMap<>();
+    for (GroupSubfield subfield : question.parts()) {
+      Field part = subfield.field();
+      row.put(
+          part.id(),
+          Optional.ofNullable(relative.get(part.id()))
+              .map(
+                  value ->
+                      part.kind() == FieldKind.TEXT
+                          ? new Value.Text(
+                              source(part)
+                                  .orElseThrow()
+                                  .words(value)
+                                  .replaceAll("\\s*\\R\\s*", ", "))
+                          : value)
+              .filter(value -> part.validate(value).isEmpty())
+              .orElseGet(Value.NotKnown::new));
+    }
+    return row;
   }
 
   /** The engine checks these too, but cannot say which person an error is about. */
@@ -128,7 +208,7 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
     return lines;
   }
 
-  ReferralPage.FamilySection section(List<FieldError> errors) {
+  ReferralPage.FamilySection section(Optional<Question> question, List<FieldError> errors) {
     int last = filledSlots().max().orElse(0);
     return new ReferralPage.FamilySection(
         FamilyQuestions.of(SUBJECT, FamilyFields.ofSubject(framework), submitted, errors),
@@ -141,6 +221,7 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
                         number <= last,
                         FamilyQuestions.of(prefix(number), RELATIVE_FIELDS, submitted, errors)))
             .toList(),
-        summary());
+        summary(),
+        question.stream().toList());
   }
 }

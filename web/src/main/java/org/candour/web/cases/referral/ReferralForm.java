@@ -2,6 +2,7 @@ package org.candour.web.cases.referral;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +62,10 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
                     Question.of(
                         FormAnswers.FACT + f.id(), f, Optional.empty(), true, formData, wrong))
             .toList(),
-        type.referral().asks().stream().map(a -> question(a, wrong)).toList(),
+        type.referral().asks().stream()
+            .filter(a -> !isFamilyQuestion(a))
+            .map(a -> question(a, wrong))
+            .toList(),
         answers(),
         formData.carried(),
         revision().shown(),
@@ -69,7 +73,9 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
         CommandOptionFields.of(formData, needsOverrideReason(wrong), "", wrong),
         ErrorSummary.of(wrong),
         List.of(),
-        family().stream().map(family -> family.section(wrong)).toList());
+        family().stream()
+            .map(family -> family.section(familyQuestion().map(a -> question(a, wrong)), wrong))
+            .toList());
   }
 
   /** Returns the family part, which a new case has if its referral identifies a person. */
@@ -77,6 +83,30 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
     return into.isEmpty() && type.referral().facts().stream().anyMatch(CaseSubject::identifies)
         ? Optional.of(new ReferralFamilyForm(caller.framework(), formData))
         : Optional.empty();
+  }
+
+  /** Returns the framework's own question about the family, if the family part answers it. */
+  private Optional<PathwayQuestion> familyQuestion() {
+    return asks().stream().filter(this::isFamilyQuestion).findFirst();
+  }
+
+  private boolean isFamilyQuestion(PathwayQuestion question) {
+    return family().isPresent() && ReferralFamilyForm.canAnswer(question.field());
+  }
+
+  /** Returns the answers to the referral's questions, including the one made from the relatives. */
+  private FormAnswers questionAnswers() {
+    Optional<PathwayQuestion> asked = familyQuestion();
+    if (asked.isEmpty()) {
+      return FormAnswers.of(asks(), formData);
+    }
+    FormAnswers others =
+        FormAnswers.of(asks().stream().filter(a -> !isFamilyQuestion(a)).toList(), formData);
+    FormAnswers family = family().orElseThrow().answer(asked.get());
+    Map<String, Value> values = new LinkedHashMap<>(others.values());
+    values.putAll(family.values());
+    return new FormAnswers(
+        values, Stream.concat(others.errors().stream(), family.errors().stream()).toList());
   }
 
   private boolean needsOverrideReason(List<FieldError> wrong) {
@@ -88,7 +118,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
         FormAnswers.ANSWER + question.field().id(),
         question.field(),
         question.rule(),
-        false,
+        question.rule().isPresent() && question.mustBe().isEmpty(),
         formData,
         wrong);
   }
@@ -173,7 +203,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
     wrong.addAll(concurrentEdits());
     wrong.addAll(facts().errors());
     wrong.addAll(dateWarnings().errors());
-    wrong.addAll(FormAnswers.of(asks(), formData).errors());
+    wrong.addAll(questionAnswers().errors());
     wrong.addAll(CommandOptionFields.validate(formData));
     return wrong;
   }
@@ -214,8 +244,11 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
     lines.addAll(AnswerLine.of(fields(), facts().values()));
     lines.addAll(
         AnswerLine.of(
-            asks().stream().map(PathwayQuestion::field).toList(),
-            FormAnswers.of(asks(), formData).values()));
+            asks().stream()
+                .filter(a -> !isFamilyQuestion(a) || family().orElseThrow().relatives().isEmpty())
+                .map(PathwayQuestion::field)
+                .toList(),
+            questionAnswers().values()));
     if (formData.is("basis", "report")) {
       CommandOptionFields.options(formData)
           .happened()
@@ -227,7 +260,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
   /** Builds the command that opens the review in an existing case. */
   CaseCommand openReviewCommand() {
     return new ReviewCommand.OpenReview(
-        type.id(), agency(), facts().values(), FormAnswers.of(asks(), formData).values());
+        type.id(), agency(), facts().values(), questionAnswers().values());
   }
 
   ReferralCommand.Refer command() {
@@ -235,7 +268,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
         type.id(),
         agency(),
         facts().values(),
-        FormAnswers.of(asks(), formData).values(),
+        questionAnswers().values(),
         family().flatMap(ReferralFamilyForm::family));
   }
 }

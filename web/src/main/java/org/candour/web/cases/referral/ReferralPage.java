@@ -50,12 +50,20 @@ public record ReferralPage(
    *
    * @param subject the questions about the subject, by detail id
    * @param summary the answers, for the check page
+   * @param question the framework's own question about the family, which this section answers
    */
   public record FamilySection(
       Map<String, Question> subject,
       boolean subjectOpen,
       List<RelativeSlot> relatives,
-      List<AnswerLine> summary) {}
+      List<AnswerLine> summary,
+      List<Question> question) {
+
+    /** Whether the framework requires the section to be answered. */
+    public boolean isRequired() {
+      return question.stream().anyMatch(Question::required);
+    }
+  }
 
   /** The questions about one relative, which are collapsed until they are needed. */
   public record RelativeSlot(int number, boolean open, Map<String, Question> questions) {}

@@ -143,13 +143,7 @@ final class StepForm {
   }
 
   private Question question(PathwayQuestion question, List<FieldError> wrong) {
-    return Question.of(
-        FormAnswers.ANSWER + question.field().id(),
-        question.field(),
-        question.rule(),
-        false,
-        formData,
-        wrong);
+    return Question.of(question, formData, wrong);
   }
 
   private String legend() {

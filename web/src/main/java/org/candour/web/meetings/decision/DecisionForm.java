@@ -220,13 +220,7 @@ record DecisionForm(
   }
 
   private Question question(PathwayQuestion question, List<FieldError> wrong) {
-    return Question.of(
-        FormAnswers.ANSWER + question.field().id(),
-        question.field(),
-        question.rule(),
-        false,
-        formData,
-        wrong);
+    return Question.of(question, formData, wrong);
   }
 
   private List<Question.Pick> adoptable() {

@@ -1,12 +1,15 @@
 package org.candour.web.cases.referral;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.candour.domain.criteria.Value;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.MenuSection;
@@ -14,6 +17,7 @@ import org.candour.web.common.Page;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -71,5 +75,66 @@ class ReferralFormTest {
       assertTrue(html.contains("Case details already recorded"), html);
       assertTrue(html.contains("/cases/T-2026-0001/facts"), html);
     }
+  }
+
+  private static ReferralForm askingForFamily(String... namesAndValues) {
+    CasePageFixture fixture =
+        CasePageFixture.all()
+            .filter(
+                each ->
+                    each.type.referral().asks().stream()
+                        .anyMatch(ask -> ask.field().id().equals("family")))
+            .findFirst()
+            .orElseThrow();
+    MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
+    for (int index = 0; index < namesAndValues.length; index += 2) {
+      fields.putSingle(namesAndValues[index], namesAndValues[index + 1]);
+    }
+    return ReferralForm.of(fixture.type, fixture.caller(), new FormData(fields));
+  }
+
+  @Test
+  void asks_for_the_family_once_and_offers_not_known_for_required_questions() {
+    ReferralForm form = askingForFamily();
+    Page frame = Page.of(form.caller(), MenuSection.REFER, "Refer");
+
+    assertThat(
+            TestPageRenderer.page(
+                "cases/referral/form.vm", frame, form.page("/p/x/refer", form.errors())))
+        .contains("relative-1-name", "answer-family-none", "answer-summary-unknown")
+        .containsPattern("name=\"answer-immigration-status\"[^>]*value=\"not-known\"")
+        .doesNotContain("answer-family-1-name");
+    assertThat(form.errors()).extracting(FieldError::control).contains("answer-family");
+  }
+
+  @Test
+  void relatives_answer_the_frameworks_question_about_the_family() {
+    ReferralForm form =
+        askingForFamily("relative-1-name", "Sam Reed", "relative-1-relationship", "father");
+
+    assertThat(form.errors()).extracting(FieldError::control).doesNotContain("answer-family");
+    assertThat(form.command().family()).isPresent();
+    assertThat(form.command().answers().get("family"))
+        .isEqualTo(
+            new Value.Rows(
+                List.of(
+                    Map.of(
+                        "name",
+                        new Value.Text("Sam Reed"),
+                        "relationship",
+                        new Value.Text("Father"),
+                        "born",
+                        new Value.NotKnown(),
+                        "address",
+                        new Value.NotKnown()))));
+  }
+
+  @Test
+  void no_family_is_an_answer_unless_a_relative_is_added() {
+    assertThat(askingForFamily("answer-family-none", "yes").command().answers())
+        .containsEntry("family", new Value.Nil());
+    assertThat(askingForFamily("answer-family-none", "yes", "relative-1-name", "Sam").errors())
+        .extracting(FieldError::control)
+        .contains("answer-family");
   }
 }
