@@ -27,6 +27,7 @@ import org.candour.domain.body.SeatFixture;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.ConstitutionFixture;
 import org.candour.domain.framework.Framework;
@@ -112,6 +113,11 @@ public final class Northshire {
 
   /** The first version, with duties that booking the panel and sending its pack complete. */
   public static Framework preparingMeetings() {
+    return preparingMeetings(List.of());
+  }
+
+  /** As {@link #preparingMeetings()}, with questions for whoever sends the papers. */
+  public static Framework preparingMeetings(List<PathwayQuestion> questions) {
     ReviewType plain = PathwayFixtures.rapidReview(10);
     List<Step> steps = new ArrayList<>(plain.steps());
     Step request = plain.step("request").orElseThrow();
@@ -125,7 +131,7 @@ public final class Northshire {
               new StepGuard(Optional.empty(), List.of(new StepGuard.After("request", Set.of()))),
               List.of(),
               request.owner(),
-              List.of(),
+              kind == MeetingTask.Kind.PAPERS ? questions : List.of(),
               List.of(),
               List.of(),
               false,

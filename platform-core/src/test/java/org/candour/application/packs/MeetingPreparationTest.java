@@ -34,6 +34,10 @@ import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.PersonRow;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.form.Prefill;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -152,6 +156,34 @@ class MeetingPreparationTest {
       }
       return sent;
     }
+  }
+
+  @Test
+  void suggests_that_the_referral_is_in_the_pack_once_it_is(TestStore db) {
+    PathwayQuestion question =
+        new PathwayQuestion(
+            new Field(
+                "has-referral",
+                "Is the referral in the pack?",
+                Optional.empty(),
+                FieldKind.YES_NO,
+                List.of(),
+                false),
+            Optional.empty(),
+            Set.of(),
+            Optional.empty(),
+            Set.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(Prefill.REFERRAL_IN_PACK));
+    Fixture at = new Fixture(db, Northshire.preparingMeetings(List.of(question)));
+    done(at.record("request"));
+    assertThat(at.packs.dispatch(at.manager, at.meeting).orElseThrow().suggested()).isEmpty();
+
+    at.createPack();
+
+    assertThat(at.packs.dispatch(at.manager, at.meeting).orElseThrow().suggested())
+        .isEqualTo(Map.of("has-referral", true));
   }
 
   @Test

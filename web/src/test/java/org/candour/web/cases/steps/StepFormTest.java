@@ -23,6 +23,7 @@ import org.candour.engine.assessment.Offer;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.CasePageFactory;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.junit.jupiter.api.DisplayName;
@@ -91,6 +92,8 @@ class StepFormTest {
     assertThat(render(scenes, view, offer, FormData.empty(), List.of()))
         .contains("recommendation: A Serious Case Review is required")
         .contains("What are the reasons for your recommendation?");
+    assertThat(new CasePageFactory(view).latestEvents(6).toString())
+        .contains("Recommendation recorded: A Serious Case Review is required");
   }
 
   private static void decide(
