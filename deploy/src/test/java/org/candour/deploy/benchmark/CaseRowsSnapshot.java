@@ -26,7 +26,8 @@ record CaseRowsSnapshot(List<CopiedTableRows> tables) {
   /** The first projection table. It and those after it are derived from the journal. */
   private static final int DERIVED = 3;
 
-  private static final int CHUNK = 500;
+  /** Cases in a batch, which the driver sends as one statement within the packet limit. */
+  private static final int CHUNK = 100;
 
   static final int BLOCK = 1_000;
 
