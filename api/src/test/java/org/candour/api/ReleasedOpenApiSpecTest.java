@@ -69,7 +69,9 @@ class ReleasedOpenApiSpecTest {
 
   /** An older client never receives the codes of a request parameter, so those may grow freely. */
   private static Stream<String> addedCodes(LocalDate release) {
-    return added(release, "/enum: ").filter(part -> !part.contains("/parameters/")).map(part -> part.replaceFirst(".*/enum: ", ""));
+    return added(release, "/enum: ")
+        .filter(part -> !part.contains("/parameters/"))
+        .map(part -> part.replaceFirst(".*/enum: ", ""));
   }
 
   /** The items added since a release to the lists of this name that the release already had. */

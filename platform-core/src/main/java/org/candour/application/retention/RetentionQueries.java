@@ -84,7 +84,7 @@ record RetentionQueries(RequestContext request) {
   }
 
   Row row(RetainedRecordId.Person of, RetentionStatus retentionStatus) {
-    String name = request.data().names().getOrDefault(of.person().value(), "somebody");
+    String name = request.data().names().getOrDefault(of.person().value(), "this person");
     return Row.of(of, "Details of " + name, retentionStatus);
   }
 

@@ -71,7 +71,7 @@ record PersonNameForm(PeopleView view, Caller caller, FormData formData) {
           FieldError.input(
               WHO,
               "This identifier already belongs to "
-                  + known().map(new AppointmentFormatter(view)::name).orElse("somebody")));
+                  + known().map(new AppointmentFormatter(view)::name).orElse("this person")));
     }
     return wrong;
   }
