@@ -74,7 +74,8 @@ class BusinessManagerIT extends AbstractUserStory {
   private void dayOne(StoryUser grace) throws Exception {
     ReceivedEmail yours = mailTo("grace-adeyemi", reference);
     assertFalse(yours.has("Hawthorn"), yours.text());
-    grace.opens(yours.link("/cases/" + reference));
+    grace.opens(yours.link("/work")); // an email about several tasks links to the home page
+    grace.follows("Child Hawthorn");
     grace.follows("Record whether the threshold is met");
     grace.chooses("strategy-meeting");
     grace.presses("Record");
@@ -148,7 +149,7 @@ class BusinessManagerIT extends AbstractUserStory {
   private void createsThePack(StoryUser grace, String meeting) throws IOException {
     grace.opens(meeting);
     job("Prepare a meeting");
-    grace.follows("Create the pack");
+    grace.follows("Pack for this meeting");
     grace.presses("Create the pack");
     grace.waitsFor("Download the PDF");
     job("");
@@ -244,7 +245,8 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.followsTo("/history");
     grace.reads("Scrutineer's response");
     job("");
-    grace.followsTo("/steps");
-    grace.reads("Outcome passed to the Review Group");
+    grace.follows("Overview");
+    grace.follows("All tasks");
+    grace.reads("Send the outcome to the Review Group");
   }
 }
