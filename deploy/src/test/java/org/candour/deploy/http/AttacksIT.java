@@ -158,7 +158,7 @@ class AttacksIT extends AbstractHttpTestCase {
                   + "': 'dudley'}");
       assertEquals(400, answer.status(), field);
       assertTrue(
-          answer.body().contains("“" + field + "” is not recognised here"), answer::toString);
+          answer.body().contains("“" + field + "” is not a recognised field"), answer::toString);
     }
   }
 
