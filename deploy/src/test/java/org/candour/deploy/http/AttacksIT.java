@@ -6,14 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -70,13 +68,7 @@ class AttacksIT extends AbstractHttpTestCase {
 
   /** Several forms share one rate limit, which answers before the token is looked at. */
   private static RawHttpResponse sent(RawHttpUser caller, String path, String body) {
-    RawHttpResponse response = post(caller, path, body);
-    for (int retries = 0; response.status() == 429 && retries < 5; retries++) {
-      long seconds = Long.parseLong(response.header("Retry-After").orElseThrow());
-      LockSupport.parkNanos(Duration.ofSeconds(seconds).toNanos());
-      response = post(caller, path, body);
-    }
-    return response;
+    return RawHttpUser.retryingIfRateLimited(() -> post(caller, path, body));
   }
 
   /** Posts a form, as multipart if the endpoint accepts nothing else. */

@@ -76,7 +76,14 @@ class MonitoringIT extends AbstractHttpTestCase {
 
   @Test
   void finds_the_request_id_that_a_user_quotes_in_the_log() throws Exception {
-    RawHttpResponse page = businessUnit().get("/p/mk-together/cases/MK-1999-0001");
+    RawHttpUser team = businessUnit();
+    String missing = "/p/mk-together/cases/MK-1999-0001";
+    RawHttpResponse page = team.get(missing);
+    if (logged(page.header("X-Request-Id").orElseThrow()).isEmpty()) {
+      // Only so many client errors are logged each minute, and other tests may have used them up.
+      Thread.sleep(61_000 - System.currentTimeMillis() % 60_000);
+      page = team.get(missing);
+    }
     String id = page.header("X-Request-Id").orElseThrow();
     assertSays(404, "Reference: " + id + ".", page);
     List<String> messages = logged(id).stream().map(line -> line.path("message").asText()).toList();

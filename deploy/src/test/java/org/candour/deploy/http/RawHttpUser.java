@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,6 +26,7 @@ final class RawHttpUser {
   private final Map<String, String> cookies = new LinkedHashMap<>();
   private String token = "";
   private String bearer = "";
+  private boolean waits;
 
   RawHttpUser(URI service) {
     this.service = service;
@@ -43,6 +47,28 @@ final class RawHttpUser {
   /** Returns the bearer token that the demo issues to API clients. */
   String bearer() {
     return bearer;
+  }
+
+  /** Makes this client wait out the rate limits that other tests have used up. */
+  RawHttpUser waitingForRateLimits() {
+    waits = true;
+    return this;
+  }
+
+  /** Repeats a request that is rate limited, after the delay that the response asks for. */
+  static RawHttpResponse retryingIfRateLimited(Supplier<RawHttpResponse> request) {
+    RawHttpResponse response = request.get();
+    for (int retries = 0; response.status() == 429 && retries < 5; retries++) {
+      long seconds = Long.parseLong(response.header("Retry-After").orElseThrow());
+      LockSupport.parkNanos(Duration.ofSeconds(seconds).toNanos());
+      response = request.get();
+    }
+    return response;
+  }
+
+  private RawHttpResponse exchange(String head, String body) {
+    Supplier<RawHttpResponse> request = () -> RawHttpResponse.send(service, head, body);
+    return waits ? retryingIfRateLimited(request) : request.get();
   }
 
   RawHttpResponse get(String path, String... headers) {
@@ -69,8 +95,7 @@ final class RawHttpUser {
   /** Sends a REST API request as the same user. */
   RawHttpResponse api(String method, String path, String json, String... headers) {
     String type = json.isEmpty() ? "" : "\nContent-Type: application/json";
-    return RawHttpResponse.send(
-        service,
+    return exchange(
         method
             + " /api"
             + path
@@ -84,8 +109,7 @@ final class RawHttpUser {
   RawHttpResponse send(String head, String body) {
     StringBuilder jar = new StringBuilder();
     cookies.forEach((name, value) -> jar.append(name).append('=').append(value).append("; "));
-    RawHttpResponse answer =
-        RawHttpResponse.send(service, head + (jar.isEmpty() ? "" : "\nCookie: " + jar), body);
+    RawHttpResponse answer = exchange(head + (jar.isEmpty() ? "" : "\nCookie: " + jar), body);
     for (String set : answer.all("Set-Cookie")) {
       String[] pair = set.split(";", -1)[0].split("=", 2);
       cookies.put(pair[0], pair[1]);

@@ -14,7 +14,7 @@ class SubjectAccessIT extends AbstractHttpTestCase {
 
   @Test
   void leads_from_the_search_to_both_downloads() {
-    RawHttpUser team = businessUnit();
+    RawHttpUser team = businessUnit().waitingForRateLimits();
     assertThat(team.get(PAGE).status()).isEqualTo(200);
     assertThat(team.post(PAGE, "names", "").body()).contains("Enter at least one name");
     assertThat(team.post(PAGE, "names", "tom ferris").body())
@@ -48,7 +48,7 @@ class SubjectAccessIT extends AbstractHttpTestCase {
 
   @Test
   void is_in_the_api_and_gives_no_redacted_copy_without_names() {
-    RawHttpUser team = businessUnit();
+    RawHttpUser team = businessUnit().waitingForRateLimits();
     String selection =
         "{'names': ['Tom Ferris'], 'records': [{'id': '" + PERSON + "', 'include': 'whole'}]";
 
