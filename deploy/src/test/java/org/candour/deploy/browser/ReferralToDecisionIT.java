@@ -74,7 +74,7 @@ class ReferralToDecisionIT extends BrowserTest {
     v.answersTheRest();
     v.press("Record");
     v.assertShows("Your changes have been recorded");
-    v.assertShows("Template and letter sent to the national Panel");
+    v.assertShows("Send the report to the national Panel");
   }
 
   @Test
