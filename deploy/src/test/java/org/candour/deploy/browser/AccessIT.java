@@ -93,6 +93,9 @@ class AccessIT extends BrowserTest {
     v.signInAs("Grace Adeyemi");
     String aCase = referred(v);
     page.navigate(aCase + "/reviews/review-1/agencies");
+    // The referring agency may be ticked already.
+    page.locator("input[name='agencies'][value='cnwl']")
+        .uncheck(new Locator.UncheckOptions().setForce(true));
     page.locator("input[name='agencies'][value='tvp']")
         .check(new Locator.CheckOptions().setForce(true));
     assertEquals("tom-ferris", page.locator("#contact-tvp").inputValue(), "who was it last");
