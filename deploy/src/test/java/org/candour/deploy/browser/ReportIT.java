@@ -120,6 +120,11 @@ class ReportIT extends BrowserTest {
         .doesNotContain("DRAFT", "TO FILL IN");
     assertThat(download(page, "Covering letter (Word)"))
         .contains("Mailbox.NationalReviewPanel@education.gov.uk", "Jo Stanton");
+
+    user.signInAs("Angela Dunn");
+    page.navigate(report);
+    follow(page, "Record that the report was sent");
+    user.assertShows("Send the report to the national Panel");
   }
 
   @Test

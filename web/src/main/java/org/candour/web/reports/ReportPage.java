@@ -177,7 +177,7 @@ public record ReportPage(
                 view.caller().inBusinessUnit()
                     || view.theirs().stream()
                         .anyMatch(task -> task.review().equals(review) && task.step().equals(id)))
-        .map(id -> Link.to("Record that the report was sent", steps + Urls.of(id)))
+        .map(id -> Link.to("Record that the report was sent", steps + Urls.of(id, "do")))
         .toList();
   }
 

@@ -69,6 +69,7 @@ public record HomeSummary(String headline, String detail) {
     long tasks = view.tasks().total() + attention;
     String meeting =
         view.nextMeeting()
+            .filter(next -> !next.meeting().startsAt().start().isBefore(view.now()))
             .map(
                 next ->
                     "Your next meeting is on " + MeetingCard.when(next.meeting(), view.now()) + ".")

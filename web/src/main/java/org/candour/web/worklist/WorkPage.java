@@ -1,7 +1,9 @@
 package org.candour.web.worklist;
 
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.candour.application.request.Caller;
 import org.candour.application.request.ListRows;
 import org.candour.application.request.ListRows.WorkFilter.Due;
@@ -74,11 +76,19 @@ public record WorkPage(
                     + ")",
                 list + query(mine, Due.WEEK),
                 filter.due() == Due.WEEK)),
-        work.due().rows().stream().map(row -> row(row, caller, now)).toList(),
+        oncePerTask(work.due().rows().stream().map(row -> row(row, caller, now)).toList()),
         Pager.of(work.due(), list + query(mine, filter.due()) + "&page="),
         undated.stream().map(task -> TaskLine.of(task, caller, now)).toList(),
         undated.size() == ListService.MAX_UNDATED,
         base + "/spreadsheets/deadlines" + query(mine, filter.due()));
+  }
+
+  /** A step can have several time limits. The rows are in date order, so the earliest is kept. */
+  private static List<Row> oncePerTask(List<Row> rows) {
+    Set<List<String>> seen = new HashSet<>();
+    return rows.stream()
+        .filter(row -> seen.add(List.of(row.name(), row.href(), row.about(), row.owner())))
+        .toList();
   }
 
   static String query(boolean onlyMine, Due due) {

@@ -1,5 +1,6 @@
 package org.candour.web.worklist;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -58,6 +59,12 @@ class WorkPageTest {
     assertTrue(html.contains("Overdue by 2 days"), html);
     assertTrue(html.contains("Showing 26 to 26 of 300"), html);
     assertTrue(html.contains("aria-label=\"Page 12\""), html);
+  }
+
+  @Test
+  void lists_a_task_with_two_time_limits_once() {
+    ListRows.WorkRow task = outside("Decisions audited", Optional.of("audit"));
+    assertThat(render(2, task, task)).containsOnlyOnce("/duties#duty-audit\"");
   }
 
   @Test

@@ -33,6 +33,9 @@ public record OutcomeView(String decision, String outcome, List<String> details,
     review.steps().stream()
         .filter(step -> reportsOn(step.step(), decision.step()))
         .forEach(step -> completion(step).ifPresent(details::add));
+    if (wasSentUnsigned(review, view)) {
+      details.add("The chair has not signed off the report in Candour.");
+    }
     if (!outcome.awaiting().isEmpty()) {
       details.add(
           "Still to respond: "
@@ -50,6 +53,14 @@ public record OutcomeView(String decision, String outcome, List<String> details,
             place -> links.add(Link.to("Read the reasons", base + "/history#entry-" + place)));
     meeting(decision, view).ifPresent(links::add);
     return new OutcomeView(decision.step().name(), outcome.label(), details, links);
+  }
+
+  private static boolean wasSentUnsigned(ReviewStatus review, CaseView view) {
+    return review.type().report().stream()
+            .flatMap(report -> report.sentAt().stream())
+            .flatMap(id -> review.step(id).stream())
+            .anyMatch(step -> step.met().isPresent())
+        && ReportSummary.of(view, review).filter(report -> !report.signedOff()).isPresent();
   }
 
   /** Whether the step is a duty that stops a clock in the same stage as the decision. */
