@@ -63,7 +63,6 @@ class ScrutineerIT extends AbstractUserStory {
   }
 
   private static void challenges(StoryUser imran) {
-    imran.follows("Back to the case");
     imran.followsTo("/scrutiny");
     imran.answers("note", "challenge");
     imran.answers("text", "Why was housing not asked?");
