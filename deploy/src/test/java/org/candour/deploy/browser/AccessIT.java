@@ -114,7 +114,9 @@ class AccessIT extends BrowserTest {
     v.signInAs("Tom Ferris");
     assertEquals(200, page.navigate(aCase).status());
     page.navigate(aCase + "/access");
-    assertFalse(page.content().contains("Grace Adeyemi"), "nobody of others");
+    // The business unit's contact is named only as the person to ask for a colleague's account.
+    String rest = page.content().replaceAll(".*with their name and work email address.*", "");
+    assertFalse(rest.contains("Grace Adeyemi"), "no one from another agency is listed");
     page.locator("#answers-tvp").selectOption("karen-shaw");
     page.locator("form:has(#answers-tvp) button").click();
     v.assertShows("Access to this case has been updated");
@@ -184,11 +186,11 @@ class AccessIT extends BrowserTest {
       v.assertNotFound(aCase.replace(reference(aCase), asked));
       v.open("/ask-access");
       page.locator("#reference").fill(asked);
-      v.press("Ask the business unit");
+      v.press("Send request");
       v.assertShows("Enter why you need access to the case");
       assertAccessible(page);
       page.locator("#reason").fill("We are looking into his neighbour.");
-      v.press("Ask the business unit");
+      v.press("Send request");
       v.assertShows("Request received. If the case exists");
       String bannerText = page.locator(".govuk-notification-banner").innerText();
       assertTrue(answer.isEmpty() || answer.equals(bannerText), bannerText);
@@ -209,7 +211,7 @@ class AccessIT extends BrowserTest {
     assertTrue(isMentioned(v, aCase));
     v.signInAs("Grace Adeyemi");
     page.navigate(aCase + "/access");
-    v.press("Take it back");
+    v.press("Withdraw access");
     page.navigate(aCase + "/history");
     for (String text :
         new String[] {
