@@ -118,6 +118,7 @@ final class CanaryScenarios {
             Canary.REPORT_TEXT,
             Canary.REFERRAL_FILE,
             Canary.RETURN,
+            Canary.RETURN_CHRONOLOGY,
             Canary.RETURN_FILE,
             Canary.RETURN_CORRECTION,
             Canary.OTHER_RETURN,
@@ -258,7 +259,9 @@ final class CanaryScenarios {
     steps.ask("agency-summaries", "kent-police", DRAFTER);
     declare(kent, RESPONDENT, DRAFTER);
     steps.collectReturns("summary", "involvement", "mental-health");
+    // an agency that has not answered sees these only while the request is open
     kent.get(DRAFTER, steps.returnUrl(DRAFTER));
+    kent.get(DRAFTER, kent.caseUrl() + "/family");
     kent.onCase(UNIT, "{'do': 'set-aside', 'reason': '$SET_ASIDE_REASON'}");
     return kent;
   }

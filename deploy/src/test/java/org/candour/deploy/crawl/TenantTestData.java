@@ -239,6 +239,9 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("done", "recorded");
     all.put("basis", "act");
     all.put("to", "/p/" + story.partnership() + "/work");
+    all.put("next", "/p/" + story.partnership() + "/work");
+    all.put("manual", "true");
+    all.put("/declare:person", story.unit());
     all.put("knownAt", Instant.now().toString());
     all.put("mode", "remote");
     all.put("reason", "A few words.");
