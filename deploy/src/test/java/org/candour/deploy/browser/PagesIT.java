@@ -269,7 +269,7 @@ class PagesIT extends BrowserTest {
       screenshot(page, "case");
     }
 
-    /** Answers every question with its first option, a fixed date or some text. */
+    /** Answers every visible question with its first option, a fixed date or some text. */
     private void fill(Page page) {
       page.locator("#agency")
           .selectOption(new com.microsoft.playwright.options.SelectOption().setIndex(1));
@@ -278,6 +278,7 @@ class PagesIT extends BrowserTest {
           .all()
           .stream()
           .filter(r -> !r.getAttribute("name").equals("basis"))
+          .filter(r -> r.locator("xpath=ancestor::details[not(@open)]").count() == 0)
           .filter(r -> r.getAttribute("id").equals(r.getAttribute("name")))
           .forEach(r -> r.check(new Locator.CheckOptions().setForce(true)));
       for (String part : List.of("day", "month")) {
