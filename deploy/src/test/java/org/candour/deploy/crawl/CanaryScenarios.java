@@ -310,6 +310,35 @@ final class CanaryScenarios {
     return opened;
   }
 
+  /** Four schools under one agency. An officer of that agency represents none of them. */
+  CanaryCase schools() {
+    CanaryCase schools = new CanaryCase(users, openPartnership());
+    schools.cast(UNIT, FOUNDER_ID);
+    String referring = addSchool(schools, "Ashby Primary School");
+    String responding = addSchool(schools, "Millbrook Primary School");
+    String drafting = addSchool(schools, "Northfield Academy");
+    schools.castFor(REFERRER, referring);
+    schools.castFor(RESPONDENT, responding);
+    schools.castFor(DRAFTER, drafting);
+    schools.castFor(OUTSIDER, "education");
+    CanarySteps steps = new CanarySteps(schools);
+    steps.refer(REFERRER, TEMPLATE_REFERRAL, referring);
+    steps.attach(REFERRER, "referral", Canary.REFERRAL_FILE);
+    steps.complete("panel-notified");
+    steps.ask("agency-facts", responding, RESPONDENT);
+    steps.ask("agency-facts", drafting, DRAFTER);
+    steps.collectReturns("given", "what-is-known", addSchool(schools, "Riverside School"));
+    return schools;
+  }
+
+  private static String addSchool(CanaryCase subject, String name) {
+    String school = "{'do': 'add-organisation', 'agency': 'education', 'name': '%s'}";
+    return subject
+        .post(UNIT, subject.api() + "/organisations/entries", school, name)
+        .path("id")
+        .asText();
+  }
+
   /**
    * A sandbox whose policy has the rules that no bundled framework has: blind steps, a manager who
    * agrees to a return first, extensions, and a body that answers access requests.

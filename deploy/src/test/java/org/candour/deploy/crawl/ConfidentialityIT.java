@@ -125,6 +125,11 @@ class ConfidentialityIT {
   }
 
   @Test
+  void between_schools_of_one_agency() {
+    crawl(scenarios.schools(), Role.DRAFTER);
+  }
+
+  @Test
   void in_a_sandbox_with_blind_steps_and_manager_approval() {
     crawl(scenarios.sandbox(), Role.BLIND_READER, Role.MANAGER, Role.ACCESS_APPROVER);
   }
