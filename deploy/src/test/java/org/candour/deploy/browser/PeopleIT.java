@@ -220,7 +220,7 @@ class PeopleIT extends BrowserTest {
     v.assertShows("Invitation link for Pat Moss");
     String link = page.locator("#link").innerText();
     v.open("/people");
-    page.locator("button:has-text('Withdraw the invitation of Pat Moss')").click();
+    page.locator("button[value='withdraw']:has-text('Pat Moss')").click();
     v.assertShows("The invitation has been withdrawn");
     assertEquals(410, page().navigate(link).status());
   }
