@@ -252,6 +252,8 @@ final class CanaryScenarios {
     kent.cast(UNIT, "diane-whitlock");
     kent.cast(RESPONDENT, "rachel-tan");
     kent.cast(DRAFTER, "hannah-frost");
+    // closing the case ends the unanswered request, and with it the sight of the family
+    kent.disclosures().restrict(Set.of(DRAFTER), Canary.RELATIVE_NAME);
     CanarySteps steps = new CanarySteps(kent);
     steps.refer(UNIT, KENT_REFERRAL);
     steps.complete("summaries-requested");
@@ -259,9 +261,7 @@ final class CanaryScenarios {
     steps.ask("agency-summaries", "kent-police", DRAFTER);
     declare(kent, RESPONDENT, DRAFTER);
     steps.collectReturns("summary", "involvement", "mental-health");
-    // an agency that has not answered sees these only while the request is open
     kent.get(DRAFTER, steps.returnUrl(DRAFTER));
-    kent.get(DRAFTER, kent.caseUrl() + "/family");
     kent.onCase(UNIT, "{'do': 'set-aside', 'reason': '$SET_ASIDE_REASON'}");
     return kent;
   }
