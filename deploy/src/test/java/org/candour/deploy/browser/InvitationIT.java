@@ -50,7 +50,7 @@ class InvitationIT extends BrowserTest {
     while (System.currentTimeMillis() < end) {
       List<MimeMessage> received = new ArrayList<>();
       for (MimeMessage mail : mails.getReceivedMessages()) {
-        if (GreenMailUtil.getAddressList(mail.getAllRecipients()).equals(address)) {
+        if (GreenMailUtil.getAddressList(mail.getAllRecipients()).endsWith("<" + address + ">")) {
           received.add(mail);
         }
       }
