@@ -146,7 +146,7 @@ record CaseRowsSnapshot(List<CopiedTableRows> tables) {
       return switch (column) {
         case "partnership" -> partnership;
         case "reference" -> reference;
-        case "due_at" -> ((LocalDateTime) value).minusHours(earlier);
+        case "due_at" -> value instanceof LocalDateTime due ? due.minusHours(earlier) : value;
         default -> value;
       };
     };
