@@ -487,7 +487,7 @@ final class CanaryScenarios {
           ward-sister: { name: Ward sister, agency: hospitals }
         """;
     String limit = "            within: 15 working days\n";
-    String deathFacts = "died, looked-after, care-leaver]\n";
+    String deathFacts = "died, looked-after, care-leaver]\n      asks:\n";
     return template
         .replace("if they disagree: not set", "if they disagree: upwards")
         .replace("\nposts:\n", "\n" + posts)
@@ -496,6 +496,6 @@ final class CanaryScenarios {
             limit, limit + "extension: { by: safeguarding-partners, rule: NA-C-12 }".indent(12))
         .replace(
             deathFacts,
-            deathFacts + "asks: { circumstances: { name: Circumstances, takes: text } }".indent(6));
+            deathFacts + "circumstances: { name: Circumstances, takes: text }".indent(8));
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** The start of the command line with which tests run the packaged service and its commands. */
 public final class JavaCommand {
-  /** JVM options for fast startup. Peak performance is lower than in production. */
+  /** JVM options for a service that starts fast. Peak performance is lower than in production. */
   static final List<String> FAST_STARTUP =
       List.of(
           "-XX:+UseSerialGC",
@@ -23,11 +23,15 @@ public final class JavaCommand {
 
   private JavaCommand() {}
 
-  /** Returns a modifiable list of {@code java} and the options for fast startup. */
+  /**
+   * Returns a modifiable list of {@code java} and its options, for a run whose output is checked.
+   * Bytecode verification stays on: without it, the JDBC driver's cleanup thread can print a stack
+   * trace when it loads a class during shutdown.
+   */
   public static List<String> start() {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(FAST_STARTUP);
+    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     return command;
   }
 
