@@ -24,8 +24,8 @@ create table review_progress (
   concluded_on date null,
   concluded_on_time boolean null,
   primary key (partnership, subject, review),
-  key review_progress_urgency (partnership, phase, urgent_at),
-  key review_progress_clock (partnership, clock_due_at),
+  key review_progress_urgency (partnership, phase, urgent_at, subject, review),
+  key review_progress_clock (partnership, clock_due_at, subject, review),
   key review_progress_concluded (partnership, concluded_on),
   constraint review_progress_subject foreign key (partnership, subject) references subject (partnership, id)
 ) engine = InnoDB default character set ascii collate ascii_bin;
@@ -43,7 +43,7 @@ create table open_task (
   due_at datetime(6) null,
   target boolean not null,
   primary key (partnership, subject, review, step, owes),
-  key open_task_owner (partnership, owes, due_at),
+  key open_task_owner (partnership, owes, due_at, subject),
   key open_task_kind (partnership, kind, due_at),
   constraint open_task_subject foreign key (partnership, subject) references subject (partnership, id)
 ) engine = InnoDB default character set ascii collate ascii_bin;

@@ -79,14 +79,14 @@ record CaseAccessSql(PartnershipId p, AccessScope to) {
       return hasAccess(column, values);
     }
     values.add(p.value());
-    values.add(CaseAccessProjection.READS);
+    values.add(CaseAccessProjection.READS + "%");
     values.addAll(new TreeSet<>(to.parties()));
     values.add(to.day());
     return "(select 1 from case_party q where q.partnership = ? and q.case_id = "
         + column
-        + " and substring_index(q.party, ':', 2) = concat(?, "
+        // not concat(?, review): MySQL refuses to mix a parameter's collation with the column's
+        + " and q.party like ? and substring_index(substring_index(q.party, ':', 2), ':', -1) = "
         + review
-        + ")"
         + " and substring(q.party, char_length(substring_index(q.party, ':', 2)) + 2) in ("
         + Sql.placeholders(to.parties())
         + ") and (q.valid_until is null or q.valid_until >= ?) limit 1) = 1";

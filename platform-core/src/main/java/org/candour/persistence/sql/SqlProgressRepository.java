@@ -271,7 +271,8 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
       PartnershipId partnership, AccessScope scope, boolean own, int most) {
     String undated = "r.due_at is null and r.kind <> 'meeting'";
     if (own || !scope.everyCase()) {
-      return ownTasks(partnership, scope, undated, "r.subject, r.review, r.step", most);
+      return ownTasks(
+          partnership, scope, undated, "r.subject", "r.subject, r.review, r.step", most);
     }
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     String rows =
@@ -286,12 +287,27 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
   @Override
   public List<OpenTaskItem> approvals(PartnershipId partnership, AccessScope scope, int most) {
     return ownTasks(
-        partnership, scope, "r.kind = 'approval'", "r.due_at is null, r.due_at, r.subject", most);
+        partnership,
+        scope,
+        "r.kind = 'approval'",
+        "r.due_at, r.subject",
+        "r.due_at is null, r.due_at, r.subject",
+        most);
   }
 
-  /** Queries each owner's index range separately, because an IN list would be sorted in full. */
+  /**
+   * Queries each owner's index range separately, because an IN list would be sorted in full.
+   *
+   * @param indexOrder the order within a range. It must omit a column that the condition fixes, or
+   *     MySQL sorts the range
+   */
   private List<OpenTaskItem> ownTasks(
-      PartnershipId partnership, AccessScope scope, String condition, String order, int most) {
+      PartnershipId partnership,
+      AccessScope scope,
+      String condition,
+      String indexOrder,
+      String order,
+      int most) {
     List<Object> values = new ArrayList<>();
     List<String> parts = new ArrayList<>();
     for (String owes : new TreeSet<>(scope.responsibleParty())) {
@@ -301,7 +317,9 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
           "(select r.* from open_task r force index (open_task_owner) where r.partnership = ? and r.owes = ? and "
               + condition
               + new CaseAccessSql(partnership, scope).and("r.subject", values)
-              + " order by r.due_at, r.subject limit ?)");
+              + " order by "
+              + indexOrder
+              + " limit ?)");
       values.add(most);
     }
     return parts.isEmpty()
