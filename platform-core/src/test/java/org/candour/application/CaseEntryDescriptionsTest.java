@@ -115,14 +115,14 @@ class CaseEntryDescriptionsTest {
       36 Agreed: Mo Field can see the case, until 1 April 2026 | Individual agreement by one member.
       37 New version of a file: Return what you hold, Northshire Police | It replaces the file in \
       entry 4.
-      38 Reminder sent: Return what you hold | Northshire Police.
+      38 Chased: Return what you hold | Northshire Police.
       39 Requested: Return what you hold | Northshire Police to reply by 1 April 2026.
       40 Recommendation 1 | From: What happens next.
       41 Action 1 agreed | Northshire Police, due 1 April 2026. It addresses recommendation 1.
       42 Action 1 sent for sign-off
       43 Action 1 changed | Northshire Council, due 1 April 2026.
       44 Action 1 signed off
-      45 Reminder sent for action 2, 10
+      45 Chased action 2, 10
       46 Notice emailed: Return what you hold | To Mo Field. The task is complete when the \
       email has been sent to all recipients.
       47 Return what you hold | The notice in entry 46 was emailed to all recipients.

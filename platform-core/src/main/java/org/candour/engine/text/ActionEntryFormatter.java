@@ -35,7 +35,7 @@ record ActionEntryFormatter(CaseNames names) {
     }
     if (event instanceof ActionsReminded actionsReminded) {
       return EntryText.of(
-          "Reminder sent for action "
+          "Chased action "
               + actionsReminded.actions().stream()
                   .map(ActionEntryFormatter::number)
                   .sorted(Comparator.comparing(Integer::valueOf))

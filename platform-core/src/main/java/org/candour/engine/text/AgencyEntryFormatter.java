@@ -26,7 +26,7 @@ record AgencyEntryFormatter(CaseNames names) {
 
   private EntryText asked(AgenciesAsked agenciesAsked) {
     return EntryText.of(
-        (agenciesAsked.again() ? "Reminder sent: " : "Requested: ")
+        (agenciesAsked.again() ? "Chased: " : "Requested: ")
             + names
                 .findStep(agenciesAsked.review(), agenciesAsked.step())
                 .map(step -> step.labels().task().orElse(step.name()))

@@ -3,7 +3,7 @@ package org.candour.web.cases;
 /**
  * An open task on the case overview.
  *
- * @param href where the reader does it; empty if it is another person's
+ * @param href where the reader does it; empty if it is another person's or cannot start yet
  * @param detail who it is for, or when its meeting is
  * @param due its due date in a list; empty if it has none
  * @param dueSentence its due date as a sentence; empty if it has none

@@ -154,7 +154,10 @@ record AgendaForm(
       return cutShort ? "Not before " + limit.opens().orElseThrow().words() : limit.says();
     }
     return limit.calculation().filter(due -> limit.says().startsWith(due.date())).isPresent()
-        ? "Decision due by " + limit.says()
+        ? (StepDeadline.SOONEST.compare(soonest, limit) < 0
+                ? "Later deadline: "
+                : "Decision due by ")
+            + limit.says()
         : limit.says();
   }
 

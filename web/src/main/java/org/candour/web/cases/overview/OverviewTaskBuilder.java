@@ -11,6 +11,7 @@ import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
@@ -48,7 +49,8 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
                   && (view.caller().inBusinessUnit() || mine.isEmpty())
                   && !review.type().isOfCase()
               ? returns(task, progress)
-              : mine.map(t -> own(t, task.deadline())).orElseGet(() -> others(task)));
+              : mine.map(t -> notYet(task).orElseGet(() -> own(t, task.deadline())))
+                  .orElseGet(() -> others(task)));
     }
     own.stream()
         .filter(
@@ -133,6 +135,22 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
             ? OverviewTask.Priority.REQUEST
             : task.booking() ? OverviewTask.Priority.BOOKING : OverviewTask.Priority.NORMAL;
     return task(todo.name(), todo.href(), todo.hint(), deadline, priority);
+  }
+
+  /** A duty whose window has not opened is listed, but not offered as the next task. */
+  private Optional<OverviewTask> notYet(ReviewProgress.Task task) {
+    return task.deadline()
+        .filter(deadline -> task.status().step() instanceof Step.Obligation)
+        .flatMap(StepDeadline::opens)
+        .filter(opens -> opens.tooEarly(new AtInstant(now())))
+        .map(
+            opens ->
+                task(
+                    task.name(),
+                    "",
+                    "Cannot start until " + opens.words(),
+                    task.deadline(),
+                    OverviewTask.Priority.NORMAL));
   }
 
   private OverviewTask others(ReviewProgress.Task task) {
