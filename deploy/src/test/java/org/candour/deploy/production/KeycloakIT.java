@@ -399,8 +399,9 @@ class KeycloakIT {
       return page.url();
     }
 
+    /** Omits the previews saved for the Back button, whose ids have a prefix. */
     private List<String> savedForms() throws SQLException {
-      return service.database().query("select person from kept_form");
+      return service.database().query("select person from kept_form where id not like '_-%'");
     }
 
     @Test
