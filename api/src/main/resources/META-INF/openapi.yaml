@@ -7723,7 +7723,7 @@ components:
         done: { type: boolean }
     ProgressTask:
       type: object
-      description: "The most urgent step that can be done now, whoever owes it."
+      description: "The most urgent step that can be done now, regardless of its owner."
       required: [step, name]
       additionalProperties: false
       properties:

@@ -116,7 +116,7 @@ public final class Northshire {
     return preparingMeetings(List.of());
   }
 
-  /** As {@link #preparingMeetings()}, with questions for whoever sends the papers. */
+  /** As {@link #preparingMeetings()}, with questions on the step that sends the papers. */
   public static Framework preparingMeetings(List<PathwayQuestion> questions) {
     ReviewType plain = PathwayFixtures.rapidReview(10);
     List<Step> steps = new ArrayList<>(plain.steps());

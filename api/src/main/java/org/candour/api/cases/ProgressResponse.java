@@ -18,7 +18,7 @@ import org.candour.engine.progress.StatutoryClock;
  * @param stages the stages in order; empty if the review has none
  * @param outcome the decision on what follows the referral
  * @param clock the statutory clock that is running
- * @param nextTask the most urgent step that can be done now, whoever owes it
+ * @param nextTask the most urgent step that can be done now, regardless of its owner
  */
 public record ProgressResponse(
     List<StageResponse> stages,

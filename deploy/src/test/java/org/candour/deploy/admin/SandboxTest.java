@@ -232,7 +232,7 @@ class SandboxTest {
             .partnerships()
             .caller(new TenantUser(sandbox, state.plays().orElseThrow()))
             .orElseThrow();
-    assertTrue(inside.inBusinessUnit(), "whoever opens it runs it");
+    assertTrue(inside.inBusinessUnit(), "its creator is in its business unit");
     String sandboxPolicy = own.at(NOW).partnerships().frameworks(inside.who()).get(0).text().utf8();
     assertEquals(
         named.replaceFirst("(?m)^partnership: .*$", "partnership: " + sandbox), sandboxPolicy);

@@ -52,7 +52,7 @@ class PolicyDraftIT extends BrowserTest {
     checkPage(looks, page, "draft-send");
     v.press("Send for approval");
     v.assertShows("Awaiting approval");
-    assertFalse(page.content().contains("Approve it,"), "not by whoever wrote it");
+    assertFalse(page.content().contains("Approve it,"), "the author cannot approve it");
 
     v.signInAs("Ben Yardley");
     v.assertShows("Needs your attention");

@@ -46,7 +46,7 @@ public record LiveReviews(
       Optional<NextTask> nextTask) {}
 
   /**
-   * The most urgent task of a review, whoever owes it.
+   * A review's most urgent task, regardless of its owner.
    *
    * @param agencies for returns, the names of the overdue agencies or, if none is, the outstanding
    *     ones

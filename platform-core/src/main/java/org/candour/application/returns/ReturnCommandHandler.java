@@ -111,7 +111,7 @@ record ReturnCommandHandler(
             });
   }
 
-  /** The latest choice wins without a conflict, because whoever sends the return sees it first. */
+  /** Last write wins, because the sender sees the chosen answer before submitting the return. */
   private void choose(Value response, Step.Obligation duty) {
     if (duty.answers().stream()
         .noneMatch(option -> response.equals(new Value.Choice(option.id())))) {

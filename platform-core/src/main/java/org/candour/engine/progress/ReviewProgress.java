@@ -47,7 +47,7 @@ public record ReviewProgress(
     return stages.stream().anyMatch(stage -> stage.contains(step.step().id()));
   }
 
-  /** Returns the most urgent step that can be done now, whoever owes it. */
+  /** Returns the most urgent step that can be done now, regardless of its owner. */
   public Optional<Task> nextTask() {
     return tasks.stream().findFirst();
   }

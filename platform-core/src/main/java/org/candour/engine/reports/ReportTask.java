@@ -65,7 +65,7 @@ public record ReportTask(
   }
 
   /**
-   * Names what has to be done before a decided review's report can be sent, whoever owes it. Empty
+   * Returns the task, for any user, that must be done before a decided review's report is sent. Empty
    * once it is signed off.
    */
   public static Optional<String> outstanding(ReviewStatus review, List<JournalEntry> journal) {

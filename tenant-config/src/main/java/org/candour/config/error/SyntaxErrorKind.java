@@ -63,11 +63,11 @@ public enum SyntaxErrorKind {
   OTHER("The document cannot be read from this point: %1", "Check this line and the one above it");
 
   private final String says;
-  private final String mend;
+  private final String remedy;
 
-  SyntaxErrorKind(String says, String mend) {
+  SyntaxErrorKind(String says, String remedy) {
     this.says = says;
-    this.mend = mend;
+    this.remedy = remedy;
   }
 
   static SyntaxErrorKind of(FrameworkError error) {
@@ -79,7 +79,7 @@ public enum SyntaxErrorKind {
   }
 
   String suggestedFix(FrameworkError error) {
-    return interpolate(mend, error);
+    return interpolate(remedy, error);
   }
 
   private static String interpolate(String words, FrameworkError error) {

@@ -21,7 +21,7 @@ import org.candour.web.returns.ReturnsPage;
  * @param reviews a summary of each review, for switching between them
  * @param next the reader's most urgent task
  * @param noTask what to say if the reader has none
- * @param tasks the other open tasks, whoever owes them
+ * @param tasks the remaining open tasks, including other people's
  * @param moreTasks how many further open tasks are not shown
  * @param notices links to other matters that need attention
  * @param latest the newest entries. The first is shown; the rest keep their anchors, which released
