@@ -65,8 +65,8 @@ public record ReportTask(
   }
 
   /**
-   * Returns the task, for any user, that must be done before a decided review's report is sent. Empty
-   * once it is signed off.
+   * Returns the task, for any user, that must be done before a decided review's report is sent.
+   * Empty once it is signed off.
    */
   public static Optional<String> outstanding(ReviewStatus review, List<JournalEntry> journal) {
     ReportStatus.State state = ReportStatus.of(review.review(), journal).state();
