@@ -61,6 +61,11 @@
     <openhtmltopdf.version>1.1.65</openhtmltopdf.version>
     <jasperreports-fonts.version>7.1.1</jasperreports-fonts.version>
     <fastexcel.version>0.20.2</fastexcel.version>
+    <poi.version>5.5.1</poi.version>
+    <commons-csv.version>1.14.1</commons-csv.version>
+    <commons-io.version>2.21.0</commons-io.version>
+    <commons-codec.version>1.20.0</commons-codec.version>
+    <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
     <velocity.version>2.4.1</velocity.version>
     <commonmark.version>0.27.0</commonmark.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
@@ -74,7 +79,6 @@
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
-    <poi.version>5.5.1</poi.version>
     <verapdf.version>1.30.2</verapdf.version>
     <byte-buddy.version>1.17.8</byte-buddy.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
@@ -244,6 +248,43 @@
         <artifactId>fastexcel</artifactId>
         <version>${fastexcel.version}</version>
       </dependency>
+      <!-- read the documents, tables and pictures that users attach or import -->
+      <dependency>
+        <groupId>org.apache.poi</groupId>
+        <artifactId>poi-ooxml</artifactId>
+        <version>${poi.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.poi</groupId>
+        <artifactId>poi-scratchpad</artifactId>
+        <version>${poi.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-csv</artifactId>
+        <version>${commons-csv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.twelvemonkeys.imageio</groupId>
+        <artifactId>imageio-jpeg</artifactId>
+        <version>${twelvemonkeys.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.twelvemonkeys.imageio</groupId>
+        <artifactId>imageio-tiff</artifactId>
+        <version>${twelvemonkeys.version}</version>
+      </dependency>
+      <!-- POI and Commons CSV ask for different versions of these -->
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
+      </dependency>
       <!-- the DejaVu Sans fonts, which cover the characters in people's names; contains no code -->
       <dependency>
         <groupId>net.sf.jasperreports</groupId>
@@ -320,13 +361,6 @@
         <groupId>org.dhatim</groupId>
         <artifactId>fastexcel-reader</artifactId>
         <version>${fastexcel.version}</version>
-        <scope>test</scope>
-      </dependency>
-      <!-- reads back the Word documents that the service writes -->
-      <dependency>
-        <groupId>org.apache.poi</groupId>
-        <artifactId>poi-ooxml</artifactId>
-        <version>${poi.version}</version>
         <scope>test</scope>
       </dependency>
       <!-- checks the PDFs that the service writes -->

@@ -192,11 +192,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- tests download lists and letters in a browser and read them with an independent parser -->
-    <dependency>
-      <groupId>org.apache.poi</groupId>
-      <artifactId>poi-ooxml</artifactId>
-    </dependency>
+    <!-- tests download lists in a browser and read them with an independent parser -->
     <dependency>
       <groupId>org.dhatim</groupId>
       <artifactId>fastexcel-reader</artifactId>
