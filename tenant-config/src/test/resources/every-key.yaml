@@ -260,6 +260,7 @@ reviews:
       begin: { duty: Begun, who: each involved agency, after: { meet: [review] }, rule: WS-A-01, earliest of: { within: 2 weeks, of: meet } }
       round: { duty: Round, who: manager, rule: WS-A-01, every: month, of: { first of: [aware, referral] }, until: later, from the last time: yes }
       rounds: { duty: Rounds, who: manager, rule: WS-A-01, limits: [{ rule: WS-A-01, every: month, of: referral, until: later, from the last time: no }] }
+      chase: { duty: Chased, who: manager, rule: WS-A-01, when: [{ figure: open actions, more than: 0, words: Some are open }, { figure: open actions, at least: 1 }, { figure: open actions, less than: 9 }] }
       longer: { duty: Longer, who: manager, rule: WS-A-01, within: 8 weeks, target: 6 weeks, of: planned last, extension: [{ by: manager, rule: WS-A-01, up to: 1 week }, { by: panel, rule: WS-A-01 }] }
       either:
         duty: Either

@@ -4681,6 +4681,7 @@ components:
         narrative of at most 20,000. For a group or chronology it is a list of entries, each with answers keyed by
         part id. A partial date is a year and month, such as 2019-03, or a year. Use `{"notKnown": true}` for not
         known, and `{"none": true}` for none if the question allows it.
+        Money is a string of pounds, such as "1200.50". A person is a name, optionally followed by an email address.
       additionalProperties: true
       example: { child: true, born: "2019-03-04", ethnicity: { notKnown: true } }
     ShownNumber:
@@ -7894,7 +7895,7 @@ components:
         id: { type: string }
         label: { type: string }
         hint: { type: string }
-        kind: { type: string, enum: [yes-no, choice, day, moment, number, text, narrative, group, chronology] }
+        kind: { type: string, enum: [yes-no, choice, day, moment, number, money, person, text, narrative, group, chronology] }
         options: { type: array, items: { $ref: "#/components/schemas/StepOutcome" } }
         none: { type: string, description: "The label for an explicit answer of none. If absent, none is not accepted." }
         open: { type: boolean, description: "Whether a bare yes or no is refused." }
@@ -7913,7 +7914,7 @@ components:
         id: { type: string }
         label: { type: string }
         hint: { type: string }
-        kind: { type: string, enum: [yes-no, choice, day, moment, number, text, narrative, group, chronology] }
+        kind: { type: string, enum: [yes-no, choice, day, moment, number, money, person, text, narrative, group, chronology] }
         options: { type: array, items: { $ref: "#/components/schemas/StepOutcome" } }
         none: { type: string }
         open: { type: boolean, description: "Whether a bare yes or no is refused." }

@@ -137,6 +137,8 @@ public final class CasePageFixture {
       case DAY -> new Value.Moment(new OnDate(LocalDate.of(2026, 2, 27)));
       case MOMENT -> new Value.Moment(new AtInstant(Instant.parse("2026-02-27T14:30:00Z")));
       case NUMBER -> new Value.Whole(3);
+      case MONEY -> new Value.Money(100);
+      case PERSON -> new Value.Text("Invented Person");
       case TEXT, NARRATIVE -> new Value.Text("Invented <b>words</b> & \"more\"");
       case GROUP, CHRONOLOGY -> new Value.Rows(List.of(entry(field, option, yes)));
     };

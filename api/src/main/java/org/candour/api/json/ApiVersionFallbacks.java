@@ -130,6 +130,8 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
               Map.entry(ReadKind.SUBJECT_ACCESS, new Fallback(DECEMBER_26, ReadKind.EXPORT)),
               Map.entry(ReadKind.FILE, fallbackTo(ReadKind.PAPER)),
               Map.entry(FieldKind.CHRONOLOGY, fallbackTo(FieldKind.GROUP)),
+              Map.entry(FieldKind.MONEY, new Fallback(DECEMBER_26, FieldKind.TEXT)),
+              Map.entry(FieldKind.PERSON, new Fallback(DECEMBER_26, FieldKind.TEXT)),
               Map.entry(AccessEvent.TakesPart.class, fallbackTo(AccessEvent.AccessGiven.class)),
               Map.entry(
                   AccessEvent.TakesPartNoLonger.class, fallbackTo(AccessEvent.AccessEnded.class)),

@@ -84,6 +84,10 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
     return switch (field.kind()) {
       case YES_NO -> node.isBoolean() ? yesNo(node.booleanValue()) : Optional.empty();
       case NUMBER -> node.isIntegralNumber() ? field.kind().read(node.asText()) : Optional.empty();
+      case MONEY ->
+          node.isNumber() || node.isTextual() ? field.kind().read(node.asText()) : Optional.empty();
+      case PERSON ->
+          text(node).flatMap(field.kind()::read).filter(v -> field.validate(v).isEmpty());
       case DAY ->
           text(node)
               .flatMap(text -> JsonTimes.day(text).map(OnDate::new).<Value>map(Value.Moment::new))
@@ -149,6 +153,7 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
         + switch (field.kind()) {
           case YES_NO -> "must be true or false.";
           case NUMBER -> "must be a whole number.";
+          case MONEY, PERSON -> field.kind().asks(field.options()) + ".";
           case CHOICE ->
               "must be one of: "
                   + String.join(", ", field.options().stream().map(o -> o.id()).toList())

@@ -81,6 +81,9 @@ public final class JsonSerialisation {
     if (open instanceof Value.Whole number) {
       return number.amount();
     }
+    if (open instanceof Value.Money money) {
+      return money.toPlainString();
+    }
     if (open instanceof Value.Moment moment) {
       return JsonTimes.write(moment.when());
     }

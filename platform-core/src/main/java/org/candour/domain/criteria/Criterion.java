@@ -26,6 +26,11 @@ public sealed interface Criterion {
     return subConditions().stream().flatMap(Criterion::steps);
   }
 
+  /** Returns the figures that it reads. */
+  default Stream<RecordFigure> figures() {
+    return subConditions().stream().flatMap(Criterion::figures);
+  }
+
   /** Returns its sub-conditions; none for a leaf. */
   default List<Criterion> subConditions() {
     return List.of();
@@ -274,6 +279,14 @@ public sealed interface Criterion {
       Operator(String words) {
         this.words = words;
       }
+
+      boolean holds(long value, long bound) {
+        return switch (this) {
+          case MORE_THAN -> value > bound;
+          case AT_LEAST -> value >= bound;
+          case LESS_THAN -> value < bound;
+        };
+      }
     }
 
     @Override
@@ -282,17 +295,9 @@ public sealed interface Criterion {
       Optional<Long> bound = other.map(id -> number(facts, id)).orElse(Optional.of(than));
       Answer answer =
           actual
-              .flatMap(value -> bound.map(later -> Answer.of(holds(value, later))))
+              .flatMap(value -> bound.map(later -> Answer.of(how.holds(value, later))))
               .orElse(Answer.NOT_KNOWN);
       return new Finding(label, answer, List.of());
-    }
-
-    private boolean holds(long value, long bound) {
-      return switch (how) {
-        case MORE_THAN -> value > bound;
-        case AT_LEAST -> value >= bound;
-        case LESS_THAN -> value < bound;
-      };
     }
 
     private static Optional<Long> number(Facts facts, String fact) {
@@ -311,6 +316,56 @@ public sealed interface Criterion {
       String bound = other.map(vocabulary::nameOf).orElse(Long.toString(than));
       String asks = vocabulary.nameOf(fact) + " is " + how.words + " " + bound;
       return RuleDescription.of(label.equals(asks) ? asks : label + " (" + asks + ")");
+    }
+  }
+
+  /**
+   * Compares a figure with a constant or with another figure. A figure that has no value, such as a
+   * budget that was never set, meets no test, so nothing waits for it.
+   *
+   * @param other the figure to compare with; if empty, {@code than} is used
+   */
+  record FigureIs(
+      RecordFigure figure,
+      NumberIs.Operator how,
+      long than,
+      Optional<RecordFigure> other,
+      Optional<String> label)
+      implements Criterion {
+    @Override
+    public Finding evaluate(Facts facts) {
+      String says = label.orElseGet(this::asks);
+      // Figures are supplied only for a review in a case, not when a policy is checked.
+      if (facts.said(figure.fact()).isEmpty()) {
+        return new Finding(says, Answer.NOT_KNOWN, List.of());
+      }
+      Optional<Long> bound =
+          other.map(that -> NumberIs.number(facts, that.fact())).orElse(Optional.of(than));
+      boolean holds =
+          NumberIs.number(facts, figure.fact())
+              .flatMap(value -> bound.map(limit -> how.holds(value, limit)))
+              .orElse(false);
+      return new Finding(says, Answer.of(holds), List.of());
+    }
+
+    private String asks() {
+      String bound = other.map(RecordFigure::words).orElseGet(() -> figure.format(than));
+      return figure.words() + " is " + how.words + " " + bound;
+    }
+
+    @Override
+    public Stream<String> factIds() {
+      return Stream.empty();
+    }
+
+    @Override
+    public Stream<RecordFigure> figures() {
+      return Stream.concat(Stream.of(figure), other.stream());
+    }
+
+    @Override
+    public RuleDescription describe(Vocabulary vocabulary) {
+      return RuleDescription.of(label.map(words -> words + " (" + asks() + ")").orElse(asks()));
     }
   }
 

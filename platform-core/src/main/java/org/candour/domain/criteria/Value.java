@@ -1,5 +1,6 @@
 package org.candour.domain.criteria;
 
+import java.math.BigDecimal;
 import java.time.Month;
 import java.time.format.TextStyle;
 import java.util.Collections;
@@ -97,6 +98,40 @@ public sealed interface Value {
     @Override
     public String words() {
       return Long.toString(amount);
+    }
+  }
+
+  /** An amount of money in pounds sterling, held in pence. */
+  @Stored("money")
+  record Money(long pence) implements Value {
+    private static final Pattern AMOUNT =
+        Pattern.compile("£? ?([0-9]{1,9}|[1-9][0-9]{0,2}(?:,[0-9]{3}){1,2})(?:\\.([0-9]{1,2}))?");
+
+    /**
+     * Parses pounds and pence, such as {@code £1,200.50}. A negative amount, a third decimal place
+     * or a decimal comma gives empty, because guessing could be wrong by a factor of a thousand.
+     */
+    public static Optional<Money> parse(String text) {
+      Matcher parts = AMOUNT.matcher(text.strip());
+      if (!parts.matches()) {
+        return Optional.empty();
+      }
+      String pence = Optional.ofNullable(parts.group(2)).orElse("") + "00";
+      return Optional.of(
+          new Money(Long.parseLong(parts.group(1).replace(",", "") + pence.substring(0, 2))));
+    }
+
+    /** Returns pounds with two decimal places and no symbol, such as {@code 1200.50}. */
+    public String toPlainString() {
+      return BigDecimal.valueOf(pence, 2).toPlainString();
+    }
+
+    @Override
+    public String words() {
+      long size = Math.abs(pence);
+      return (pence < 0 ? "-" : "")
+          + String.format(Locale.UK, "£%,d", size / 100)
+          + (size % 100 == 0 ? "" : String.format(Locale.UK, ".%02d", size % 100));
     }
   }
 

@@ -254,7 +254,24 @@ public record Field(
   private String words(Value.Rows rows) {
     return IntStream.range(0, rows.rows().size())
         .mapToObj(number -> (number + 1) + ". " + words(rows.rows().get(number)))
-        .collect(Collectors.joining(" "));
+        .collect(Collectors.joining(" ", "", total(rows)));
+  }
+
+  /** A group with one amount of money in each entry ends with their sum, if all are known. */
+  private String total(Value.Rows rows) {
+    List<Field> amounts =
+        parts.stream().map(GroupSubfield::field).filter(p -> p.kind() == FieldKind.MONEY).toList();
+    if (amounts.size() != 1 || rows.rows().size() < 2) {
+      return "";
+    }
+    long pence = 0;
+    for (Map<String, Value> row : rows.rows()) {
+      if (!(row.get(amounts.get(0).id()) instanceof Value.Money money)) {
+        return "";
+      }
+      pence += money.pence();
+    }
+    return " Total: " + new Value.Money(pence).words() + ".";
   }
 
   /** Formats one member of a group for display. */

@@ -16,6 +16,8 @@ public enum FieldKind {
           + " and year, or the year"),
   MOMENT(Value.Moment.class, "must be a date, with a time if you know it"),
   NUMBER(Value.Whole.class, "must be a whole number"),
+  MONEY(Value.Money.class, "must be an amount in pounds, like 1200 or 1,200.50, and not negative"),
+  PERSON(Value.Text.class, "must be a name, followed by an email address if you have one"),
   TEXT(Value.Text.class, "must be one line of 200 characters or fewer"),
   NARRATIVE(Value.Text.class, "must be 20,000 characters or fewer"),
   GROUP(Value.Rows.class, "must be a list of entries"),
@@ -49,6 +51,8 @@ public enum FieldKind {
               : Optional.empty();
       case CHOICE -> Optional.of(new Value.Choice(text));
       case NUMBER -> parseWholeNumber(text);
+      case MONEY -> Value.Money.parse(text).map(Value.class::cast);
+      case PERSON -> NamedPerson.parse(text).map(NamedPerson::toValue);
       case TEXT, NARRATIVE -> Optional.of(new Value.Text(text));
       case DAY, MOMENT, GROUP, CHRONOLOGY -> Optional.empty();
     };
@@ -71,7 +75,7 @@ public enum FieldKind {
   }
 
   private boolean isValidText(String text) {
-    return this == TEXT
+    return (this == TEXT || this == PERSON)
         ? TextInput.length(text) <= LONGEST_TEXT
             && text.codePoints().noneMatch(FieldKind::isIllegalInSingleLine)
         : TextInput.length(text) <= LONGEST_NARRATIVE
@@ -96,10 +100,11 @@ public enum FieldKind {
   }
 
   boolean alwaysPersonal() {
-    return this == TEXT || this == NARRATIVE;
+    return this == TEXT || this == NARRATIVE || this == PERSON;
   }
 
-  String asks(List<Option> options) {
+  /** Says what an answer must look like, to follow the question in an error message. */
+  public String asks(List<Option> options) {
     return this == CHOICE
         ? options.stream().map(Option::label).collect(Collectors.joining(", ", asks + ": ", ""))
         : asks;

@@ -314,6 +314,11 @@ public final class StepReader {
                         step.state() == State.NOT_ASKED
                             ? Criterion.CameTo.NOT_ASKED
                             : step.outcome().orElse(""))));
+    criterion
+        .figures()
+        .forEach(
+            figure ->
+                outcomes.put(figure.fact(), new FigureReader(index, review.id()).valueOf(figure)));
     return criterion.evaluate(outcomes.isEmpty() ? index.facts() : index.facts().with(outcomes));
   }
 

@@ -48,6 +48,8 @@ record DefaultAnswerGenerator(Facts facts, LocalDate today) {
                   .orElseGet(() -> field.options().stream().findFirst().orElseThrow().id()));
       case DAY, MOMENT -> new Value.Moment(new OnDate(today));
       case NUMBER -> new Value.Whole(1);
+      case MONEY -> new Value.Money(100);
+      case PERSON -> new Value.Text("Invented Person");
       case TEXT, NARRATIVE -> new Value.Text("Invented.");
       case GROUP, CHRONOLOGY -> new Value.Rows(List.of(entry(field)));
     };

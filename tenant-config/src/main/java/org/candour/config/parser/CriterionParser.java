@@ -79,7 +79,10 @@ public final class CriterionParser {
             section ->
                 section.peek("step") && !section.peek("fact")
                     ? presumed(section, stepOutcome(section))
-                    : parseInline(section));
+                    : section.peek("figure")
+                        ? new FigureConditionParser(context, COMPARISONS)
+                            .parse(section, steps.isPresent())
+                        : parseInline(section));
   }
 
   /** Parses a criterion whose keys are directly in the section. */

@@ -11,6 +11,7 @@ import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.yaml.YamlNode;
 import org.candour.domain.body.ChairTerm;
 import org.candour.domain.body.MeetingMode;
+import org.candour.domain.criteria.RecordFigure;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Prefill;
 import org.candour.domain.pathway.EndorsementOutcome.Effect;
@@ -40,6 +41,8 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
           .and("date", FieldKind.DAY)
           .and("date and time", FieldKind.MOMENT)
           .and("number", FieldKind.NUMBER)
+          .and("money", FieldKind.MONEY)
+          .and("person", FieldKind.PERSON)
           .and("short text", FieldKind.TEXT)
           .and("text", FieldKind.NARRATIVE);
 
@@ -69,6 +72,8 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
           .and("not set", NoResponseRule.NOT_SET);
 
   static final KeywordSet<ReportTemplate.Listing> REPORT_LISTINGS = reportListings();
+
+  static final KeywordSet<RecordFigure> FIGURES = figures();
 
   static final KeywordSet<Optional<Prefill>> PREFILLS = prefills();
 
@@ -162,6 +167,14 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
     KeywordSet<ReportTemplate.Listing> all = new KeywordSet<>(ReportTemplate.Listing.CASE_DETAILS);
     for (ReportTemplate.Listing listing : ReportTemplate.Listing.values()) {
       all = all.and(listing.keyword(), listing);
+    }
+    return all;
+  }
+
+  private static KeywordSet<RecordFigure> figures() {
+    KeywordSet<RecordFigure> all = new KeywordSet<>(RecordFigure.OPEN_ACTIONS);
+    for (RecordFigure figure : RecordFigure.values()) {
+      all = all.and(figure.keyword(), figure);
     }
     return all;
   }

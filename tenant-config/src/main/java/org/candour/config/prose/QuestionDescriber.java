@@ -101,6 +101,8 @@ record QuestionDescriber(
       case DAY -> "a date";
       case MOMENT -> "a date, with the time if known";
       case NUMBER -> "a number";
+      case MONEY -> "an amount of money";
+      case PERSON -> "a person's name, with their email address if known";
       case TEXT, NARRATIVE -> field.open() ? "text, which must be more than yes or no" : "text";
       case CHRONOLOGY ->
           "a chronology, with these columns: "

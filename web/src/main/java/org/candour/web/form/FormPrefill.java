@@ -60,6 +60,8 @@ public final class FormPrefill {
     } else if (value instanceof Value.NotKnown) {
       boolean button = field.kind() == FieldKind.YES_NO || field.kind() == FieldKind.CHOICE;
       form.putSingle(button ? name : name + "-unknown", button ? ParsedField.NOT_KNOWN : "yes");
+    } else if (value instanceof Value.Money money) {
+      form.putSingle(name, money.toPlainString());
     } else if (value instanceof Value.YesNo yesNo) {
       form.putSingle(name, yesNo.yes() ? "yes" : "no");
     } else if (!(value instanceof Value.Erased)) {

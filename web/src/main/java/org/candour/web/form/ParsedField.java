@@ -118,11 +118,6 @@ public record ParsedField(Optional<Value> value, Optional<String> errors) {
   }
 
   private static String formatMessage(Field field) {
-    return "“"
-        + field.label()
-        + "” "
-        + (field.kind() == FieldKind.NUMBER
-            ? "must be a whole number"
-            : "must be yes, no or not known");
+    return "“" + field.label() + "” " + field.kind().asks(field.options());
   }
 }

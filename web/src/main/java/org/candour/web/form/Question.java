@@ -117,7 +117,7 @@ public record Question(
     return new Question(
         name,
         field.label(),
-        field.hint().orElse(unknowable && field.kind() == FieldKind.DAY ? PARTIAL_DATE_HINT : ""),
+        field.hint().orElse(defaultHint(field.kind(), unknowable)),
         kind(field.kind()),
         rule.isPresent(),
         rule.map(r -> r.id().value()).orElse(""),
@@ -152,6 +152,15 @@ public record Question(
         value,
         parts,
         error);
+  }
+
+  private static String defaultHint(FieldKind kind, boolean unknowable) {
+    return switch (kind) {
+      case DAY -> unknowable ? PARTIAL_DATE_HINT : "";
+      case MONEY -> "In pounds, for example 1,200.50";
+      case PERSON -> "Their name, then their work email address if you have it";
+      default -> "";
+    };
   }
 
   private static boolean radios(FieldKind kind) {

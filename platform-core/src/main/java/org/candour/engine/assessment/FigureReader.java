@@ -1,0 +1,24 @@
+package org.candour.engine.assessment;
+
+import java.util.Optional;
+import org.candour.domain.criteria.RecordFigure;
+import org.candour.domain.criteria.Value;
+
+/** Works out the figures of one review from its case's journal. */
+record FigureReader(CaseJournalIndex index, String review) {
+  /** Returns the figure in its own unit, or empty if it has no value yet. */
+  Optional<Long> of(RecordFigure figure) {
+    return switch (figure) {
+      case OPEN_ACTIONS ->
+          Optional.of(
+              ActionPlan.of(index.all()).actions().stream()
+                  .filter(action -> action.review().equals(review) && action.state().isOpen())
+                  .count());
+    };
+  }
+
+  /** Returns the figure as a condition reads it. */
+  Value valueOf(RecordFigure figure) {
+    return of(figure).<Value>map(Value.Whole::new).orElseGet(Value.Nil::new);
+  }
+}
