@@ -7117,6 +7117,7 @@ components:
         - $ref: "#/components/schemas/MoveMeeting"
         - $ref: "#/components/schemas/CallOffMeeting"
         - $ref: "#/components/schemas/SetJoiningLink"
+        - $ref: "#/components/schemas/SetMeetingDetails"
         - $ref: "#/components/schemas/AnswerInvitation"
         - $ref: "#/components/schemas/Arrive"
         - $ref: "#/components/schemas/Depart"
@@ -7135,6 +7136,7 @@ components:
           move-meeting: "#/components/schemas/MoveMeeting"
           call-off-meeting: "#/components/schemas/CallOffMeeting"
           set-joining-link: "#/components/schemas/SetJoiningLink"
+          set-meeting-details: "#/components/schemas/SetMeetingDetails"
           answer-invitation: "#/components/schemas/AnswerInvitation"
           arrive: "#/components/schemas/Arrive"
           depart: "#/components/schemas/Depart"
@@ -7339,6 +7341,19 @@ components:
           properties:
             do: { type: string, enum: [set-joining-link] }
             link: { type: string, maxLength: 20000, description: "Must start with https://", example: "https://video.example.org/j/1" }
+    SetMeetingDetails:
+      description: |
+        Replaces the venue, length and joining link, and updates the calendars of all expected attendees. A field that
+        is omitted is removed.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do]
+          properties:
+            do: { type: string, enum: [set-meeting-details] }
+            place: { type: string, maxLength: 200, example: "Room 2, Civic Offices" }
+            minutes: { type: integer, minimum: 1, maximum: 720, example: 90 }
+            link: { type: string, maxLength: 20000, description: "Must start with https://" }
     AnswerInvitation:
       description: |
         Records whether an expected attendee will come. Users reply for themselves; the business unit can reply for
@@ -8842,6 +8857,8 @@ components:
         history: { type: array, items: { $ref: "#/components/schemas/Entry" } }
         names: { type: object, additionalProperties: { type: string } }
         joiningLink: { type: string, description: "The online joining link. Shown to expected attendees and users who administer the body's meetings." }
+        place: { type: string, description: "The room or address. Shown to the same users as the joining link." }
+        minutes: { type: integer, description: "The length. Without it, calendars show one hour." }
         expected:
           type: array
           description: "The expected attendees and their replies. Users who do not administer the body's meetings see only themselves."

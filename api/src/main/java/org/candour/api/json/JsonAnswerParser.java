@@ -12,6 +12,7 @@ import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.GroupSubfield;
+import org.candour.domain.form.TextInput;
 import org.candour.domain.time.OnDate;
 
 /**
@@ -95,6 +96,10 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
       case MOMENT -> text(node).flatMap(JsonTimes::read).map(Value.Moment::new);
       case CHOICE, TEXT, NARRATIVE ->
           text(node)
+              .map(
+                  field.kind() == FieldKind.NARRATIVE
+                      ? TextInput::multiline
+                      : TextInput::singleLine)
               .filter(t -> !t.isBlank())
               .flatMap(field.kind()::read)
               .filter(v -> field.open() || field.validate(v).isEmpty());

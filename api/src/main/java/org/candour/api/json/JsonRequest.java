@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.StreamSupport;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.TextInput;
@@ -82,11 +83,11 @@ public final class JsonRequest {
 
   /** Reads a required narrative. */
   public String narrative(String name) {
-    return required(name, text(name, MAX_NARRATIVE_LENGTH), "");
+    return required(name, optionalNarrative(name), "");
   }
 
   public Optional<String> optionalNarrative(String name) {
-    return text(name, MAX_NARRATIVE_LENGTH);
+    return text(name, MAX_NARRATIVE_LENGTH, TextInput::multiline);
   }
 
   /** Reads a required date. */
@@ -296,13 +297,31 @@ public final class JsonRequest {
         .orElse(List.of());
   }
 
+  /** Reads an optional string exactly as sent, such as the source of a policy. */
+  public Optional<String> optionalVerbatim(String name, int longest) {
+    return text(name, longest, UnaryOperator.identity());
+  }
+
+  /** Reads a required string exactly as sent. */
+  public String verbatim(String name, int longest) {
+    return required(name, optionalVerbatim(name, longest), "");
+  }
+
   private Optional<String> text(String name, int longest) {
+    return text(name, longest, TextInput::normalise);
+  }
+
+  private Optional<String> text(String name, int longest, UnaryOperator<String> normaliser) {
     Optional<JsonNode> field = read(name);
     if (field.isPresent() && !field.get().isTextual()) {
       addError(name, "must be text.", "Put it in quotation marks.");
     }
     Optional<String> text =
-        field.filter(JsonNode::isTextual).map(JsonNode::textValue).filter(t -> !t.isBlank());
+        field
+            .filter(JsonNode::isTextual)
+            .map(JsonNode::textValue)
+            .map(normaliser)
+            .filter(t -> !t.isBlank());
     if (text.isPresent() && TextInput.length(text.get()) > longest) {
       addError(name, "is too long.", atMost(longest));
     }

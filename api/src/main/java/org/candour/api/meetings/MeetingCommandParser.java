@@ -36,6 +36,7 @@ public final class MeetingCommandParser {
               Map.entry("move-meeting", MeetingCommandParser::move),
               Map.entry("call-off-meeting", MeetingCommandParser::callOff),
               Map.entry("set-joining-link", MeetingCommandParser::link),
+              Map.entry("set-meeting-details", MeetingCommandParser::details),
               Map.entry("answer-invitation", MeetingCommandParser::answerInvitation),
               Map.entry("arrive", MeetingCommandParser::arrive),
               Map.entry("depart", MeetingCommandParser::depart),
@@ -109,6 +110,13 @@ public final class MeetingCommandParser {
 
   private static MeetingCommand link(JsonRequest json, Framework framework) {
     return new ScheduleCommand.LinkMeeting(json.optionalNarrative("link").orElse(""));
+  }
+
+  private static MeetingCommand details(JsonRequest json, Framework framework) {
+    return new ScheduleCommand.SetMeetingDetails(
+        json.optionalNarrative("link").orElse(""),
+        json.optionalText("place").orElse(""),
+        json.optionalNumber("minutes"));
   }
 
   private static MeetingCommand answerInvitation(JsonRequest json, Framework framework) {

@@ -22,6 +22,8 @@ import org.candour.engine.meetings.MeetingStatus;
  * @param seats the seats of the body
  * @param maySit the people who may be marked present, and in which seats
  * @param joiningLink the URL for joining online
+ * @param place the room or address
+ * @param minutes the length
  * @param expected the expected attendees and their replies
  */
 public record MeetingResponse(
@@ -41,6 +43,8 @@ public record MeetingResponse(
     List<JournalEntryResponse> history,
     Map<String, String> names,
     Optional<String> joiningLink,
+    Optional<String> place,
+    Optional<Integer> minutes,
     List<ExpectedResponse> expected)
     implements JsonResponse {
 
@@ -134,7 +138,9 @@ public record MeetingResponse(
             .map(e -> JournalEntryResponse.of(e, view.names(), Optional.empty(), Optional.empty()))
             .toList(),
         view.names(),
-        Optional.of(view.link()).filter(link -> !link.isEmpty()),
+        Optional.of(view.details().link()).filter(link -> !link.isEmpty()),
+        Optional.of(view.details().place()).filter(place -> !place.isEmpty()),
+        view.details().minutes(),
         view.expected().stream().map(invitee -> expected(view, invitee)).toList());
   }
 

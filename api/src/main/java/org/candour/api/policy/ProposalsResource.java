@@ -52,8 +52,8 @@ public class ProposalsResource {
   public Response propose(JsonRequest json, @Context HttpHeaders headers) {
     PolicyVersionCommand.ProposeText proposed =
         new PolicyVersionCommand.ProposeText(
-            json.longText("text", MAX_DOCUMENT_LENGTH),
-            json.optionalLongText("examples", MAX_DOCUMENT_LENGTH),
+            json.verbatim("text", MAX_DOCUMENT_LENGTH),
+            json.optionalVerbatim("examples", MAX_DOCUMENT_LENGTH),
             json.day("inForceFrom"),
             json.narrative("summary"),
             json.flag("undoes"));

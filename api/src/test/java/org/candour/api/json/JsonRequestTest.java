@@ -228,8 +228,22 @@ class JsonRequestTest {
     }
 
     @Test
+    void pasted_text_is_normalised_for_its_field() throws Exception {
+      JsonRequest json =
+          form("{'facts': {'name': 'Ann\\tLee\\nJones', 'story': 'room 1\\u000B5 children'}}");
+      assertEquals(
+          Map.of(
+              "name",
+              new Value.Text("Ann Lee Jones"),
+              "story",
+              new Value.Text("room 1\n5 children")),
+          known.parseAll(json, "facts"));
+      json.validate();
+    }
+
+    @Test
     void short_text_is_one_line_of_200_characters() throws Exception {
-      for (String bad : List.of("x".repeat(201), "one\ntwo", "a\u202Eb", "tab\there")) {
+      for (String bad : List.of("x".repeat(201), "a\u202Eb")) {
         ObjectNode facts = JsonSerialisation.MAPPER.createObjectNode();
         facts.put("name", bad);
         ObjectNode sent = JsonSerialisation.MAPPER.createObjectNode();

@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Locale;
 import org.candour.application.mail.RenderedMail;
 import org.candour.application.mail.RenderedMail.Invitation;
+import org.candour.domain.body.MeetingMode;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.meetings.MeetingDetails;
 import org.candour.web.common.Urls;
 
 /**
  * Formats a meeting invitation as iCalendar (RFC 5545 and 5546). The recipient is the only attendee
- * listed. Meetings have no recorded end time, so a timed one is given a duration of one hour.
+ * listed.
  */
 record ICalendarFormatter(SmtpServerConfig server, RenderedMail mail, Invitation meeting) {
   /** The maximum line length in bytes. Longer lines are folded. */
@@ -28,6 +30,7 @@ record ICalendarFormatter(SmtpServerConfig server, RenderedMail mail, Invitation
   }
 
   String text() {
+    String link = meeting.details().link();
     StringBuilder file = new StringBuilder();
     List.of(
             "BEGIN:VCALENDAR",
@@ -39,14 +42,14 @@ record ICalendarFormatter(SmtpServerConfig server, RenderedMail mail, Invitation
             "SEQUENCE:" + meeting.number(),
             "DTSTAMP:" + TIMESTAMP.format(Instant.now()),
             starts(meeting.startsAt()),
-            meeting.startsAt().dayOnly() ? "DURATION:P1D" : "DURATION:PT1H",
+            ends(meeting.startsAt()),
             "SUMMARY:" + escape(meeting.what()),
             "DESCRIPTION:"
                 + escape(
-                    (meeting.link().isEmpty() ? "" : "Join online: " + meeting.link() + " ")
+                    (link.isEmpty() ? "" : "Join online: " + link + " ")
                         + "Agenda and papers: "
                         + page()),
-            "LOCATION:" + escape(meeting.link()),
+            "LOCATION:" + escape(location()),
             "URL:" + page(),
             "STATUS:" + (meeting.cancelled() ? "CANCELLED" : "CONFIRMED"),
             "ORGANIZER;CN=" + quote(mail.from()) + ":mailto:" + server.from(),
@@ -64,6 +67,23 @@ record ICalendarFormatter(SmtpServerConfig server, RenderedMail mail, Invitation
     return at.dayOnly()
         ? "DTSTART;VALUE=DATE:" + DAY.format(at.day())
         : "DTSTART:" + TIMESTAMP.format(at.start());
+  }
+
+  private String ends(EventTime start) {
+    return start.dayOnly()
+        ? "DTEND;VALUE=DATE:" + DAY.format(start.day().plusDays(1))
+        : "DTEND:" + TIMESTAMP.format(meeting.details().end(start.start()));
+  }
+
+  private String location() {
+    MeetingDetails details = meeting.details();
+    if (!details.place().isEmpty()) {
+      return details.place();
+    }
+    if (!details.link().isEmpty()) {
+      return details.link();
+    }
+    return meeting.mode() == MeetingMode.REMOTE ? "Online" : "In person, venue to be confirmed";
   }
 
   private String page() {

@@ -77,6 +77,7 @@ public class MailJob implements Job {
   private void remind(PartnershipId partnership) {
     try {
       casework.reminders().enqueue(partnership);
+      casework.mail().updateInvitations(partnership);
     } catch (RuntimeException e) {
       LOG.log(Level.WARNING, e, () -> "Queueing reminders failed for " + partnership);
     }

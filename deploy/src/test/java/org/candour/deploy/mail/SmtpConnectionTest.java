@@ -43,6 +43,7 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
+import org.candour.engine.meetings.MeetingDetails;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -96,12 +97,14 @@ class SmtpConnectionTest {
         "01kexwjwmvj7kbtrws5kzrqfh1",
         "panel",
         number,
-        off,
+        off ? Invitation.Kind.CANCELLED : Invitation.Kind.INVITED,
         STARTS,
         MeetingMode.REMOTE,
         "Review Panel; for the learning, and the safeguarding, of children and of adults at risk",
-        false,
-        "https://video.example.org/join?panel=1,2&word=" + "a".repeat(80));
+        new MeetingDetails(
+            "https://video.example.org/join?panel=1,2&word=" + "a".repeat(80),
+            "",
+            Optional.of(90)));
   }
 
   /** Sends the email and returns what an unencrypted mail server received. */
@@ -172,8 +175,10 @@ class SmtpConnectionTest {
       assertEquals(sent.number(), event.getSequence().getValue());
       assertEquals(sent.what(), event.getSummary().getValue());
       assertEquals(Date.from(STARTS.start()), event.getDateStart().getValue());
-      assertEquals(sent.link(), event.getLocation().getValue());
-      assertTrue(event.getDescription().getValue().startsWith("Join online: " + sent.link()));
+      assertEquals(Date.from(STARTS.start().plusSeconds(90 * 60)), event.getDateEnd().getValue());
+      assertEquals(sent.details().link(), event.getLocation().getValue());
+      assertTrue(
+          event.getDescription().getValue().startsWith("Join online: " + sent.details().link()));
       assertEquals(1, event.getAttendees().size());
       assertEquals("ann@example.org", event.getAttendees().get(0).getEmail());
       assertEquals("candour@example.org", event.getOrganizer().getEmail());

@@ -138,10 +138,10 @@ class BusinessManagerIT extends AbstractUserStory {
       job("Prepare a meeting");
     }
     grace.reads("The case is on the agenda");
-    grace.expands("Add a joining link");
+    grace.expands("Change the venue, length or joining link");
     grace.answers("link", "https://video.example.org/panel");
-    grace.presses("Save the link");
-    grace.reads("The joining link has been saved");
+    grace.presses("Save the details");
+    grace.reads("The meeting details have been saved");
     job("");
     return grace.url();
   }

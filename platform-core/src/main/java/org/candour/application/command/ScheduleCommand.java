@@ -22,6 +22,12 @@ public sealed interface ScheduleCommand extends MeetingCommand {
   @CommandLabel("Add a joining link to a meeting")
   record LinkMeeting(String link) implements ScheduleCommand {}
 
+  /** Replaces the joining link, the venue and the length of the meeting. */
+  @Stored("SetMeetingDetails")
+  @CommandLabel("Change the venue, length or joining link of a meeting")
+  record SetMeetingDetails(String link, String place, Optional<Integer> minutes)
+      implements ScheduleCommand {}
+
   /**
    * Records whether an invitee will attend.
    *

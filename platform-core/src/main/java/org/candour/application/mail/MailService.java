@@ -8,8 +8,10 @@ import org.candour.application.command.CommandOptions;
 import org.candour.application.command.MailCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
+import org.candour.application.request.Clocks;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
+import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RollbackException;
 import org.candour.domain.rule.Reason;
@@ -55,6 +57,25 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
             view(user)
                 .<Outcome<MailView>>map(Outcome.Done::new)
                 .orElseGet(() -> new Outcome.NotFound<>("partnership")));
+  }
+
+  /**
+   * Sends calendar invitations to those newly expected at coming meetings, and removals to those
+   * who no longer are. Idempotent.
+   */
+  public void updateInvitations(PartnershipId partnership) {
+    queries
+        .store()
+        .inTransactionWithRetry(
+            tx -> {
+              Instant now = Clocks.now(queries.clock(), partnership, tx);
+              PartnershipData data = new PartnershipData(partnership, tx, queries.cache(), now);
+              if (!data.closed()) {
+                new MeetingInvitationNotifier(new MailEnqueuer(partnership, tx, data, now))
+                    .followMembership();
+              }
+              return partnership;
+            });
   }
 
   /**

@@ -1,12 +1,15 @@
 package org.candour.application.mail;
 
-import java.time.LocalDate;
-import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.store.Ids;
-import org.candour.domain.criteria.Value;
+import org.candour.application.store.MeetingRow;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
@@ -18,47 +21,90 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.Invitees;
+import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.meetings.MeetingStatus;
 
-/** Emails meeting invitations, and updates when a meeting is rescheduled or cancelled. */
+/**
+ * Keeps calendars in step with a meeting and with who is expected at it. The outbox is the record
+ * of who has been invited.
+ */
 public record MeetingInvitationNotifier(MailEnqueuer context) {
-
   /**
-   * Notifies everyone who is currently expected at the meeting.
+   * Notifies everyone who is expected at a meeting that was booked, changed or cancelled.
    *
    * @param journal the body's journal, including the change
    */
   public void changed(String body, String meeting, PartnershipData.Journal journal) {
-    if (!context.reachablePeople().isEmpty()) {
-      meetingStatus(body, meeting, journal)
-          .ifPresent(
-              meetingStatus ->
-                  invite(
-                      new Invitees(bodyFile(body, meeting, journal), meetingStatus).people(),
-                      body,
-                      meeting,
-                      journal.entries()));
+    update(body, meeting, journal, true);
+  }
+
+  /** Invites those newly expected at a meeting, and removes those who no longer are. */
+  public void followMembership(String body, String meeting, PartnershipData.Journal journal) {
+    update(body, meeting, journal, false);
+  }
+
+  /** Does the same for every meeting that has yet to start. */
+  public void followMembership() {
+    if (context.reachablePeople().isEmpty()) {
+      return;
+    }
+    for (MeetingRow row : context.tx().meetings().upcoming(context.p(), context.now())) {
+      followMembership(row.body(), row.meeting(), journal(row.body()));
     }
   }
 
-  private Optional<MeetingStatus> meetingStatus(
-      String body, String meeting, PartnershipData.Journal journal) {
-    return Engine.assess(bodyFile(body, meeting, journal), meeting, context.now());
+  private void update(
+      String body, String meeting, PartnershipData.Journal journal, boolean changed) {
+    if (context.reachablePeople().isEmpty()) {
+      return;
+    }
+    BodyFile bodyFile = bodyFile(body, meeting, journal);
+    Optional<MeetingStatus> status = Engine.assess(bodyFile, meeting, context.now());
+    if (status.isEmpty() || (status.get().cancelled() && !changed)) {
+      return;
+    }
+    List<PersonId> expected = new Invitees(bodyFile, status.get()).people();
+    Map<PersonId, InvitationRevision> latest = latest(messages(body, meeting));
+    int changes = changes(meeting, journal.entries());
+    Set<PersonId> people = new LinkedHashSet<>(expected);
+    people.addAll(latest.keySet());
+    for (PersonId person : people) {
+      InvitationRevision last = latest.getOrDefault(person, new InvitationRevision(changes, 0));
+      boolean turned = last.isRemoval() == expected.contains(person);
+      if (turned || !latest.containsKey(person) || (changed && !last.isRemoval())) {
+        InvitationRevision next = new InvitationRevision(changes, last.turns() + (turned ? 1 : 0));
+        context.enqueue(
+            List.of(person),
+            MailKind.MEETING,
+            Ids.ofBody(body),
+            body + "/" + meeting,
+            next.occurrence());
+      }
+    }
+  }
+
+  private List<OutboxRow> messages(String body, String meeting) {
+    return context
+        .tx()
+        .repository(OutboxRepository.class)
+        .about(context.p(), MailKind.MEETING.code(), Ids.ofBody(body), body + "/" + meeting);
+  }
+
+  private static Map<PersonId, InvitationRevision> latest(List<OutboxRow> messages) {
+    Map<PersonId, InvitationRevision> latest = new LinkedHashMap<>();
+    for (OutboxRow row : messages) {
+      latest.merge(
+          row.person(), InvitationRevision.of(row), (a, b) -> a.sequence() > b.sequence() ? a : b);
+    }
+    return latest;
+  }
+
+  private PartnershipData.Journal journal(String body) {
+    return context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
   }
 
   private BodyFile bodyFile(String body, String meeting, PartnershipData.Journal journal) {
     return context.data().bodyFile(body, journal, Optional.of(meeting), context.now());
-  }
-
-  /** Invites the given people, at most once for each change to the meeting. */
-  public void invite(
-      Collection<PersonId> people, String body, String meeting, List<JournalEntry> journal) {
-    context.enqueue(
-        people,
-        MailKind.MEETING,
-        Ids.ofBody(body),
-        body + "/" + meeting,
-        Integer.toString(changes(meeting, journal)));
   }
 
   private static int changes(String meeting, List<JournalEntry> journal) {
@@ -79,53 +125,67 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
     return event instanceof MeetingMoved moved && moved.meeting().equals(meeting);
   }
 
-  /** Returns the URL for joining a meeting online, or an empty string if there is none. */
-  public static String link(String meeting, List<JournalEntry> journal) {
-    return journal.stream()
-        .filter(JournalEntry::effective)
-        .map(JournalEntry::what)
-        .filter(
-            event ->
-                event instanceof MeetingLinked meetingLinked
-                    && meetingLinked.meeting().equals(meeting))
-        .reduce((earlier, later) -> later)
-        .map(event -> event.answers().getOrDefault(MeetingLinked.LINK, new Value.NotKnown()).open())
-        .map(link -> link instanceof Value.Text text ? text.text() : "")
-        .orElse("");
-  }
-
   /**
-   * Renders the invitation for an outbox row. Empty if a later change supersedes it, the meeting is
-   * over or the recipient no longer has a role.
+   * Renders the message for an outbox row. Empty if a later one supersedes it or the meeting is
+   * over. A person who has no role any more gets only a removal, and only after an invitation.
    */
   Optional<RenderedMail.Invitation> render(OutboxRow row) {
-    LocalDate today = LondonTime.dayOf(context.now());
-    if (context.data().appointments().at(context.now()).heldBy(row.person(), today).isEmpty()) {
-      return Optional.empty();
-    }
     int slash = row.about().lastIndexOf('/');
     String body = row.about().substring(0, slash);
     String meeting = row.about().substring(slash + 1);
-    PartnershipData.Journal journal =
-        context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
-    int number = changes(meeting, journal.entries());
-    return meetingStatus(body, meeting, journal)
-        .filter(meetingStatus -> Integer.toString(number).equals(row.occurrence()))
+    InvitationRevision revision = InvitationRevision.of(row);
+    PartnershipData.Journal journal = journal(body);
+    if (!isCurrent(row, messages(body, meeting))
+        || (!revision.isRemoval() && revision.changes() != changes(meeting, journal.entries()))) {
+      return Optional.empty();
+    }
+    return Engine.assess(bodyFile(body, meeting, journal), meeting, context.now())
+        .filter(status -> context.now().isBefore(LondonTime.endOf(status.startsAt().day())))
         .filter(
-            meetingStatus ->
-                context.now().isBefore(LondonTime.endOf(meetingStatus.startsAt().day())))
+            status -> revision.isRemoval() || status.cancelled() || hasRole(row.person(), status))
         .map(
-            meetingStatus ->
+            status ->
                 new RenderedMail.Invitation(
                     meeting,
                     body,
-                    number,
-                    meetingStatus.cancelled(),
-                    meetingStatus.startsAt(),
-                    meetingStatus.mode(),
-                    meetingStatus.bodyName(),
-                    journal.entries().stream()
-                        .anyMatch(entry -> entry.effective() && isMove(entry.what(), meeting)),
-                    link(meeting, journal.entries())));
+                    revision.sequence(),
+                    kind(revision, status, journal.entries()),
+                    status.startsAt(),
+                    status.mode(),
+                    status.bodyName(),
+                    revision.isRemoval()
+                        ? MeetingDetails.NONE
+                        : MeetingDetails.of(meeting, journal.entries())));
+  }
+
+  private static boolean isCurrent(OutboxRow row, List<OutboxRow> messages) {
+    InvitationRevision revision = InvitationRevision.of(row);
+    List<OutboxRow> own =
+        messages.stream().filter(other -> other.person().equals(row.person())).toList();
+    return own.stream()
+            .allMatch(other -> InvitationRevision.of(other).sequence() <= revision.sequence())
+        && (!revision.isRemoval()
+            || own.stream().anyMatch(other -> other.state() == OutboxRow.State.SENT));
+  }
+
+  /** A member whose appointment begins before the meeting is invited in advance. */
+  private boolean hasRole(PersonId person, MeetingStatus meeting) {
+    return Stream.of(LondonTime.dayOf(context.now()), meeting.startsAt().day())
+        .anyMatch(
+            day -> !context.data().appointments().at(context.now()).heldBy(person, day).isEmpty());
+  }
+
+  private static RenderedMail.Invitation.Kind kind(
+      InvitationRevision revision, MeetingStatus meeting, List<JournalEntry> journal) {
+    if (meeting.cancelled()) {
+      return RenderedMail.Invitation.Kind.CANCELLED;
+    }
+    if (revision.isRemoval()) {
+      return RenderedMail.Invitation.Kind.REMOVED;
+    }
+    return journal.stream()
+            .anyMatch(entry -> entry.effective() && isMove(entry.what(), meeting.meeting()))
+        ? RenderedMail.Invitation.Kind.MOVED
+        : RenderedMail.Invitation.Kind.INVITED;
   }
 }

@@ -2,6 +2,7 @@ package org.candour.application.mail;
 
 import java.util.List;
 import org.candour.domain.body.MeetingMode;
+import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.meetings.MeetingStatus;
 
 /** Words the emails about a meeting. They name no case, because every invitee receives them. */
@@ -15,6 +16,15 @@ final class MeetingMailText {
     String title = meeting.what() + ", " + MailDates.brief(meeting.startsAt());
     String when = MailDates.full(meeting.startsAt());
     List<String> path = List.of("meetings", meeting.body(), meeting.uid());
+    if (meeting.kind() == RenderedMail.Invitation.Kind.REMOVED) {
+      return MailItem.of(
+          MailKind.MEETING,
+          "No longer needed: " + title,
+          "You are no longer expected at the meeting on "
+              + when
+              + ". You can remove it from your calendar.",
+          MailItem.Link.home());
+    }
     if (meeting.cancelled()) {
       return MailItem.of(
           MailKind.MEETING,
@@ -30,7 +40,7 @@ final class MeetingMailText {
             + ", "
             + place(meeting.mode())
             + "."
-            + (meeting.link().isEmpty() ? "" : " The joining link is in the calendar invitation."),
+            + whereToFind(meeting.details()),
         new MailItem.Link(
             meeting.moved()
                 ? "Please confirm again whether you can attend"
@@ -65,6 +75,14 @@ final class MeetingMailText {
                 + (pages == 1 ? " page)" : " pages)"),
             path),
         APOLOGIES);
+  }
+
+  private static String whereToFind(MeetingDetails details) {
+    if (details.place().isEmpty()) {
+      return details.link().isEmpty() ? "" : " The joining link is in the calendar invitation.";
+    }
+    return (details.link().isEmpty() ? " The venue is" : " The venue and joining link are")
+        + " in the calendar invitation.";
   }
 
   private static String place(MeetingMode mode) {

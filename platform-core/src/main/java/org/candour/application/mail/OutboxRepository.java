@@ -64,6 +64,9 @@ public interface OutboxRepository {
   /** Requeues a failed email. Returns false if there is none. */
   boolean requeue(PartnershipId partnership, String mail, Instant now);
 
+  /** Returns the emails of a kind about one item, sent or not, in order. */
+  List<OutboxRow> about(PartnershipId partnership, String kind, String subject, String about);
+
   /** Returns the sent notifications about a case or a body. */
   List<OutboxRow> sent(PartnershipId partnership, String subject);
 
@@ -74,7 +77,8 @@ public interface OutboxRepository {
 
   /**
    * Deletes up to {@code most} sent or dropped notifications created before an instant, except sent
-   * ones of the kind {@code retainedKind}. Returns the number deleted.
+   * ones of the kind {@code retainedKind}. Those about a meeting stay until it is that old too.
+   * Returns the number deleted.
    */
   int purge(PartnershipId partnership, Instant before, String retainedKind, int most);
 

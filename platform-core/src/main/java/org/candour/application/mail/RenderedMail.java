@@ -8,6 +8,7 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.meetings.MeetingDetails;
 
 /**
  * A rendered email. It contains references, names from the policy, dates and the names of its
@@ -97,17 +98,33 @@ public record RenderedMail(
    * @param uid the identifier, which is stable across changes
    * @param number the revision number, incremented on each change
    * @param what the name of the body that meets
-   * @param moved whether the meeting was rescheduled
-   * @param link the URL for joining online; empty if there is none
    */
   public record Invitation(
       String uid,
       String body,
       int number,
-      boolean cancelled,
+      Kind kind,
       EventTime startsAt,
       MeetingMode mode,
       String what,
-      boolean moved,
-      String link) {}
+      MeetingDetails details) {
+
+    /** What the message tells its recipient. */
+    public enum Kind {
+      INVITED,
+      MOVED,
+      CANCELLED,
+      /** The meeting goes ahead, but the recipient is no longer expected. */
+      REMOVED
+    }
+
+    /** Whether the message takes the meeting out of the recipient's calendar. */
+    public boolean cancelled() {
+      return kind == Kind.CANCELLED || kind == Kind.REMOVED;
+    }
+
+    public boolean moved() {
+      return kind == Kind.MOVED;
+    }
+  }
 }

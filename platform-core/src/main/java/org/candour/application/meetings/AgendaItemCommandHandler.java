@@ -136,8 +136,6 @@ record AgendaItemCommandHandler(
     work.tx()
         .meetings()
         .invite(work.partnership(), work.body(), status.meeting(), item.item(), invite.person());
-    work.invitations()
-        .invite(List.of(invite.person()), work.body(), status.meeting(), after.entries());
     return after;
   }
 

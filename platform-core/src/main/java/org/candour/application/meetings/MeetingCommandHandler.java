@@ -3,7 +3,6 @@ package org.candour.application.meetings;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.command.AgendaCommand;
@@ -24,7 +23,6 @@ import org.candour.application.store.Ids;
 import org.candour.application.store.MeetingRow;
 import org.candour.application.store.Store;
 import org.candour.domain.body.MeetingMode;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -35,6 +33,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.engine.retention.MeetingRecords;
@@ -167,20 +166,26 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
       return new UpdatedMeeting(rescheduler.cancel(callOffMeeting), meeting);
     }
     if (command instanceof ScheduleCommand.LinkMeeting linkMeeting) {
-      return new UpdatedMeeting(setLink(linkMeeting, bodyFile, journal, meeting), meeting);
+      MeetingDetails details =
+          MeetingDetails.of(meeting, journal.entries()).withLink(linkMeeting.link());
+      return new UpdatedMeeting(setDetails(details, bodyFile, journal, meeting), meeting);
+    }
+    if (command instanceof ScheduleCommand.SetMeetingDetails set) {
+      MeetingDetails details = new MeetingDetails(set.link(), set.place(), set.minutes());
+      return new UpdatedMeeting(setDetails(details, bodyFile, journal, meeting), meeting);
     }
     if (command instanceof ScheduleCommand.AnswerInvitation answerInvitation) {
       return new UpdatedMeeting(
           recordResponse(answerInvitation, bodyFile, journal, meeting), meeting);
     }
     if (command instanceof AgendaCommand.Invite invite) {
-      return new UpdatedMeeting(items.invite(invite), meeting);
+      return withInvitationsUpdated(items.invite(invite), meeting);
     }
     if (command instanceof AgendaCommand.EndInvitation endInvitation) {
-      return new UpdatedMeeting(items.endInvitation(endInvitation), meeting);
+      return withInvitationsUpdated(items.endInvitation(endInvitation), meeting);
     }
     if (command instanceof AgendaCommand.ListItem listItem) {
-      return new UpdatedMeeting(items.list(listItem), meeting);
+      return withInvitationsUpdated(items.list(listItem), meeting);
     }
     if (command instanceof AgendaCommand.DecideItem decideItem) {
       return new UpdatedMeeting(items.decide(decideItem), meeting);
@@ -199,18 +204,16 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
         meeting);
   }
 
-  private PartnershipData.Journal setLink(
-      ScheduleCommand.LinkMeeting linkMeeting,
-      BodyFile bodyFile,
-      PartnershipData.Journal journal,
-      String meeting) {
-    Value link =
-        linkMeeting.link().isBlank()
-            ? new Value.NotKnown()
-            : new Value.Text(linkMeeting.link().strip());
-    JournalEvent linked =
-        new MeetingEvent.MeetingLinked(meeting, Map.of(MeetingEvent.MeetingLinked.LINK, link));
-    PartnershipData.Journal after = append(journal, accept(bodyFile, journal, linked));
+  /** An item can bring guests and the holders of conditional seats. */
+  private UpdatedMeeting withInvitationsUpdated(PartnershipData.Journal after, String meeting) {
+    invitations().followMembership(body, meeting, after);
+    return new UpdatedMeeting(after, meeting);
+  }
+
+  private PartnershipData.Journal setDetails(
+      MeetingDetails details, BodyFile bodyFile, PartnershipData.Journal journal, String meeting) {
+    PartnershipData.Journal after =
+        append(journal, accept(bodyFile, journal, details.toEvent(meeting)));
     invitations().changed(body, meeting, after);
     return after;
   }
@@ -229,8 +232,7 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
             answerInvitation.comes(),
             answerInvitation.deputy());
     PartnershipData.Journal after = append(journal, accept(bodyFile, journal, answered));
-    invitations()
-        .invite(answerInvitation.deputy().stream().toList(), body, meeting, after.entries());
+    invitations().followMembership(body, meeting, after);
     return after;
   }
 

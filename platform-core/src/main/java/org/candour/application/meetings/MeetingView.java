@@ -10,6 +10,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.Invitees.Invitee;
+import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.meetings.MeetingStatus;
 
 /**
@@ -26,8 +27,7 @@ import org.candour.engine.meetings.MeetingStatus;
  * @param files whether the viewer may see the meeting's files
  * @param expected the invitees and their responses; only the viewer's own unless they administer
  *     the body's meetings
- * @param link the URL for joining online, shown to invitees and administrators; empty if there is
- *     none
+ * @param details the venue, length and joining link, shown to invitees and administrators
  * @param canManage whether the viewer administers or scrutinises the body's meetings
  */
 public record MeetingView(
@@ -46,7 +46,7 @@ public record MeetingView(
     Map<String, List<String>> unsure,
     boolean files,
     List<Invitee> expected,
-    String link,
+    MeetingDetails details,
     boolean canManage) {
   public MeetingView {
     expected = List.copyOf(expected);

@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.journal.JournalWriter;
-import org.candour.application.mail.MeetingInvitationNotifier;
 import org.candour.application.request.CapacityFormatter;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
@@ -43,6 +42,7 @@ import org.candour.engine.access.BodyVisibility;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.Invitees;
 import org.candour.engine.meetings.Invitees.Invitee;
+import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.meetings.MeetingRecorders;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
@@ -174,8 +174,8 @@ record MeetingViewBuilder(RequestContext request) {
         files,
         expected,
         expected.isEmpty() && !administers(status)
-            ? ""
-            : MeetingInvitationNotifier.link(status.meeting(), journal.entries()),
+            ? MeetingDetails.NONE
+            : MeetingDetails.of(status.meeting(), journal.entries()),
         administers(status));
   }
 

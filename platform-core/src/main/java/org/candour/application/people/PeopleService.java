@@ -15,6 +15,7 @@ import org.candour.application.journal.PersonalValueEraser;
 import org.candour.application.mail.AccountRequestNotifier;
 import org.candour.application.mail.InvitationLinkIssuer;
 import org.candour.application.mail.MailEnqueuer;
+import org.candour.application.mail.MailService;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.PartnershipData;
@@ -56,6 +57,15 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
 
   /** Executes a command on the partnership's people. */
   public Outcome<PeopleView> execute(
+      TenantUser user, PeopleCommand command, CommandOptions options) {
+    Outcome<PeopleView> outcome = write(user, command, options);
+    if (outcome instanceof Outcome.Done) {
+      new MailService(runner, queries).updateInvitations(user.partnership());
+    }
+    return outcome;
+  }
+
+  private Outcome<PeopleView> write(
       TenantUser user, PeopleCommand command, CommandOptions options) {
     return runner.write(
         user,

@@ -21,6 +21,9 @@ public interface MeetingRepository {
   List<MeetingRow> between(
       PartnershipId partnership, AccessScope scope, Instant from, Instant until);
 
+  /** Returns the meetings that start at or after an instant and are not cancelled. */
+  List<MeetingRow> upcoming(PartnershipId partnership, Instant from);
+
   /** Returns the past and future meeting times of each body, without cancelled meetings. */
   Map<String, List<Instant>> calendar(PartnershipId partnership);
 

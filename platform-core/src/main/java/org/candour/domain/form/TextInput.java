@@ -1,8 +1,49 @@
 package org.candour.domain.form;
 
+import java.util.regex.Pattern;
+
 /** Helpers for text that users type or paste from documents and spreadsheets. */
 public final class TextInput {
+  private static final Pattern LINE_BREAKS = Pattern.compile(" *\n[ \n]*");
+
   private TextInput() {}
+
+  /**
+   * Replaces the control characters that come with pasted text. The line breaks of word processors
+   * become line feeds, and tabs and other controls become spaces, so that no words are joined.
+   */
+  public static String multiline(String text) {
+    if (text.chars().allMatch(c -> c == '\n' || (c >= ' ' && c < 0x7F))) {
+      return text;
+    }
+    StringBuilder result = new StringBuilder(text.length());
+    text.replace("\r\n", "\n").chars().forEach(c -> result.append(replacement((char) c)));
+    return result.toString();
+  }
+
+  private static String replacement(char c) {
+    return switch (c) {
+      case '\n', '\r', 0x0B, '\f', 0x85, 0x2028, 0x2029 -> "\n";
+      case 0x1E -> "-"; // Word's non-breaking hyphen
+      case 0x1F, 0xAD, 0xFEFF -> ""; // optional hyphens and the byte order mark
+      case 0x202A, 0x202B, 0x202C, 0x2066, 0x2067, 0x2068, 0x2069 ->
+          ""; // invisible direction marks
+      default -> Character.isISOControl(c) ? " " : String.valueOf(c);
+    };
+  }
+
+  /** Like {@link #multiline}, but line breaks become spaces too. */
+  public static String singleLine(String text) {
+    return LINE_BREAKS.matcher(multiline(text)).replaceAll(" ");
+  }
+
+  /**
+   * Normalises text for a field that may be a single line: it keeps its line breaks only if it has
+   * one that a keyboard makes.
+   */
+  public static String normalise(String text) {
+    return text.contains("\n") || text.contains("\r") ? multiline(text) : singleLine(text);
+  }
 
   /** Strips leading and trailing whitespace, including non-breaking and zero-width spaces. */
   public static String strip(String text) {

@@ -33,13 +33,19 @@ public sealed interface MeetingEvent extends JournalEvent {
   }
 
   /**
-   * A meeting's online joining link was set. The URL is the answer {@link #LINK}; "not known"
-   * removes it.
+   * A meeting's joining link, place and length were set, replacing any earlier ones. A link that is
+   * "not known" means that there is none.
    */
   @Stored("meeting-linked")
   record MeetingLinked(String meeting, Map<String, Value> answers) implements MeetingEvent {
     /** The answer key for the URL. */
     public static final String LINK = "link";
+
+    /** The answer key for the room or address. */
+    public static final String PLACE = "place";
+
+    /** The answer key for the length in minutes. */
+    public static final String MINUTES = "minutes";
 
     public MeetingLinked {
       answers = Map.copyOf(answers);

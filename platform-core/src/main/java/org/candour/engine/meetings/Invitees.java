@@ -73,7 +73,9 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
   /** Returns everyone who has the meeting in their calendar, including nominated deputies. */
   public List<PersonId> people() {
     Map<PersonId, PersonId> deputies = new HashMap<>();
+    List<PersonId> invitees = all().stream().map(Invitee::person).toList();
     answered()
+        .filter(reply -> invitees.contains(reply.person()))
         .forEach(
             meetingAnswered ->
                 meetingAnswered
@@ -81,9 +83,7 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
                     .ifPresentOrElse(
                         deputy -> deputies.put(meetingAnswered.person(), deputy),
                         () -> deputies.remove(meetingAnswered.person())));
-    return Stream.concat(all().stream().map(Invitee::person), deputies.values().stream())
-        .distinct()
-        .toList();
+    return Stream.concat(invitees.stream(), deputies.values().stream()).distinct().toList();
   }
 
   private Stream<MeetingAnswered> answered() {

@@ -2,6 +2,8 @@ package org.candour.engine.meetings;
 
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.MeetingEvent.MeetingAnswered;
 import org.candour.domain.journal.MeetingEvent.MeetingLinked;
 import org.candour.domain.rule.Reason;
@@ -11,7 +13,7 @@ import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.ValidationResult;
 
-/** Validates a meeting's joining link and the replies to its invitations. */
+/** Validates a meeting's details and the replies to its invitations. */
 record MeetingInvitationValidator(
     BodyFile bodyFile,
     MeetingStatus meeting,
@@ -24,6 +26,16 @@ record MeetingInvitationValidator(
     boolean none = link instanceof Value.NotKnown;
     if (!none && !(link instanceof Value.Text text && JoiningLink.isValid(text.text()))) {
       result.addViolation(Reason.input(MeetingLinked.LINK, JoiningLink.ASKS));
+    }
+    if (meetingLinked.answers().get(MeetingLinked.PLACE) instanceof Value.Text place
+        && TextInput.length(place.text()) > FieldKind.LONGEST_TEXT) {
+      result.addViolation(
+          Reason.input(MeetingLinked.PLACE, "The venue must be 200 characters or fewer."));
+    }
+    if (meetingLinked.answers().get(MeetingLinked.MINUTES) instanceof Value.Whole minutes
+        && (minutes.amount() < 1 || minutes.amount() > MeetingDetails.MAX_MINUTES)) {
+      result.addViolation(
+          Reason.input(MeetingLinked.MINUTES, "A meeting can last up to 12 hours."));
     }
   }
 

@@ -79,6 +79,15 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
   }
 
   @Override
+  public List<MeetingRow> upcoming(PartnershipId partnership, Instant from) {
+    return sql.query(
+        "select * from meeting where partnership = ? and starts_at >= ? and state <> 'called-off'"
+            + " order by starts_at",
+        SqlMeetingRepository::meeting,
+        List.of(partnership.value(), SqlTimestamps.forComparison(from)));
+  }
+
+  @Override
   public Map<String, List<Instant>> calendar(PartnershipId partnership) {
     return sql
         .query(

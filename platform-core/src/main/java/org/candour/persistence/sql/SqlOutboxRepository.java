@@ -242,6 +242,17 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
   }
 
   @Override
+  public List<OutboxRow> about(
+      PartnershipId partnership, String kind, String subject, String about) {
+    return sql.query(
+        "select * from outbox where partnership = ? and subject = ? and kind = ? and about = ?"
+            + EMAILS_ONLY
+            + " order by id",
+        SqlOutboxRepository::row,
+        List.of(partnership.value(), subject, kind, about));
+  }
+
+  @Override
   public List<OutboxRow> sent(PartnershipId partnership, String subject) {
     return sql.query(
         "select * from outbox where partnership = ? and subject = ? and state = ?"
@@ -263,10 +274,13 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
   public int purge(PartnershipId partnership, Instant before, String but, int most) {
     return sql.update(
         "delete from outbox where partnership = ? and put_at < ? and (state = 'dropped' or (state ="
-            + " 'sent' and kind <> ?)) order by put_at, id limit ?",
+            + " 'sent' and kind <> ?)) and not exists (select 1 from meeting m"
+            + " where m.partnership = outbox.partnership and m.starts_at >= ?"
+            + " and outbox.about = concat(m.body, '/', m.meeting)) order by put_at, id limit ?",
         partnership.value(),
         SqlTimestamps.forComparison(before),
         but,
+        SqlTimestamps.forComparison(before),
         most);
   }
 

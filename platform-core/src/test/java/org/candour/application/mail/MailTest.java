@@ -28,12 +28,15 @@ import org.candour.application.command.ProgressCommand;
 import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.ScheduleCommand;
 import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.AppointmentRow;
+import org.candour.application.store.AppointmentRowFixture;
 import org.candour.application.store.PersonRow;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
+import org.candour.engine.meetings.MeetingDetails;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -479,5 +482,114 @@ class MailTest {
     List<RenderedMail> off = sent(panel, minutes(3));
     assertTrue(off.get(0).invitation().orElseThrow().cancelled());
     assertFalse(off.toString().contains("ill."));
+  }
+
+  @Test
+  void calendars_follow_the_membership(TestStore db) {
+    PanelFixture panel = withEmailAddresses(db, "director", "inspector");
+    String meeting = booked(panel);
+    assertThat(sent(panel, minutes(3))).hasSize(2);
+
+    endPost(db, "inspector");
+    panel.appoint("successor", "police", "post", Optional.of("inspector"));
+    setEmailAddress(db, "successor", Optional.of("successor@example.org"));
+    panel.casework().mail().updateInvitations(db.here());
+    panel.casework().mail().updateInvitations(db.here());
+    assertThat(calendars(sent(panel, minutes(3))))
+        .containsExactly("inspector REMOVED 1", "successor INVITED 0");
+
+    panel.holds("inspector", "police");
+    setEmailAddress(db, "inspector", Optional.of("inspector@example.org"));
+    endPost(db, "successor");
+    panel.casework().mail().updateInvitations(db.here());
+    assertThat(calendars(sent(panel, minutes(3))))
+        .containsExactly("inspector INVITED 2", "successor REMOVED 1");
+
+    endPost(db, "inspector");
+    panel.execute(meeting, CommandOptions.now(), new ScheduleCommand.CallOffMeeting("Snow."));
+    assertThat(calendars(sent(panel, minutes(3))))
+        .containsExactly("director CANCELLED 1", "inspector CANCELLED 4");
+  }
+
+  @Test
+  void a_member_who_leaves_before_the_invitation_is_sent_gets_nothing(TestStore db) {
+    PanelFixture panel = withEmailAddresses(db, "director", "inspector");
+    booked(panel);
+    endPost(db, "inspector");
+    panel.casework().mail().updateInvitations(db.here());
+    assertThat(calendars(sent(panel, minutes(3)))).containsExactly("director INVITED 0");
+  }
+
+  @Test
+  void purging_keeps_the_invitations_to_a_coming_meeting(TestStore db) {
+    PanelFixture panel = withEmailAddresses(db, "director");
+    booked(panel);
+    sent(panel, minutes(3));
+    Casework later = casework(panel, minutes(10));
+    later.mail().purge(db.here(), Duration.ZERO);
+    later.mail().updateInvitations(db.here());
+    assertThat(sent(panel, minutes(20))).isEmpty();
+  }
+
+  @Test
+  void an_invitation_carries_the_venue_and_length_which_a_new_link_keeps(TestStore db) {
+    PanelFixture panel = withEmailAddresses(db, "director");
+    String meeting = booked(panel);
+    panel.execute(
+        meeting,
+        CommandOptions.now(),
+        new ScheduleCommand.SetMeetingDetails("", "Room\t2", Optional.of(90)));
+    panel.execute(
+        meeting,
+        CommandOptions.now(),
+        new ScheduleCommand.LinkMeeting("https://video.example.org/1"));
+    assertThat(sent(panel, minutes(3)))
+        .extracting(mail -> mail.invitation().orElseThrow().details())
+        .containsExactly(
+            new MeetingDetails("https://video.example.org/1", "Room 2", Optional.of(90)));
+  }
+
+  private static String booked(PanelFixture panel) {
+    return done(panel
+            .casework()
+            .meetings()
+            .call(
+                panel.who("manager"),
+                "panel",
+                new AtInstant(PanelFixture.TEN),
+                MeetingMode.IN_ROOM,
+                CommandOptions.now()))
+        .status()
+        .meeting();
+  }
+
+  private static void endPost(TestStore db, String person) {
+    db.run(
+        tx -> {
+          for (AppointmentRow row : tx.appointments().of(db.here(), new PersonId(person))) {
+            tx.appointments()
+                .change(
+                    db.here(),
+                    AppointmentRowFixture.of(
+                        row.id(),
+                        row.person(),
+                        row.agency(),
+                        row.kind(),
+                        row.body(),
+                        row.holding(),
+                        row.from(),
+                        Optional.of(row.from())));
+          }
+        });
+  }
+
+  private static List<String> calendars(List<RenderedMail> mails) {
+    return mails.stream()
+        .flatMap(
+            mail ->
+                mail.invitation().stream()
+                    .map(event -> mail.person() + " " + event.kind() + " " + event.number()))
+        .sorted()
+        .toList();
   }
 }

@@ -20,7 +20,7 @@ public enum FlashMessage {
   INTEREST("The interest has been recorded."),
   INVITED("The invitation has been recorded."),
   INVITATION_ANSWERED("Your reply has been recorded."),
-  LINKED("The joining link has been saved. Everyone invited can see it."),
+  LINKED("The meeting details have been saved. Everyone invited can see them."),
   MINUTES_WRITTEN("Your notes have been saved."),
   MINUTES_SENT("The minutes have been sent for confirmation."),
   MINUTES_CONFIRMED("You have confirmed the minutes."),

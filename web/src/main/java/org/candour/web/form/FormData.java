@@ -24,10 +24,16 @@ public record FormData(MultivaluedMap<String, String> fields) {
     return new FormData(new MultivaluedHashMap<>());
   }
 
-  /** Returns a field's text, stripped of surrounding whitespace. */
+  /** Returns a field's text, normalised and stripped of surrounding whitespace. */
   public String text(String name) {
     String value = fields.getFirst(name);
-    return value == null ? "" : TextInput.strip(value);
+    return value == null ? "" : TextInput.strip(TextInput.normalise(value));
+  }
+
+  /** Returns a field's text with its tabs and line endings, for pasted tables and source text. */
+  public String verbatim(String name) {
+    String value = fields.getFirst(name);
+    return value == null ? "" : value;
   }
 
   /** Returns the person id in a field, or empty if it is not a valid id. */
@@ -50,7 +56,7 @@ public record FormData(MultivaluedMap<String, String> fields) {
 
   /** Returns all values submitted under one name. */
   public List<String> all(String name) {
-    return fields.getOrDefault(name, List.of());
+    return fields.getOrDefault(name, List.of()).stream().map(TextInput::normalise).toList();
   }
 
   /** Whether a field has exactly the given text. */

@@ -74,11 +74,15 @@ public class AgendaController {
     }
     return OutcomePage.of(
         addItem(caller.who(), agendaForm, CommandOptionFields.options(formData)),
-        meetingView ->
-            PageResponses.redirectTo(
-                MeetingPage.address(
-                    meetingView.caller(), agendaForm.body(), meetingView.status().meeting()),
-                agendaForm.isNewMeeting() ? FlashMessage.BOOKED : FlashMessage.LISTED),
+        meetingView -> {
+          if (agendaForm.isNewMeeting()) {
+            MeetingDetailsFields.saveForNewMeeting(casework, meetingView, formData);
+          }
+          return PageResponses.redirectTo(
+              MeetingPage.address(
+                  meetingView.caller(), agendaForm.body(), meetingView.status().meeting()),
+              agendaForm.isNewMeeting() ? FlashMessage.BOOKED : FlashMessage.LISTED);
+        },
         (status, reasons) -> showRefusal(status, security, formData, reasons));
   }
 

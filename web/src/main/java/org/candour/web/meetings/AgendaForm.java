@@ -21,6 +21,7 @@ import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.meetings.MeetingDetails;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
 import org.candour.web.form.CommandOptionFields;
@@ -131,6 +132,7 @@ record AgendaForm(
             view.reference(),
             ChallengeView.mayAnswer(view)),
         formData.is("mode", "remote"),
+        MeetingDetailsFields.of(MeetingDetailsFields.read(formData, MeetingDetails.NONE), wrong),
         FieldError.messageFor("meeting", wrong),
         CommandOptionFields.of(formData, wrong.stream().anyMatch(FieldError::yields), "", wrong),
         ErrorSummary.of(wrong));
@@ -169,6 +171,7 @@ record AgendaForm(
     }
     if (isNewMeeting()) {
       wrong.addAll(ScheduleMeetingForm.validateStart(formData));
+      wrong.addAll(MeetingDetailsFields.validate(formData));
     }
     return wrong;
   }

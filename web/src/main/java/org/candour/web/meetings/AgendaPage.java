@@ -28,6 +28,7 @@ public record AgendaPage(
     MeetingDateWarnings proposed,
     List<ChallengeView> challenges,
     boolean remote,
+    MeetingDetailsFields details,
     String meetingError,
     CommandOptionFields commandOptions,
     ErrorSummary errors) {

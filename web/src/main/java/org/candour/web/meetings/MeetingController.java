@@ -23,7 +23,6 @@ import org.candour.application.command.AgendaCommand;
 import org.candour.application.command.AttendanceCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.MeetingCommand;
-import org.candour.application.command.ScheduleCommand;
 import org.candour.application.mail.MailView;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.packs.PackService;
@@ -186,14 +185,24 @@ public class MeetingController {
         : showErrors(422, security, formData, wrong);
   }
 
-  /** Sets the link for joining online. */
+  /** Sets the venue, length and joining link. */
   @POST
   @Path("link")
   public Response link(MultivaluedMap<String, String> form, @Context SecurityContext security) {
     FormData formData = new FormData(form);
-    MeetingCommand command = new ScheduleCommand.LinkMeeting(formData.text(RsvpPanel.LINK));
+    List<FieldError> wrong = MeetingDetailsFields.validate(formData);
+    if (!wrong.isEmpty()) {
+      return showErrors(422, security, formData, wrong);
+    }
+    MeetingCommand command =
+        MeetingDetailsFields.command(MeetingDetailsFields.read(formData, open(security).details()));
     return record(
-        security, formData, command, CommandOptions.now(), FlashMessage.LINKED, RsvpPanel.LINK);
+        security,
+        formData,
+        command,
+        CommandOptions.now(),
+        FlashMessage.LINKED,
+        MeetingDetailsFields.LINK);
   }
 
   /** Invites a person to one item. */

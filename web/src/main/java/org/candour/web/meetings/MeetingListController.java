@@ -15,9 +15,6 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.application.Casework;
-import org.candour.application.command.CommandOptions;
-import org.candour.application.command.MeetingCommand;
-import org.candour.application.command.ScheduleCommand;
 import org.candour.application.request.Caller;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
@@ -91,12 +88,7 @@ public class MeetingListController {
                 scheduleMeetingForm.terms()),
         meeting -> {
           String id = meeting.status().meeting();
-          if (!scheduleMeetingForm.link().isEmpty()) {
-            MeetingCommand link = new ScheduleCommand.LinkMeeting(scheduleMeetingForm.link());
-            casework
-                .meetings()
-                .execute(caller.who(), scheduleMeetingForm.body(), id, link, CommandOptions.now());
-          }
+          MeetingDetailsFields.saveForNewMeeting(casework, meeting, formData);
           return PageResponses.redirectTo(
               MeetingPage.address(caller, scheduleMeetingForm.body(), id), FlashMessage.CALLED);
         },

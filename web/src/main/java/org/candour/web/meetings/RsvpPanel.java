@@ -16,10 +16,11 @@ import org.candour.web.form.FormData;
 import org.candour.web.form.Question.Pick;
 
 /**
- * Shows the replies to a meeting's invitations and the link for joining online.
+ * Shows the replies to a meeting's invitations, and its venue, length and joining link.
  *
  * @param link the joining URL; empty if there is none
- * @param canSetLink whether the user may set the link
+ * @param length how long it lasts; empty if that was not given
+ * @param canSetDetails whether the user may change the venue, length and link
  * @param rows the expected attendees, shown to those who manage the body's meetings
  * @param summary the number of replies of each kind; empty if the user sees only their own
  * @param people those for whom the user may reply; empty if the meeting is over or the user is not
@@ -28,8 +29,10 @@ import org.candour.web.form.Question.Pick;
  */
 public record RsvpPanel(
     String link,
-    String linkError,
-    boolean canSetLink,
+    String place,
+    String length,
+    MeetingDetailsFields details,
+    boolean canSetDetails,
     List<Row> rows,
     String summary,
     List<Pick> people,
@@ -37,7 +40,6 @@ public record RsvpPanel(
     String comesError,
     List<Pick> deputies) {
   static final String COMES = "comes";
-  static final String LINK = "link";
   private static final String PERSON = "expected";
   private static final String DEPUTY = "deputy";
 
@@ -52,8 +54,10 @@ public record RsvpPanel(
             ? List.of()
             : unit ? view.expected() : view.ownResponse().stream().toList();
     return new RsvpPanel(
-        formData.text(LINK).isEmpty() ? view.link() : formData.text(LINK),
-        FieldError.messageFor(LINK, wrong),
+        view.details().link(),
+        view.details().place(),
+        view.details().minutes().map(MeetingDetailsFields::length).orElse(""),
+        MeetingDetailsFields.of(MeetingDetailsFields.read(formData, view.details()), wrong),
         view.canManage() && !view.caller().scrutineer() && !view.caller().closed(),
         view.canManage()
             ? view.expected().stream().map(invitee -> row(view, invitee)).toList()

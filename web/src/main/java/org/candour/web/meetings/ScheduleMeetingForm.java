@@ -14,7 +14,7 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
-import org.candour.engine.meetings.JoiningLink;
+import org.candour.engine.meetings.MeetingDetails;
 import org.candour.web.form.DateInput;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
@@ -53,8 +53,7 @@ record ScheduleMeetingForm(FormData formData, Caller caller) {
         FieldError.messageFor(STARTS, wrong),
         proposed,
         formData.is("mode", "remote"),
-        link(),
-        FieldError.messageFor(RsvpPanel.LINK, wrong),
+        MeetingDetailsFields.of(MeetingDetailsFields.read(formData, MeetingDetails.NONE), wrong),
         UUID.randomUUID().toString(),
         ErrorSummary.of(wrong));
   }
@@ -66,15 +65,8 @@ record ScheduleMeetingForm(FormData formData, Caller caller) {
     }
     wrong.addAll(validateStart(formData));
     wrong.addAll(validateMode(formData));
-    if (!link().isEmpty() && !JoiningLink.isValid(link())) {
-      wrong.add(FieldError.input(RsvpPanel.LINK, JoiningLink.ASKS));
-    }
+    wrong.addAll(MeetingDetailsFields.validate(formData));
     return wrong;
-  }
-
-  /** Returns the URL for joining online; empty if there is none yet. */
-  String link() {
-    return formData.text(RsvpPanel.LINK);
   }
 
   /** Validates the start time. */

@@ -13,7 +13,6 @@ public record ScheduleMeetingPage(
     String startsError,
     MeetingDateWarnings proposed,
     boolean remote,
-    String link,
-    String linkError,
+    MeetingDetailsFields details,
     String key,
     ErrorSummary errors) {}

@@ -10,6 +10,7 @@ import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.Seat;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.meetings.MeetingStatus;
 
 /** Creates {@link MeetingView} values for tests, with defaults for the other components. */
@@ -32,7 +33,22 @@ public final class MeetingViewFixture {
       boolean mayChange,
       Map<String, List<String>> unsure) {
     return new MeetingView(
-        caller, framework, status, seats, maySit, cases, names, history, tag, agenda, closed,
-        mayChange, unsure, false, List.of(), "", true);
+        caller,
+        framework,
+        status,
+        seats,
+        maySit,
+        cases,
+        names,
+        history,
+        tag,
+        agenda,
+        closed,
+        mayChange,
+        unsure,
+        false,
+        List.of(),
+        MeetingDetails.NONE,
+        true);
   }
 }

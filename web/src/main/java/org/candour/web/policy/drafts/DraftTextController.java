@@ -87,7 +87,7 @@ public class DraftTextController {
     DraftView draft = open(caller);
     FormData formData = new FormData(sent);
     if (!formData.is("by", UploadedPolicyText.FIELD)) {
-      return write(caller, draft, formData, Optional.ofNullable(sent.getFirst("text")).orElse(""));
+      return write(caller, draft, formData, formData.verbatim("text"));
     }
     UploadedPolicyText file = UploadedPolicyText.of(UploadedFormFile.of(http), draft.draft());
     DraftTextSelector selector = selector(formData);

@@ -1,0 +1,78 @@
+package org.candour.engine.meetings;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.TextInput;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.MeetingEvent.MeetingLinked;
+
+/**
+ * Where a meeting is held and how long it lasts.
+ *
+ * @param link the URL for joining online; empty if there is none
+ * @param place the room or address; empty if none was given
+ * @param minutes the length; empty if none was given
+ */
+public record MeetingDetails(String link, String place, Optional<Integer> minutes) {
+  public static final MeetingDetails NONE = new MeetingDetails("", "", Optional.empty());
+
+  /** The longest meeting, in minutes. */
+  public static final int MAX_MINUTES = 12 * 60;
+
+  /** The length that calendars show when none was given. */
+  public static final int DEFAULT_MINUTES = 60;
+
+  /** Returns the latest details in a body's journal. */
+  public static MeetingDetails of(String meeting, List<JournalEntry> journal) {
+    return journal.stream()
+        .filter(JournalEntry::effective)
+        .map(JournalEntry::what)
+        .filter(event -> event instanceof MeetingLinked linked && linked.meeting().equals(meeting))
+        .reduce((earlier, later) -> later)
+        .map(event -> fromAnswers(event.answers()))
+        .orElse(NONE);
+  }
+
+  private static MeetingDetails fromAnswers(Map<String, Value> answers) {
+    return new MeetingDetails(
+        text(answers, MeetingLinked.LINK),
+        text(answers, MeetingLinked.PLACE),
+        answer(answers, MeetingLinked.MINUTES) instanceof Value.Whole whole
+            ? Optional.of(Math.toIntExact(whole.amount()))
+            : Optional.empty());
+  }
+
+  private static String text(Map<String, Value> answers, String key) {
+    return answer(answers, key) instanceof Value.Text text ? text.text() : "";
+  }
+
+  private static Value answer(Map<String, Value> answers, String key) {
+    return answers.getOrDefault(key, new Value.NotKnown()).open();
+  }
+
+  public MeetingDetails withLink(String other) {
+    return new MeetingDetails(other, place, minutes);
+  }
+
+  /** Returns the event that records these details in place of any earlier ones. */
+  public MeetingLinked toEvent(String meeting) {
+    Map<String, Value> answers = new HashMap<>();
+    answers.put(
+        MeetingLinked.LINK, link.isBlank() ? new Value.NotKnown() : new Value.Text(link.strip()));
+    if (!place.isBlank()) {
+      answers.put(MeetingLinked.PLACE, new Value.Text(TextInput.singleLine(place).strip()));
+    }
+    minutes.ifPresent(length -> answers.put(MeetingLinked.MINUTES, new Value.Whole(length)));
+    return new MeetingLinked(meeting, answers);
+  }
+
+  /** Returns when a meeting that starts at the given time ends. */
+  public Instant end(Instant start) {
+    return start.plus(Duration.ofMinutes(minutes.orElse(DEFAULT_MINUTES)));
+  }
+}

@@ -1,0 +1,102 @@
+package org.candour.web.meetings;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.Casework;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MeetingCommand;
+import org.candour.application.command.ScheduleCommand;
+import org.candour.application.meetings.MeetingView;
+import org.candour.domain.form.FieldKind;
+import org.candour.engine.meetings.JoiningLink;
+import org.candour.engine.meetings.MeetingDetails;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.Question.Pick;
+
+/** The form fields for a meeting's venue, length and joining link. */
+public record MeetingDetailsFields(
+    String place, String placeError, List<Pick> lengths, String link, String linkError) {
+  static final String LINK = "link";
+  private static final String PLACE = "place";
+  private static final String MINUTES = "minutes";
+  private static final List<Integer> LENGTHS = List.of(30, 45, 60, 90, 120, 150, 180, 240, 420);
+
+  static MeetingDetailsFields of(MeetingDetails details, List<FieldError> wrong) {
+    int chosen = details.minutes().orElse(MeetingDetails.DEFAULT_MINUTES);
+    return new MeetingDetailsFields(
+        details.place(),
+        FieldError.messageFor(PLACE, wrong),
+        Stream.concat(LENGTHS.stream(), Stream.of(chosen))
+            .distinct()
+            .sorted()
+            .map(minutes -> new Pick(minutes.toString(), length(minutes), minutes == chosen))
+            .toList(),
+        details.link(),
+        FieldError.messageFor(LINK, wrong));
+  }
+
+  /** Returns the submitted details. A field that the form did not have keeps its current value. */
+  static MeetingDetails read(FormData form, MeetingDetails current) {
+    return new MeetingDetails(
+        form.fields().containsKey(LINK) ? form.text(LINK) : current.link(),
+        form.fields().containsKey(PLACE) ? form.text(PLACE) : current.place(),
+        form.text(MINUTES).matches("[0-9]{1,4}")
+            ? Optional.of(Integer.valueOf(form.text(MINUTES)))
+                .filter(minutes -> minutes > 0 && minutes <= MeetingDetails.MAX_MINUTES)
+            : current.minutes());
+  }
+
+  static List<FieldError> validate(FormData form) {
+    List<FieldError> wrong = new ArrayList<>();
+    if (form.text(PLACE).length() > FieldKind.LONGEST_TEXT) {
+      wrong.add(FieldError.input(PLACE, "The venue must be 200 characters or fewer"));
+    }
+    if (!form.text(LINK).isEmpty() && !JoiningLink.isValid(form.text(LINK))) {
+      wrong.add(FieldError.input(LINK, JoiningLink.ASKS));
+    }
+    return wrong;
+  }
+
+  static MeetingCommand command(MeetingDetails details) {
+    return new ScheduleCommand.SetMeetingDetails(
+        details.link(), details.place(), details.minutes());
+  }
+
+  /** Records the details that were entered on the form that booked a meeting, if there are any. */
+  static void saveForNewMeeting(Casework casework, MeetingView meeting, FormData form) {
+    MeetingDetails details = read(form, MeetingDetails.NONE);
+    boolean usual =
+        details.link().isEmpty()
+            && details.place().isEmpty()
+            && details
+                .minutes()
+                .filter(minutes -> minutes != MeetingDetails.DEFAULT_MINUTES)
+                .isEmpty();
+    if (!usual && !details.equals(meeting.details())) {
+      casework
+          .meetings()
+          .execute(
+              meeting.caller().who(),
+              meeting.status().body(),
+              meeting.status().meeting(),
+              command(details),
+              CommandOptions.now());
+    }
+  }
+
+  /** Formats a length, such as "1 hour 30 minutes". */
+  static String length(int minutes) {
+    int hours = minutes / 60;
+    int rest = minutes % 60;
+    return ((hours == 0 ? "" : hours + (hours == 1 ? " hour" : " hours"))
+            + (rest == 0 ? "" : " " + rest + (rest == 1 ? " minute" : " minutes")))
+        .strip();
+  }
+
+  public boolean hasErrors() {
+    return !placeError.isEmpty() || !linkError.isEmpty();
+  }
+}
