@@ -114,7 +114,7 @@ bodies:
 duties:
   scrutiny: { duty: Scrutinised, who: manager, tells: [board, plain words], rule: WS-A-01, says: Two seats., cites: "Handbook, Panel", level: refuse, assumed: A reading., also carries: [WS-K-01], every: half year, since: 2026-04-01, from the last time: yes, while live: appraisal }
   survey: { duty: Surveyed, who: chair of panel, rule: WS-A-01, within: 3 months, after: course-ended }
-  reports: { duty: Reported, who: panel, rule: WS-A-01, at least: 4, in each: year, beginning in: May, usually in: May }
+  reports: { duty: Reported, opens: risk, who: panel, rule: WS-A-01, at least: 4, in each: year, beginning in: May, usually in: May }
   plans: { duty: Planned, who: panel, rule: WS-A-01, at least: 4, in any: year }
 papers:
   pack: { name: Pack, review: appraisal, rule: WS-A-01, says: Two seats., cites: "Handbook, Panel", level: refuse, assumed: A reading., also carries: [WS-K-01], drawn from: [referral, begin, notify], draft until: begin, entries of: others, in order of: met-on, seen by: [{ who: panel, once: begin }, { who: manager, after: meet, until: last }] }
@@ -283,6 +283,20 @@ reviews:
       later: { duty: Later, who: manager, after: [begin], rule: WS-A-01, set by case: Some day., day set by: [manager] }
       copied: { duty: Copied, who: manager, rule: WS-A-01, at least: 7 working days, closed office days count: yes, before: last }
       last: { duty: Last, even when closed: yes, blind to: copied, who: ministry, after: [later], rule: WS-A-01, not before: 5.5 months, of: begin }
+  risk:
+    name: Risk
+    concept: risk
+    rule: WS-A-01
+    matter: yes
+    reference prefix: RISK
+    register: Risk register
+    columns: [about]
+    score: [likelihood]
+    next agenda: [escalated]
+    holds meeting actions: no
+    referral: { rule: WS-A-01, asks: { about: { name: Which cases?, takes: cases }, likelihood: { name: How likely?, one of: { low: Low, high: High } } } }
+    steps:
+      escalated: { decision: Escalated risk, who: panel, rule: WS-A-01, options: { noted: Noted }, if they disagree: not set }
 rules:
   - { rule: WS-K-01, says: It is so., cites: Handbook, level: inform, assumed: A reading. }
 examples:

@@ -1613,6 +1613,16 @@ reviews:
         level: remind
         set by case: The framework does not set a deadline.
 
+  board-action-log:
+    name: Board action log
+    concept: meeting actions
+    rule: DU-A-05
+    matter: yes
+    reference prefix: MTG
+    register: Board action logs
+    holds meeting actions: yes
+    referral: { rule: DU-A-05 }
+
 papers:
   rapid-review-papers:
     name: Rapid Review papers

@@ -1149,6 +1149,16 @@ reviews:
         tells: [the partners concerned, the family]
         set by case: The framework does not set a deadline.
 
+  board-action-log:
+    name: Board action log
+    concept: meeting actions
+    rule: KE-A-01
+    matter: yes
+    reference prefix: MTG
+    register: Board action logs
+    holds meeting actions: yes
+    referral: { rule: KE-A-01 }
+
 access:
   declare first:
     no-conflict:

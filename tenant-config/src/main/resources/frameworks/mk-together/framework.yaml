@@ -2219,6 +2219,16 @@ reviews:
           decided: { name: What was decided?, takes: text, rule: MK-J-05 }
           scrutineer-heard: { name: Did the scrutineer take part?, takes: yes or no, personal: no, must be: yes, rule: MK-J-05 }
 
+  board-action-log:
+    name: Board action log
+    concept: meeting actions
+    rule: MK-A-05
+    matter: yes
+    reference prefix: MTG
+    register: Board action logs
+    holds meeting actions: yes
+    referral: { rule: MK-A-05 }
+
 papers:
   child-chronology: { name: Multi-agency chronology, review: child-rapid-review, rule: MK-L-01, says: The MK Together Team collects and collates the information for every review., cites: "Thresholds, Role of the MK Together Team", level: inform, drawn from: agency-information, entries of: chronology, in order of: day }
   adult-chronology: { name: Multi-agency chronology, review: adult-rapid-review, rule: MK-L-01, drawn from: agency-information, entries of: chronology, in order of: day }

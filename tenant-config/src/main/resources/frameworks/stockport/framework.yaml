@@ -852,6 +852,16 @@ reviews:
           name: Who decided
           shows: decision makers
 
+  board-action-log:
+    name: Board action log
+    concept: meeting actions
+    rule: ST-A-07
+    matter: yes
+    reference prefix: MTG
+    register: Board action logs
+    holds meeting actions: yes
+    referral: { rule: ST-A-07 }
+
 papers:
   referral-form:
     name: Referral form

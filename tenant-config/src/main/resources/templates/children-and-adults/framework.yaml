@@ -745,6 +745,16 @@ reviews:
           no-names: { name: Have the report and summary been anonymised?, takes: yes or no, personal: no, must be: yes, rule: NA-D-12 }
         set by case: We found no deadline in the guidance.
 
+  board-action-log:
+    name: Board action log
+    concept: meeting actions
+    rule: NA-S-01
+    matter: yes
+    reference prefix: MTG
+    register: Board action logs
+    holds meeting actions: yes
+    referral: { rule: NA-S-01 }
+
 rules:
   - rule: NA-C-08
     says: The national Panel shares notifications with the Department for Education and Ofsted, so they do not need to be notified separately.

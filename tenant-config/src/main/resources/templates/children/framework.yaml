@@ -429,6 +429,16 @@ reviews:
       asks:
         what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text }
 
+  board-action-log:
+    name: Board action log
+    concept: meeting actions
+    rule: NA-S-01
+    matter: yes
+    reference prefix: MTG
+    register: Board action logs
+    holds meeting actions: yes
+    referral: { rule: NA-S-01 }
+
 rules:
   - rule: NA-C-08
     says: The national Panel shares notifications with the Department for Education and Ofsted, so they do not need to be notified separately.

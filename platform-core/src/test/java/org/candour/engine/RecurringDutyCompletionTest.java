@@ -50,7 +50,8 @@ public class RecurringDutyCompletionTest {
         List.of(),
         List.of(new FixedInterval(new Recurrence(new Months(2, false), true))),
         Optional.empty(),
-        body);
+        body,
+        Optional.empty());
   }
 
   private static JournalEvent done(String duty) {
@@ -263,6 +264,7 @@ public class RecurringDutyCompletionTest {
                 PathwayFixtures.MANAGER,
                 List.of(),
                 List.of(new FixedInterval(new Recurrence(new Months(1, false), false))),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty()));
     assertEquals(

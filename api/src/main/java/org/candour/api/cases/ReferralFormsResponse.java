@@ -70,7 +70,7 @@ public record ReferralFormsResponse(
             .filter(agency -> caller.inBusinessUnit() || caller.agencies().contains(agency.id()))
             .map(agency -> new QuestionResponse.OptionResponse(agency.id(), agency.name()))
             .toList(),
-        framework.reviews().values().stream().map(type -> form(type, framework)).toList());
+        framework.caseTypes().stream().map(type -> form(type, framework)).toList());
   }
 
   private static FormResponse form(ReviewType type, Framework framework) {

@@ -132,6 +132,7 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
               Map.entry(FieldKind.CHRONOLOGY, fallbackTo(FieldKind.GROUP)),
               Map.entry(FieldKind.MONEY, new Fallback(DECEMBER_26, FieldKind.TEXT)),
               Map.entry(FieldKind.PERSON, new Fallback(DECEMBER_26, FieldKind.TEXT)),
+              Map.entry(FieldKind.CASES, new Fallback(DECEMBER_26, FieldKind.TEXT)),
               Map.entry(AccessEvent.TakesPart.class, fallbackTo(AccessEvent.AccessGiven.class)),
               Map.entry(
                   AccessEvent.TakesPartNoLonger.class, fallbackTo(AccessEvent.AccessEnded.class)),

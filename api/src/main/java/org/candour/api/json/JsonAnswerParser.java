@@ -94,7 +94,7 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
               .flatMap(text -> JsonTimes.day(text).map(OnDate::new).<Value>map(Value.Moment::new))
               .or(() -> text(node).flatMap(Value.Partly::parse));
       case MOMENT -> text(node).flatMap(JsonTimes::read).map(Value.Moment::new);
-      case CHOICE, TEXT, NARRATIVE ->
+      case CASES, CHOICE, TEXT, NARRATIVE ->
           text(node)
               .map(
                   field.kind() == FieldKind.NARRATIVE
@@ -159,6 +159,7 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
           case YES_NO -> "must be true or false.";
           case NUMBER -> "must be a whole number.";
           case MONEY, PERSON -> field.kind().asks(field.options()) + ".";
+          case CASES -> "must be case references separated by commas, each listed once.";
           case CHOICE ->
               "must be one of: "
                   + String.join(", ", field.options().stream().map(o -> o.id()).toList())

@@ -131,7 +131,7 @@ record AccessCommandHandler(CaseCommandHandler cases) {
     return Optional.of(
         new AccessView(
             reference,
-            CaseViewBuilder.title(opened.assessment().facts(), reference),
+            CaseViewBuilder.title(opened.assessment()),
             agencies,
             managesAccess ? readers(opened, record) : List.of(),
             answers ? waiting(record) : List.of(),

@@ -8,6 +8,7 @@ import org.candour.application.store.AccessScope;
 import org.candour.application.store.CaseFilter;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.PageOfCases;
+import org.candour.application.store.matters.MatterRepository;
 import org.candour.engine.Engine;
 
 /** Builds a filter for the cases that the caller can access. */
@@ -36,6 +37,11 @@ final class AccessibleCaseFilter {
       page = request.tx().cases().list(request.partnership(), scope, CaseFilter.all(), number++);
       page.rows().stream().map(CaseRow::id).forEach(open::add);
     } while (!page.rows().isEmpty());
+    request
+        .tx()
+        .repository(MatterRepository.class)
+        .accessibleTo(request.partnership(), scope)
+        .forEach(row -> open.add(row.id()));
     return open::contains;
   }
 }

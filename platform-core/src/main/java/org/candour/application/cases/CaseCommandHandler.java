@@ -26,10 +26,14 @@ import org.candour.application.store.CaseAccessProjection;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.Ids;
 import org.candour.application.store.StoredEntry;
+import org.candour.application.store.matters.MatterRepository;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.MatterType;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
@@ -143,7 +147,7 @@ public record CaseCommandHandler(CommandContext context) {
    * then until commit so that no number is skipped or duplicated. Validation does not depend on the
    * reference.
    */
-  UpdatedCase refer(ReferralCommand.Refer refer) {
+  public UpdatedCase refer(ReferralCommand.Refer refer) {
     String id = Ids.next(context.now());
     List<JournalEntry> admitted =
         CommandContext.requireAccepted(
@@ -151,11 +155,28 @@ public record CaseCommandHandler(CommandContext context) {
                 context.data().asCaseFile(id, List.of()),
                 context.proposal(ReviewEventMapper.referralEvents(refer))));
     Derived derived = derived(id, admitted);
+    Optional<MatterType> matter =
+        derived.after().matter().flatMap(review -> review.type().matter());
+    if (derived.after().reviews().isEmpty()
+        && context
+            .caller()
+            .framework()
+            .pathway(refer.type())
+            .filter(ReviewType::isMatter)
+            .isPresent()) {
+      throw new RollbackException(
+          new Outcome.Refused<>(
+              List.of(
+                  Reason.integrity(
+                          "basis",
+                          "This cannot be recorded as a past event, because it breaks a rule.")
+                      .withRemedy("Answer every required question."))));
+    }
     JournalWriter writer = context.writer();
     writer.begin(id, derived.after());
     CaseListeners.publish(
         context, new CaseUpdate(id, admitted, admitted, Optional.empty(), derived.after()));
-    String reference = allocateReference();
+    String reference = matter.map(this::allocateReference).orElseGet(this::allocateReference);
     List<JournalEntry> all = new ArrayList<>(admitted);
     all.set(0, admitted.get(0).withEvent(new ReviewEvent.CaseOpened(reference)));
     Assessment after = derived.after().called(reference);
@@ -164,7 +185,20 @@ public record CaseCommandHandler(CommandContext context) {
             id, all, PartnershipData.Journal.empty().head(), context.caller().framework());
     context.data().markCreated(id);
     CaseRow row = writer.openCase(id, after, head, derived.projection(), context.data().calendar());
+    if (matter.isPresent()) {
+      context.tx().repository(MatterRepository.class).mark(context.partnership(), id);
+    }
     return new UpdatedCase(row, all, after, head);
+  }
+
+  private String allocateReference(MatterType type) {
+    int year = LondonTime.dayOf(context.now()).getYear();
+    long number =
+        context
+            .tx()
+            .repository(MatterRepository.class)
+            .nextNumber(context.partnership(), type.prefix(), year);
+    return String.format(Locale.ROOT, "%s-%d-%04d", type.prefix(), year, number);
   }
 
   private String allocateReference() {

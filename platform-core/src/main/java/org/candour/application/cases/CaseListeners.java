@@ -12,6 +12,7 @@ final class CaseListeners {
   /** In calling order: the projections first, then the outboxes. */
   private static final List<CaseListener> LISTENERS =
       List.of(
+          new ListedCaseCheck(),
           new ConfirmationProjector(),
           new ActionProjector(),
           new ReportTaskProjector(),
@@ -33,6 +34,9 @@ final class CaseListeners {
 
   /** Also called on its own after an erasure, which runs no other listener. */
   static void enqueueWebhooks(CommandContext context, CaseUpdate update) {
+    if (update.after().matter().isPresent()) {
+      return;
+    }
     CaseFile caseFile = context.data().asCaseFile(update.caseId(), update.journal());
     new WebhookEnqueuer(context, update.caseId(), caseFile, update.after())
         .enqueue(update.appended());

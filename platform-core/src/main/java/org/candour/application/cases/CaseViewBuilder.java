@@ -49,9 +49,7 @@ public record CaseViewBuilder(RequestContext request) {
         request.caller(),
         id,
         assessment.reference().orElse(""),
-        title(
-            visible.toDeclare().isEmpty() ? assessment.facts() : whole.facts(),
-            assessment.reference().orElse("")),
+        title(visible.toDeclare().isEmpty() ? assessment : whole),
         framework(assessment),
         request.data().history(),
         assessment,
@@ -107,6 +105,15 @@ public record CaseViewBuilder(RequestContext request) {
     return !visible.limited().contains(link.review())
         && visible.unseen().stream()
             .noneMatch(u -> u.review().equals(link.review()) && u.step().id().equals(link.step()));
+  }
+
+  /** Returns a title that is safe for a page title: a matter goes by its type and reference. */
+  public static String title(Assessment assessment) {
+    String reference = assessment.reference().orElse("");
+    return assessment
+        .matter()
+        .map(matter -> matter.type().name() + " " + reference)
+        .orElseGet(() -> title(assessment.facts(), reference));
   }
 
   public static String title(Facts facts, String reference) {

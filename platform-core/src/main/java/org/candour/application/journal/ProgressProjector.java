@@ -55,7 +55,7 @@ public record ProgressProjector(Assessment assessment) {
       ReviewProgress progress = ReviewProgress.of(review, assessment.about());
       List<OpenTaskRow> open = tasks(review, progress, pending);
       tasks.addAll(open);
-      if (!review.type().isOfCase()) {
+      if (!review.type().isOfCase() && !review.type().isMatter()) {
         reviews.add(row(review, progress, open));
       }
     }

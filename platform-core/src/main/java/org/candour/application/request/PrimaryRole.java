@@ -60,7 +60,7 @@ public enum PrimaryRole {
 
   private static boolean decidesAlone(Set<String> posts, Framework framework) {
     Stream<Owner> deciders =
-        framework.reviews().values().stream()
+        framework.caseTypes().stream()
             .flatMap(type -> type.steps().stream())
             .filter(step -> !(step instanceof Step.Obligation))
             .map(Step::owner);

@@ -15,6 +15,7 @@ import org.candour.application.store.AccessScope;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.Ids;
 import org.candour.application.store.MeetingRow;
+import org.candour.application.store.matters.MatterRepository;
 import org.candour.application.store.minutes.MinutesTextRow;
 import org.candour.application.store.notes.OwnNoteRow;
 import org.candour.domain.journal.JournalEvent;
@@ -45,6 +46,18 @@ public record SearchCandidates(RequestContext request) {
   /** Every case that the user can open, the newest first. */
   public List<CaseRow> accessibleCases() {
     return request.tx().cases().accessibleTo(request.partnership(), scope());
+  }
+
+  /** Every case and then every matter that the user can open. A matter's text may name a person. */
+  public List<CaseRow> accessibleRecords() {
+    return Stream.concat(
+            accessibleCases().stream(),
+            request
+                .tx()
+                .repository(MatterRepository.class)
+                .accessibleTo(request.partnership(), scope())
+                .stream())
+        .toList();
   }
 
   /** The user's view of a case; empty without access, or while a declaration is outstanding. */

@@ -69,7 +69,7 @@ record PersonSearch(BusinessUnitReader reader, PersonQuery query) {
                 || withNotes.contains(row.id())
                 || minutesByCase.containsKey(row.id())
                 || query.resembles(row.about());
-    List<CaseRow> cases = reader.read(request -> new SearchCandidates(request).accessibleCases());
+    List<CaseRow> cases = reader.read(request -> new SearchCandidates(request).accessibleRecords());
     List<Result> results = new ArrayList<>();
     for (List<CaseRow> batch : Batches.of(cases, BATCH)) {
       List<CaseRow> candidates =

@@ -20,6 +20,7 @@ public enum FieldKind {
   PERSON(Value.Text.class, "must be a name, followed by an email address if you have one"),
   TEXT(Value.Text.class, "must be one line of 200 characters or fewer"),
   NARRATIVE(Value.Text.class, "must be 20,000 characters or fewer"),
+  CASES(Value.Text.class, "must be case references separated by commas, each listed once"),
   GROUP(Value.Rows.class, "must be a list of entries"),
   CHRONOLOGY(Value.Rows.class, "must have one entry for each event");
 
@@ -51,6 +52,7 @@ public enum FieldKind {
               : Optional.empty();
       case CHOICE -> Optional.of(new Value.Choice(text));
       case NUMBER -> parseWholeNumber(text);
+      case CASES -> Optional.of(new Value.Text(CaseReferences.tidy(text)));
       case MONEY -> Value.Money.parse(text).map(Value.class::cast);
       case PERSON -> NamedPerson.parse(text).map(NamedPerson::toValue);
       case TEXT, NARRATIVE -> Optional.of(new Value.Text(text));
@@ -75,6 +77,9 @@ public enum FieldKind {
   }
 
   private boolean isValidText(String text) {
+    if (this == CASES) {
+      return CaseReferences.isValid(text);
+    }
     return (this == TEXT || this == PERSON)
         ? TextInput.length(text) <= LONGEST_TEXT
             && text.codePoints().noneMatch(FieldKind::isIllegalInSingleLine)
@@ -100,7 +105,7 @@ public enum FieldKind {
   }
 
   boolean alwaysPersonal() {
-    return this == TEXT || this == NARRATIVE || this == PERSON;
+    return this == TEXT || this == NARRATIVE || this == PERSON || this == CASES;
   }
 
   /** Says what an answer must look like, to follow the question in an error message. */

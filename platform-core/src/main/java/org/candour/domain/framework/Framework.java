@@ -223,6 +223,16 @@ public record Framework(
         retention);
   }
 
+  /** Returns the review types that a case can be referred for. */
+  public List<ReviewType> caseTypes() {
+    return reviews.values().stream().filter(type -> !type.isMatter()).toList();
+  }
+
+  /** Returns the types of matter. */
+  public List<ReviewType> matterTypes() {
+    return reviews.values().stream().filter(ReviewType::isMatter).toList();
+  }
+
   /** Returns all review types, followed by the duties of the case itself. */
   public List<ReviewType> pathways() {
     return Stream.concat(reviews.values().stream(), ofCase.stream()).toList();

@@ -12,6 +12,7 @@ import org.candour.domain.rule.Rule;
  * @param body the body it belongs to, if any
  * @param since the day it is counted from; if empty, the framework's effective date
  * @param tells who receives the result, as text
+ * @param opens the type of matter in which the work is done; finishing one meets the duty
  */
 public record RecurringDuty(
     String id,
@@ -21,7 +22,8 @@ public record RecurringDuty(
     List<String> tells,
     List<Frequency> frequencies,
     Optional<LocalDate> since,
-    Optional<String> body) {
+    Optional<String> body,
+    Optional<String> opens) {
   public RecurringDuty {
     tells = List.copyOf(tells);
     frequencies = List.copyOf(frequencies);

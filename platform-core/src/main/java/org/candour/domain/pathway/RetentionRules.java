@@ -63,9 +63,16 @@ public record RetentionRules(
         : longest(each.stream().flatMap(Optional::stream));
   }
 
-  private Optional<RetentionPeriod> ofType(String type) {
+  /**
+   * Returns the period that names a type of matter. The general period for cases does not apply.
+   */
+  public Optional<RetentionPeriod> ofMatter(String type) {
     return longest(
-            cases.stream().filter(retentionPeriod -> retentionPeriod.reviews().contains(type)))
+        cases.stream().filter(retentionPeriod -> retentionPeriod.reviews().contains(type)));
+  }
+
+  private Optional<RetentionPeriod> ofType(String type) {
+    return ofMatter(type)
         .or(
             () ->
                 longest(

@@ -24,6 +24,7 @@ import org.candour.domain.rule.Rule;
  *     continue
  * @param mails step-specific email settings, by step
  * @param report the report that it sends to an outside body, if any
+ * @param matter present if it is a matter, which is about no person and is not a case
  */
 public record ReviewType(
     String id,
@@ -39,7 +40,8 @@ public record ReviewType(
     Map<String, Set<String>> blind,
     Optional<String> otherwise,
     Map<String, StepMailSettings> mails,
-    Optional<ReportTemplate> report) {
+    Optional<ReportTemplate> report,
+    Optional<MatterType> matter) {
   public ReviewType {
     tests = List.copyOf(tests);
     steps = StepList.of(steps);
@@ -76,6 +78,7 @@ public record ReviewType(
         blind,
         otherwise,
         Map.of(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -109,7 +112,12 @@ public record ReviewType(
         Map.of(),
         Optional.empty(),
         mails,
+        Optional.empty(),
         Optional.empty());
+  }
+
+  public boolean isMatter() {
+    return matter.isPresent();
   }
 
   public boolean isOfCase() {

@@ -87,6 +87,7 @@ record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
   Stream<Party> referrers() {
     return KnownEntry.upTo(whole.knownAt(), caseFile.journal()).stream()
         .filter(known -> known.isActive() && known.what() instanceof ReviewOpened)
+        .filter(known -> whole.matter().isEmpty())
         .filter(
             known ->
                 !Authority.recordedByBusinessUnit(

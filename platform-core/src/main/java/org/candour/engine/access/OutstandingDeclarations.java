@@ -30,6 +30,7 @@ public final class OutstandingDeclarations {
             .map(access -> List.copyOf(access.declarations().values()))
             .orElse(List.of());
     if (asked.isEmpty()
+        || assessment.matter().isPresent()
         || AccessProfile.of(
                 caseFile.frameworks(), caseFile.appointments(), person, assessment.about())
             .everyCase()

@@ -175,6 +175,11 @@ public record Assessment(
         plan);
   }
 
+  /** Returns the only review of a matter; empty for a case. */
+  public Optional<ReviewStatus> matter() {
+    return reviews.stream().filter(review -> review.type().isMatter()).findFirst();
+  }
+
   /** Returns every review, followed by the case itself if it has duties of its own. */
   public List<ReviewStatus> all() {
     return Stream.concat(reviews.stream(), itself.stream()).toList();

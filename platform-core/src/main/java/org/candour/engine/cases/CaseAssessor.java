@@ -140,6 +140,9 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
   /** Assesses the case's own duties. The case closes with its last review, once all have closed. */
   private Optional<ReviewStatus> caseDuties(
       CaseJournalIndex index, ReviewJournalIndex itself, List<ReviewStatus> reviews) {
+    if (reviews.stream().anyMatch(review -> review.type().isMatter())) {
+      return Optional.empty();
+    }
     List<ReviewEnding> closed = reviews.stream().flatMap(r -> r.closed().stream()).toList();
     Optional<ReviewEnding> last =
         closed.size() < reviews.size()

@@ -75,6 +75,7 @@ public final class CaseEventValidator {
       ReviewStepKey.from(event)
           .ifPresent(key -> checkSeparationOfDuties(key, context, caseFile, result));
     }
+    MatterValidator.validateClosing(event, context, result);
     dispatch(event, context, caseFile, readership, result);
   }
 

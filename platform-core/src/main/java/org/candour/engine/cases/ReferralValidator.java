@@ -33,7 +33,11 @@ public final class ReferralValidator {
               reviewOpened.type(), "type", types.keySet(), "type of review"));
       return;
     }
-    validateAgency(reviewOpened.agency(), context, result);
+    MatterValidator.validateOpening(reviewOpened, type, context, result);
+    if (!type.isMatter()) {
+      validateAgency(reviewOpened.agency(), context, result);
+      mayRefer(type, context, result);
+    }
     context
         .assessment()
         .review(reviewOpened.review())
@@ -41,7 +45,6 @@ public final class ReferralValidator {
             r ->
                 result.addViolation(
                     Reason.integrity("review", "This case already has that review.")));
-    mayRefer(type, context, result);
     checkTypeApplies(type, context, result);
     type.until()
         .filter(last -> context.happened().day().isAfter(last))

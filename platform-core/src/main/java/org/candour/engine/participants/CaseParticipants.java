@@ -16,11 +16,13 @@ import org.candour.domain.journal.ProgressEvent.SittingPlanned;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.EscalationPosition;
+import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
@@ -125,7 +127,35 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
                         InvolvementKind.AGENDA,
                         review,
                         framework));
-    return Stream.of(referred, named, sits, owners(review, framework)).flatMap(Function.identity());
+    return Stream.of(referred, named, sits, owners(review, framework), keepers(review, framework))
+        .flatMap(Function.identity());
+  }
+
+  /** A matter is open from the start to the groups and roles that open it or take its steps. */
+  private Stream<Involvement> keepers(ReviewStatus review, Framework framework) {
+    ReviewType type = review.type();
+    if (!type.isMatter()) {
+      return Stream.empty();
+    }
+    Stream<Owner> group =
+        new MatterAnswers(caseFile.journal(), whole.knownAt())
+            .group().stream().map(body -> new Owner.OfBody(body, body));
+    return Stream.of(type.referral().by().stream(), type.steps().stream().map(Step::owner), group)
+        .flatMap(Function.identity())
+        .map(
+            owner ->
+                owner instanceof Owner.ChairOf chair
+                    ? new Owner.OfBody(chair.body(), chair.body())
+                    : owner)
+        .filter(owner -> owner instanceof Owner.OfBody || owner instanceof Owner.HolderOf)
+        .map(
+            owner ->
+                new Involvement(
+                    owner,
+                    "a part in “" + type.name() + "”",
+                    InvolvementKind.REVIEWING,
+                    review,
+                    framework));
   }
 
   private static Involvement agency(

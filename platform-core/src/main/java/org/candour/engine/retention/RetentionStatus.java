@@ -66,7 +66,10 @@ public record RetentionStatus(
         Optional.empty(),
         Optional.empty(),
         end(journal, assessment),
-        retention.ofCase(types),
+        assessment
+            .matter()
+            .map(matter -> retention.ofMatter(matter.type().id()))
+            .orElseGet(() -> retention.ofCase(types)),
         journal,
         value -> true);
   }

@@ -13,7 +13,7 @@ import org.candour.engine.assessment.ReviewStatus;
 record ReviewEntryFormatter(CaseNames names) {
   EntryText text(ReviewEvent event) {
     if (event instanceof CaseOpened) {
-      return EntryText.of("Case opened");
+      return EntryText.of(isMatter("review-1") ? "Reference allocated" : "Case opened");
     }
     if (event instanceof FactsRecorded) {
       return EntryText.of("Case details updated");
@@ -30,7 +30,14 @@ record ReviewEntryFormatter(CaseNames names) {
     return EntryText.GENERIC;
   }
 
+  private boolean isMatter(String review) {
+    return names.review(review).filter(status -> status.type().isMatter()).isPresent();
+  }
+
   private EntryText opened(ReviewOpened reviewOpened) {
+    if (isMatter(reviewOpened.review())) {
+      return EntryText.of("Opened: " + type(reviewOpened));
+    }
     return EntryText.of(
         "Referred: " + type(reviewOpened),
         "By " + FrameworkNames.agency(names.framework(), reviewOpened.agency()) + ".");

@@ -77,7 +77,7 @@ public record SqlCaseChangeRepository(Sql sql) implements CaseChangeRepository {
     values.add(most + 1);
     List<Numbered> found =
         sql.query(
-            "select c.* from review_case c where c.partnership = ? and c.changed > ?"
+            "select c.* from review_case c where c.partnership = ? and c.changed > ? and not c.matter"
                 + open
                 + " order by c.changed limit ?",
             row -> new Numbered(SqlCaseRepository.row(row), row.getLong("changed")),

@@ -75,7 +75,7 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
   public List<CaseRow> received(PartnershipId partnership, Instant from, Instant to) {
     return sql.query(
         "select * from review_case where partnership = ? and opened_at >= ? and opened_at < ?"
-            + " order by id",
+            + " and not matter order by id",
         SqlCaseRepository::row,
         List.of(partnership.value(), SqlTimestamps.forStorage(from), SqlTimestamps.forStorage(to)));
   }
@@ -161,7 +161,9 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     String condition = new CaseAccessSql(partnership, scope).and("c.id", values);
     return sql.query(
-        "select c.* from review_case c where c.partnership = ?" + condition + " order by c.id desc",
+        "select c.* from review_case c where c.partnership = ? and not c.matter"
+            + condition
+            + " order by c.id desc",
         SqlCaseRepository::row,
         values);
   }
@@ -367,7 +369,8 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
   }
 
   static String where(CaseFilter filter, List<Object> values) {
-    StringBuilder where = new StringBuilder(" from review_case c where c.partnership = ?");
+    StringBuilder where =
+        new StringBuilder(" from review_case c where c.partnership = ? and not c.matter");
     filter.status().ifPresent(status -> add(where, values, " and c.status = ?", status));
     filter.kind().ifPresent(kind -> add(where, values, " and c.kind = ?", kind));
     filter

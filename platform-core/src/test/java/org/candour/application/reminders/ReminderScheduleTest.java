@@ -75,6 +75,7 @@ class ReminderScheduleTest {
             rapid.blind(),
             rapid.otherwise(),
             own,
+            Optional.empty(),
             Optional.empty()));
     return new Framework(
         framework.partnership(),

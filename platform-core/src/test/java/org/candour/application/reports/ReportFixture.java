@@ -70,7 +70,8 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
             plain.blind(),
             plain.otherwise(),
             plain.mails(),
-            Optional.of(report)));
+            Optional.of(report),
+            Optional.empty()));
   }
 
   private static ReportTemplate.Section section(

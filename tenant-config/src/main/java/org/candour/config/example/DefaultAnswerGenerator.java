@@ -50,6 +50,7 @@ record DefaultAnswerGenerator(Facts facts, LocalDate today) {
       case NUMBER -> new Value.Whole(1);
       case MONEY -> new Value.Money(100);
       case PERSON -> new Value.Text("Invented Person");
+      case CASES -> new Value.Text("XX-2026-0001");
       case TEXT, NARRATIVE -> new Value.Text("Invented.");
       case GROUP, CHRONOLOGY -> new Value.Rows(List.of(entry(field)));
     };

@@ -40,6 +40,7 @@ public final class SemanticChecks {
           new UnknownStepCheck(),
           new PaperEntriesCheck(),
           new ReportCheck(),
+          new MatterCheck(),
           new ChronologyFieldCheck(),
           new AgendaMonthsCheck(),
           new UnenforcedRuleCheck());

@@ -48,7 +48,7 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
 
   /** The field types allowed outside a repeating group. */
   static final KeywordSet<FieldKind> STANDALONE_KINDS =
-      KINDS.and("chronology", FieldKind.CHRONOLOGY);
+      KINDS.and("chronology", FieldKind.CHRONOLOGY).and("cases", FieldKind.CASES);
 
   static final KeywordSet<Strength> STRENGTHS =
       new KeywordSet<>(Strength.MUST_MEET)

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
+import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.Prohibition;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.WeightedCriterion;
@@ -33,6 +34,8 @@ public final class ReviewParser {
     CriterionParser criteria = new CriterionParser(context);
     Rule rule = context.rules().of(section);
     StepParser step = new StepParser(context, steps, StepLabelParser.ofReview(context, section));
+    MatterParser matters = new MatterParser(context, steps);
+    Optional<MatterType> matter = matters.matter(section);
     return new ReviewType(
         section.id(),
         section.text("name"),
@@ -43,6 +46,7 @@ public final class ReviewParser {
         section
             .required("referral")
             .map(n -> YamlSection.read(n, context.frameworkErrors(), this::referral))
+            .map(referral -> matter.map(type -> matters.opening(referral, type)).orElse(referral))
             .orElse(
                 new ReviewType.Referral(rule, List.of(), Set.of(), List.of(), Optional.empty())),
         List.copyOf(section.subsections("steps", step::step).values()),
@@ -53,7 +57,8 @@ public final class ReviewParser {
         step.blind(),
         section.optionalText("otherwise").map(YamlNode.Text::text),
         step.mails(),
-        section.subsection("report", new ReportParser(context)::report));
+        section.subsection("report", new ReportParser(context)::report),
+        matter);
   }
 
   private Prohibition prohibition(YamlSection section, StepSymbolTable steps) {

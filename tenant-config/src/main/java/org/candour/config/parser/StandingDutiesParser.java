@@ -47,7 +47,10 @@ public final class StandingDutiesParser {
                 .toList(),
             part.frequencies(section),
             part.since(section),
-            body);
+            body,
+            section
+                .optionalText("opens")
+                .map(type -> context.names().check(SymbolKind.REVIEW, type)));
     RecurringDuty other = all.putIfAbsent(duty.id(), duty);
     if (other != null) {
       context

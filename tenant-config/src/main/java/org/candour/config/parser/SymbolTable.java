@@ -163,7 +163,8 @@ public final class SymbolTable {
     errors.add(id.place(), Kind.DANGLING, what, id.text(), near, other, all);
   }
 
-  private Map<String, String> ids(SymbolKind kind) {
+  /** Returns the display name of each id of a kind. */
+  Map<String, String> ids(SymbolKind kind) {
     return all.getOrDefault(kind, Map.of());
   }
 }

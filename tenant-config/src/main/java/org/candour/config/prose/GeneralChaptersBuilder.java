@@ -40,6 +40,16 @@ record GeneralChaptersBuilder(FrameworkDisplayNames displayNames) {
                                   + frequency.words()
                                   + since(duty.since())
                                   + "."));
+              duty.opens()
+                  .flatMap(displayNames.framework()::pathway)
+                  .ifPresent(
+                      type ->
+                          clauseCollector.addStatement(
+                              duty.rule(),
+                              duty.name(),
+                              "It is done by opening and finishing "
+                                  + FrameworkDisplayNames.quoted(type.name())
+                                  + " under Business."));
               if (!duty.tells().isEmpty()) {
                 clauseCollector.addStatement(
                     duty.rule(),

@@ -103,6 +103,7 @@ record QuestionDescriber(
       case NUMBER -> "a number";
       case MONEY -> "an amount of money";
       case PERSON -> "a person's name, with their email address if known";
+      case CASES -> "a list of cases";
       case TEXT, NARRATIVE -> field.open() ? "text, which must be more than yes or no" : "text";
       case CHRONOLOGY ->
           "a chronology, with these columns: "

@@ -51,7 +51,9 @@ record ReviewChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type)
             rule,
             "Scope",
             new ConditionDescriber(displayNames, type.onlyWhen())
-                .asSentence("This applies to every case."));
+                .asSentence(
+                    type.isMatter() ? "This needs no case." : "This applies to every case."));
+    type.matter().ifPresent(matter -> new MatterDescriber(type, matter).addTo(clauses));
     type.otherwise()
         .ifPresent(where -> clauses.forKey("otherwise").addStatement(rule, "Other cases", where));
     clauses
@@ -72,7 +74,7 @@ record ReviewChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type)
                             + LondonTime.format(day)
                             + ". Reviews started by then will continue."));
     type.prohibits().forEach(prohibition -> prohibited(prohibition, clauses.forKey("prohibits")));
-    if (type.tests().isEmpty()) {
+    if (type.tests().isEmpty() && !type.isMatter()) {
       clauses.forKey("tests").addNotSet(rule, "Criteria", "Criteria are not set in the policy.");
     }
     return clauses.all();
@@ -132,13 +134,19 @@ record ReviewChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type)
         .forKey("by")
         .addStatement(
             referral.rule(),
-            "Who can refer",
-            referral.by().isEmpty()
-                ? "The business unit and anyone who works for a partner organisation can make a"
-                    + " referral."
-                : "Referrals can be made by the business unit or "
-                    + FrameworkDisplayNames.anyOf(referral.by())
-                    + ".");
+            type.isMatter() ? "Who can open it" : "Who can refer",
+            type.isMatter()
+                ? "It can be opened by the business unit"
+                    + (referral.by().isEmpty()
+                        ? ""
+                        : " or " + FrameworkDisplayNames.anyOf(referral.by()))
+                    + "."
+                : referral.by().isEmpty()
+                    ? "The business unit and anyone who works for a partner organisation can make a"
+                        + " referral."
+                    : "Referrals can be made by the business unit or "
+                        + FrameworkDisplayNames.anyOf(referral.by())
+                        + ".");
     List<RuleDescription> facts =
         displayNames.framework().facts().values().stream()
             .filter(fact -> referral.facts().contains(fact.id()))
@@ -159,7 +167,11 @@ record ReviewChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type)
                     .addStatement(rule, "Questions", "The referral must give a reason."));
     new QuestionDescriber(displayNames, referral.asks(), List.of()).addTo(clauses, referral.rule());
     return new PolicyChapter(
-        id() + "-referral", "Referral", clauses.at(), clauses.all(), List.of());
+        id() + "-referral",
+        type.isMatter() ? "Opening" : "Referral",
+        clauses.at(),
+        clauses.all(),
+        List.of());
   }
 
   private static RuleDescription fact(Field fact) {

@@ -48,9 +48,7 @@ public record CaseListFilters(
   /** An agency contact reads no review in full, and so can filter only by status. */
   static CaseListFilters of(Caller caller, CaseListFilter filter) {
     Collection<ReviewType> types =
-        caller.role() == PrimaryRole.AGENCY_CONTACT
-            ? List.of()
-            : caller.framework().reviews().values();
+        caller.role() == PrimaryRole.AGENCY_CONTACT ? List.of() : caller.framework().caseTypes();
     ReviewFilter chosen = filter.reviews();
     return new CaseListFilters(
         List.of(

@@ -73,7 +73,7 @@ record SampleForm(Caller caller, FormData submitted, LocalDate today, boolean is
   }
 
   private List<String> concepts() {
-    return caller.framework().reviews().values().stream()
+    return caller.framework().caseTypes().stream()
         .map(ReviewType::concept)
         .distinct()
         .sorted()

@@ -126,7 +126,7 @@ public class AnotherReviewController {
 
   private ReferralForm form(CaseView view, String type, FormData formData) {
     ReviewType wanted = view.caller().framework().reviews().get(type);
-    if (wanted == null) {
+    if (wanted == null || wanted.isMatter()) {
       throw new NotFoundException();
     }
     return new ReferralForm(wanted, view.caller(), formData, Optional.of(view));

@@ -143,7 +143,7 @@ public class ReferralController {
 
   private static ReferralForm form(Caller caller, String type, FormData formData) {
     ReviewType wanted = caller.framework().reviews().get(type);
-    if (wanted == null) {
+    if (wanted == null || wanted.isMatter()) {
       throw new NotFoundException();
     }
     return ReferralForm.of(wanted, caller, formData);

@@ -24,7 +24,7 @@ public record ReviewTypeOption(
 
   /** Lists the review types, marking those that the case already has. */
   static List<ReviewTypeOption> of(Caller caller, String address, Set<String> had) {
-    return caller.framework().reviews().values().stream()
+    return caller.framework().caseTypes().stream()
         .map(t -> of(t, address, had.contains(t.id())))
         .toList();
   }

@@ -1,0 +1,102 @@
+package org.candour.config.lint;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.config.error.FrameworkError;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.MatterType;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.pathway.ReviewType;
+
+/**
+ * Reports a matter whose prefix is taken, or whose keys name the wrong kind of question or step.
+ */
+final class MatterCheck implements SemanticChecks.Check {
+  @Override
+  public Stream<SemanticChecks.Violation> of(Framework framework) {
+    List<SemanticChecks.Violation> found = new ArrayList<>();
+    Map<String, String> prefixes = new HashMap<>();
+    prefixes.put(
+        framework
+            .words()
+            .getOrDefault("case reference", framework.partnership().value())
+            .toUpperCase(Locale.ROOT),
+        "cases");
+    for (ReviewType type : framework.matterTypes()) {
+      MatterType matter = type.matter().orElseThrow();
+      String other = prefixes.putIfAbsent(matter.prefix(), "“" + type.name() + "”");
+      if (other != null) {
+        found.add(
+            clash(
+                type,
+                "reference prefix",
+                matter.prefix(),
+                "the references of " + other + ", which begin the same way"));
+      }
+      matter.columns().stream()
+          .filter(id -> question(type, id).isEmpty())
+          .forEach(id -> found.add(clash(type, "columns", id, "a type that has no such question")));
+      matter.score().stream()
+          .filter(
+              id -> question(type, id).filter(field -> field.kind() == FieldKind.CHOICE).isEmpty())
+          .forEach(
+              id ->
+                  found.add(
+                      clash(
+                          type,
+                          "score",
+                          id,
+                          "anything but a question of this type with a list of answers")));
+      matter.nextAgenda().stream()
+          .filter(
+              id -> type.step(id).filter(step -> step.owner() instanceof Owner.OfBody).isEmpty())
+          .forEach(
+              id ->
+                  found.add(
+                      clash(type, "next agenda", id, "a decision that is not made by a group")));
+      type.referral()
+          .facts()
+          .forEach(
+              id ->
+                  found.add(
+                      clash(type, "referral.facts", id, "a matter, which has no case details")));
+    }
+    for (RecurringDuty duty : framework.duties().values()) {
+      duty.opens()
+          .filter(id -> framework.pathway(id).filter(ReviewType::isMatter).isEmpty())
+          .ifPresent(
+              id ->
+                  found.add(
+                      new SemanticChecks.Violation(
+                          List.of(
+                              duty.body().map(body -> "bodies." + body + ".").orElse("")
+                                  + "duties."
+                                  + duty.id()
+                                  + ".opens"),
+                          FrameworkError.Kind.NOT_TOGETHER,
+                          List.of("opens: " + id, "a review without “matter: yes”"))));
+    }
+    return found.stream();
+  }
+
+  private static Optional<Field> question(ReviewType type, String id) {
+    return type.questions().filter(field -> field.id().equals(id)).findFirst();
+  }
+
+  private static SemanticChecks.Violation clash(
+      ReviewType type, String key, String value, String with) {
+    String path = "reviews." + type.id();
+    return new SemanticChecks.Violation(
+        List.of(path + "." + key, path),
+        FrameworkError.Kind.NOT_TOGETHER,
+        List.of(key + ": " + value, with));
+  }
+}

@@ -1,0 +1,73 @@
+package org.candour.config.prose;
+
+import java.util.List;
+import org.candour.domain.form.Field;
+import org.candour.domain.pathway.MatterType;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Sentence;
+
+/** Describes what makes a review type a matter. */
+record MatterDescriber(ReviewType type, MatterType matter) {
+  private static final String TOPIC = "Register";
+
+  void addTo(ClauseCollector clauses) {
+    say(
+        clauses,
+        "matter",
+        "This is partnership business. It is about no person and is not counted as a case.");
+    say(clauses, "reference prefix", "Its references begin with " + matter.prefix() + ".");
+    say(
+        clauses,
+        "register",
+        "It is listed under " + FrameworkDisplayNames.quoted(matter.register()) + ".");
+    if (!matter.columns().isEmpty()) {
+      say(
+          clauses,
+          "columns",
+          "The list shows the latest answers to " + questions(matter.columns()) + ".");
+    }
+    if (!matter.score().isEmpty()) {
+      say(
+          clauses,
+          "score",
+          "Its score comes from "
+              + questions(matter.score())
+              + ". The first answer in each list counts as 1, and they are multiplied. Earlier scores are kept.");
+    }
+    matter.nextAgenda().stream()
+        .flatMap(id -> type.step(id).stream())
+        .forEach(
+            step ->
+                say(
+                    clauses,
+                    "next agenda",
+                    FrameworkDisplayNames.quoted(step.name())
+                        + " goes on the next agenda of "
+                        + step.owner().said()
+                        + " as soon as it is needed."));
+    if (matter.holdsMeetingActions()) {
+      say(
+          clauses,
+          "holds meeting actions",
+          "One is opened for each group and year, to hold the actions from its meetings.");
+    }
+  }
+
+  private void say(ClauseCollector clauses, String key, String sentence) {
+    clauses.forKey(key).addStatement(type.rule(), TOPIC, sentence);
+  }
+
+  private String questions(List<String> ids) {
+    return Sentence.and(
+        ids.stream()
+            .map(
+                id ->
+                    type.questions()
+                        .filter(field -> field.id().equals(id))
+                        .map(Field::label)
+                        .findFirst()
+                        .orElse(id))
+            .map(FrameworkDisplayNames::quoted)
+            .toList());
+  }
+}
