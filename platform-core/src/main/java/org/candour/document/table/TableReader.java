@@ -1,0 +1,155 @@
+package org.candour.document.table;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.apache.poi.OldFileFormatException;
+import org.apache.poi.openxml4j.exceptions.OpenXML4JException;
+import org.apache.xmlbeans.XmlException;
+import org.candour.document.office.OfficeFile;
+import org.candour.document.office.OfficeFormat;
+import org.candour.document.office.OfficeInspector;
+import org.candour.document.office.ZipContainer;
+import org.xml.sax.SAXException;
+
+/**
+ * Reads the tables of an Excel, Word, OpenDocument or CSV file. The format is detected from the
+ * content, so the file's name does not matter.
+ */
+public final class TableReader {
+  private static final String CHOOSE_ANOTHER =
+      "Choose an Excel, OpenDocument or CSV spreadsheet, or a Word document with a table.";
+  private static final String SAVE_AGAIN =
+      "Open it, save it as an Excel workbook (.xlsx) or Word document (.docx), and choose that.";
+
+  private static final Map<Pattern, String> OTHER_FORMATS =
+      Map.of(
+          Pattern.compile("%PDF-"), "a PDF",
+          Pattern.compile("\\xff\\xd8\\xff|\\x89PNG|GIF8[79]a|II\\*\\x00|MM\\x00\\*"), "a picture");
+
+  /** Record systems export these formats under the names of Word and Excel files. */
+  private static final Map<Pattern, String> MARKUP =
+      Map.of(
+          Pattern.compile("\\{\\\\rtf"), "a Rich Text document",
+          Pattern.compile("\\s*<\\?xml"), "an XML file",
+          Pattern.compile(
+                  "(?i)\\s*(<(!doctype|html|head|meta|body|table|div|style)|MIME-Version:)"),
+              "a web page");
+
+  private TableReader() {}
+
+  public static TableFile read(byte[] content) throws UnreadableTableException {
+    return read(content, TableLimits.DEFAULT);
+  }
+
+  public static TableFile read(byte[] content, TableLimits limits) throws UnreadableTableException {
+    if (content.length == 0) {
+      throw new UnreadableTableException(
+          "This file is empty.",
+          "Check that it opens on your computer. If it is stored online, download it first.");
+    }
+    TableCollector tables = new TableCollector(limits);
+    Optional<OfficeFile> office = OfficeInspector.inspect(content);
+    try {
+      if (office.isPresent()) {
+        readOffice(office.get(), content, tables);
+      } else {
+        readText(content, tables);
+      }
+    } catch (TableCollector.TooLargeException tooLarge) {
+      throw tooLarge();
+    } catch (OldFileFormatException old) {
+      throw new UnreadableTableException("This file is in a format from before 1997.", SAVE_AGAIN);
+    } catch (IOException | RuntimeException damaged) {
+      throw damaged();
+    }
+    return tables.result();
+  }
+
+  private static void readOffice(OfficeFile file, byte[] content, TableCollector tables)
+      throws IOException, UnreadableTableException {
+    switch (file.protection()) {
+      case PASSWORD ->
+          throw new UnreadableTableException(
+              "This file is password protected.",
+              "Save a copy without the password and choose that.");
+      case RIGHTS_MANAGEMENT ->
+          throw new UnreadableTableException(
+              "This file is encrypted by a sensitivity label or restricted access.",
+              "Save a copy without the restriction and choose that.");
+      case NONE -> {}
+    }
+    switch (file.format()) {
+      case XLS -> XlsReader.read(content, tables);
+      case DOC -> DocReader.read(content, tables);
+      case XLSX, DOCX, ODS, ODT -> readZip(file.format(), content, tables);
+      case DAMAGED -> throw damaged();
+      case XLSB -> throw otherFormat(file.format().description(), SAVE_AGAIN);
+      default -> throw otherFormat(file.format().description(), CHOOSE_ANOTHER);
+    }
+  }
+
+  private static void readZip(OfficeFormat format, byte[] content, TableCollector tables)
+      throws IOException, UnreadableTableException {
+    try (ZipContainer zip = ZipContainer.of(content)) {
+      try {
+        switch (format) {
+          case XLSX -> XlsxReader.read(zip, tables);
+          case DOCX -> zip.parse(zip.mainPart().orElseThrow(), new DocxTableHandler(tables));
+          default -> OpenDocumentHandler.read(zip, tables);
+        }
+      } catch (IOException
+          | OpenXML4JException
+          | SAXException
+          | XmlException
+          | RuntimeException e) {
+        throw zip.exceededLimit() || e instanceof TableCollector.TooLargeException
+            ? tooLarge()
+            : damaged();
+      }
+      if (zip.exceededLimit()) {
+        throw tooLarge();
+      }
+    }
+  }
+
+  private static void readText(byte[] content, TableCollector tables)
+      throws UnreadableTableException {
+    refuse(
+        OTHER_FORMATS,
+        new String(content, 0, Math.min(content.length, 16), StandardCharsets.ISO_8859_1),
+        CHOOSE_ANOTHER);
+    String text = TextDecoder.decode(content, tables);
+    refuse(MARKUP, text, SAVE_AGAIN);
+    if (text.indexOf('\0') >= 0) {
+      throw new UnreadableTableException("This type of file cannot be read.", CHOOSE_ANOTHER);
+    }
+    CsvReader.read(text, tables);
+  }
+
+  private static void refuse(Map<Pattern, String> formats, String start, String remedy)
+      throws UnreadableTableException {
+    for (Map.Entry<Pattern, String> format : formats.entrySet()) {
+      if (format.getKey().matcher(start).lookingAt()) {
+        throw otherFormat(format.getValue(), remedy);
+      }
+    }
+  }
+
+  private static UnreadableTableException otherFormat(String description, String remedy) {
+    return new UnreadableTableException(
+        "This file is " + description + ", so its tables cannot be read.", remedy);
+  }
+
+  private static UnreadableTableException damaged() {
+    return new UnreadableTableException("This file is damaged or incomplete.", SAVE_AGAIN);
+  }
+
+  private static UnreadableTableException tooLarge() {
+    return new UnreadableTableException(
+        "This file holds too much to read.",
+        "Copy the rows you need into a new file and choose that.");
+  }
+}

@@ -1,0 +1,23 @@
+package org.candour.document.table;
+
+/**
+ * Thrown when a file's tables cannot be read. The message and remedy are sentences for the user.
+ */
+public final class UnreadableTableException extends Exception {
+  private static final long serialVersionUID = 1;
+
+  private final String remedy;
+
+  public UnreadableTableException(String problem, String remedy) {
+    super(problem, null, false, false);
+    this.remedy = remedy;
+  }
+
+  public String problem() {
+    return String.valueOf(getMessage());
+  }
+
+  public String remedy() {
+    return remedy;
+  }
+}
