@@ -3125,6 +3125,7 @@ paths:
         - { name: review, in: query, description: "The review of the step that the file belongs to. Omit for a file on the case as a whole.", schema: { type: string } }
         - { name: step, in: query, description: "The step that the file belongs to, or `referral`.", schema: { type: string } }
         - { name: agency, in: query, description: "The agency, for a step that each involved agency answers.", schema: { type: string } }
+        - { name: document, in: query, description: "The id of the step's question of kind `document`. The file becomes that document's next version.", schema: { type: string } }
         - { name: replaces, in: query, description: "The `place` of the file that this new version replaces.", schema: { type: integer, format: int64, minimum: 1 } }
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -4682,6 +4683,8 @@ components:
         part id. A partial date is a year and month, such as 2019-03, or a year. Use `{"notKnown": true}` for not
         known, and `{"none": true}` for none if the question allows it.
         Money is a string of pounds, such as "1200.50". A person is a name, optionally followed by an email address.
+        For a document, send the number of a version, or nothing for the latest; it is returned as
+        `{"version": 3, "sha256": "…"}`.
       additionalProperties: true
       example: { child: true, born: "2019-03-04", ethnicity: { notKnown: true } }
     ShownNumber:
@@ -7910,7 +7913,7 @@ components:
         id: { type: string }
         label: { type: string }
         hint: { type: string }
-        kind: { type: string, enum: [yes-no, choice, day, moment, number, money, person, text, narrative, cases, group, chronology] }
+        kind: { type: string, enum: [yes-no, choice, day, moment, number, money, person, text, narrative, document, cases, group, chronology] }
         options: { type: array, items: { $ref: "#/components/schemas/StepOutcome" } }
         none: { type: string, description: "The label for an explicit answer of none. If absent, none is not accepted." }
         open: { type: boolean, description: "Whether a bare yes or no is refused." }
@@ -7929,7 +7932,7 @@ components:
         id: { type: string }
         label: { type: string }
         hint: { type: string }
-        kind: { type: string, enum: [yes-no, choice, day, moment, number, money, person, text, narrative, cases, group, chronology] }
+        kind: { type: string, enum: [yes-no, choice, day, moment, number, money, person, text, narrative, document, cases, group, chronology] }
         options: { type: array, items: { $ref: "#/components/schemas/StepOutcome" } }
         none: { type: string }
         open: { type: boolean, description: "Whether a bare yes or no is refused." }
@@ -8421,7 +8424,7 @@ components:
       required: [kind, says]
       additionalProperties: false
       properties:
-        kind: { type: string, enum: [late, breach, overridden, note] }
+        kind: { type: string, enum: [late, breach, overridden, note, gap] }
         rule: { type: string }
         says: { type: string }
     Meetings:

@@ -140,6 +140,7 @@ public final class CasePageFixture {
       case MONEY -> new Value.Money(100);
       case PERSON -> new Value.Text("Invented Person");
       case CASES -> new Value.Text("XX-2026-0001");
+      case DOCUMENT -> new Value.NotKnown();
       case TEXT, NARRATIVE -> new Value.Text("Invented <b>words</b> & \"more\"");
       case GROUP, CHRONOLOGY -> new Value.Rows(List.of(entry(field, option, yes)));
     };

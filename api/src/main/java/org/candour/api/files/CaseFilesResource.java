@@ -43,13 +43,18 @@ public class CaseFilesResource extends AbstractFilesResource {
       @QueryParam("review") @Nullable String review,
       @QueryParam("step") @Nullable String step,
       @QueryParam("agency") @Nullable String agency,
+      @QueryParam("document") @Nullable String document,
       @QueryParam("replaces") @Nullable String replaces,
       InputStream content,
       @Context HttpHeaders headers,
       @Context UriInfo here)
       throws IOException {
     AttachmentTarget target =
-        new AttachmentTarget.InCase(reference, stepKey(review, step), Optional.ofNullable(agency));
+        new AttachmentTarget.InCase(
+            reference,
+            stepKey(review, step),
+            Optional.ofNullable(agency),
+            Optional.ofNullable(document));
     return upload(target, name, replaces, content, headers, here);
   }
 

@@ -1,11 +1,13 @@
 package org.candour.api.filter;
 
 import jakarta.ws.rs.core.HttpHeaders;
+import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.candour.api.json.ApiVersionFallbacks;
 import org.candour.api.json.InvalidRequestException;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.json.WireCodes;
@@ -39,13 +41,27 @@ public record CommandOptionsParser(HttpHeaders headers) {
   public CommandOptions parse(JsonRequest json) {
     CommandOptions body = of(json);
     return new CommandOptions(
-        body.basis(), body.happened(), body.why(), ifMatch(), idempotencyKey());
+        body.basis(), body.happened(), body.why(), ifMatch(), idempotencyKey(), allowsGaps());
   }
 
   /** Returns the options for an act done now, with only the idempotency key. */
   public CommandOptions idempotencyKeyOnly() {
     return new CommandOptions(
-        EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), idempotencyKey());
+        EntryBasis.ACT,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        idempotencyKey(),
+        allowsGaps());
+  }
+
+  /**
+   * Returns whether the client names no API version, or one that predates the newer requirements.
+   */
+  public boolean allowsGaps() {
+    return header(ApiVersionFallbacks.HEADER)
+        .map(date -> LocalDate.parse(date).isBefore(ApiVersionFallbacks.DECEMBER_26))
+        .orElse(true);
   }
 
   /** Parses the options from the body alone, with no ETag or idempotency key. */

@@ -14,6 +14,7 @@ import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.DutyEvent;
+import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.InvitationEvent;
@@ -133,6 +134,8 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
               Map.entry(FieldKind.MONEY, new Fallback(DECEMBER_26, FieldKind.TEXT)),
               Map.entry(FieldKind.PERSON, new Fallback(DECEMBER_26, FieldKind.TEXT)),
               Map.entry(FieldKind.CASES, new Fallback(DECEMBER_26, FieldKind.TEXT)),
+              Map.entry(FieldKind.DOCUMENT, new Fallback(DECEMBER_26, FieldKind.NUMBER)),
+              Map.entry(EntryFlag.Kind.GAP, new Fallback(DECEMBER_26, EntryFlag.Kind.NOTE)),
               Map.entry(AccessEvent.TakesPart.class, fallbackTo(AccessEvent.AccessGiven.class)),
               Map.entry(
                   AccessEvent.TakesPartNoLonger.class, fallbackTo(AccessEvent.AccessEnded.class)),

@@ -103,6 +103,8 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
               .filter(t -> !t.isBlank())
               .flatMap(field.kind()::read)
               .filter(v -> field.open() || field.validate(v).isEmpty());
+      case DOCUMENT ->
+          Value.Document.parse((node.isObject() ? node.path("version") : node).asText());
       case GROUP, CHRONOLOGY -> rows(field, node);
     };
   }
@@ -160,6 +162,7 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
           case NUMBER -> "must be a whole number.";
           case MONEY, PERSON -> field.kind().asks(field.options()) + ".";
           case CASES -> "must be case references separated by commas, each listed once.";
+          case DOCUMENT -> "must be the number of a version. Leave it out for the latest.";
           case CHOICE ->
               "must be one of: "
                   + String.join(", ", field.options().stream().map(o -> o.id()).toList())

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import org.candour.application.journal.AppointmentRowMapper;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
@@ -83,6 +84,9 @@ public final class JsonSerialisation {
     }
     if (open instanceof Value.Money money) {
       return money.toPlainString();
+    }
+    if (open instanceof Value.Document document) {
+      return new TreeMap<>(Map.of("version", document.version(), "sha256", document.sha256()));
     }
     if (open instanceof Value.Moment moment) {
       return JsonTimes.write(moment.when());

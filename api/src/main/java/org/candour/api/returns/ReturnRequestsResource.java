@@ -83,7 +83,8 @@ public class ReturnRequestsResource {
             Optional.empty(),
             json.optionalNarrative("why"),
             Optional.empty(),
-            new CommandOptionsParser(headers).idempotencyKeyOnly().key());
+            new CommandOptionsParser(headers).idempotencyKeyOnly().key(),
+            new CommandOptionsParser(headers).allowsGaps());
     json.validate();
     return OutcomeResponses.withoutETag(
         casework.returnRequests().execute(user, reference, command, options),

@@ -18,6 +18,7 @@ import org.candour.application.store.Ids;
 import org.candour.application.store.files.FileRepository;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.MeetingEvent.MeetingFileAttached;
@@ -138,7 +139,8 @@ record AttachFileHandler(
         inCase.of().map(ReviewStepKey::step),
         inCase.agency(),
         file(taken, replaces),
-        answers(taken));
+        answers(taken),
+        inCase.document().map(FileEvent.VersionOf::next));
   }
 
   private static MeetingFileAttached atMeeting(

@@ -12,9 +12,19 @@ public sealed interface AttachmentTarget {
    *
    * @param of the step; empty for the case as a whole
    * @param agency the agency that the file belongs to, in a step where each agency makes a return
+   * @param document the step's document of which the file is the next version, if any
    */
-  record InCase(String reference, Optional<ReviewStepKey> of, Optional<String> agency)
+  record InCase(
+      String reference,
+      Optional<ReviewStepKey> of,
+      Optional<String> agency,
+      Optional<String> document)
       implements AttachmentTarget {
+    /** Targets a step, but none of its documents. */
+    public InCase(String reference, Optional<ReviewStepKey> of, Optional<String> agency) {
+      this(reference, of, agency, Optional.empty());
+    }
+
     /** Targets the case as a whole. */
     public InCase(String reference) {
       this(reference, Optional.empty(), Optional.empty());

@@ -32,6 +32,7 @@ import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryContent;
+import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.Sitting;
@@ -118,6 +119,7 @@ public final class JournalFormat {
             .addMixIn(Sitting.class, SittingMixin.class)
             .addMixIn(DecisionEvent.EndorsementGiven.class, EndorsementMixin.class)
             .addMixIn(ProgressEvent.StepDone.class, StepDoneMixin.class)
+            .addMixIn(FileEvent.FileAttached.class, FileAttachedMixin.class)
             .addMixIn(PersonCommand.NamePerson.class, NamePersonMixin.class)
             .addMixIn(ReferralCommand.Refer.class, ReferMixin.class)
             .build();
@@ -190,6 +192,12 @@ public final class JournalFormat {
 
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<Long> notice();
+  }
+
+  /** Omits an absent document, to match entries written before the field existed. */
+  interface FileAttachedMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<FileEvent.VersionOf> document();
   }
 
   /** Omits an absent address, to match requests serialised before the field existed. */

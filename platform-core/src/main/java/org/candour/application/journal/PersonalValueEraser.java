@@ -50,9 +50,26 @@ public record PersonalValueEraser(PartnershipId p, Store.Tx tx) {
         .filter(e -> e.what().answers().containsKey(answer.field()))
         .map(
             e ->
-                Stream.of(AttachedFile.NAME, AttachedFile.HASH)
-                    .map(field -> new ErasureCommand.Erase.Answer(answer.place(), field)))
+                Stream.concat(
+                    Stream.of(AttachedFile.NAME, AttachedFile.HASH)
+                        .map(field -> new ErasureCommand.Erase.Answer(answer.place(), field)),
+                    namingFile(answer.place(), journal)))
         .orElseGet(() -> Stream.of(answer));
+  }
+
+  /** Returns the answers that name a file as a version of a document, which repeat its hash. */
+  private static Stream<ErasureCommand.Erase.Answer> namingFile(
+      long place, List<JournalEntry> journal) {
+    return journal.stream()
+        .flatMap(
+            entry ->
+                entry.what().answers().entrySet().stream()
+                    .filter(
+                        answer ->
+                            answer.getValue().open() instanceof Value.Document named
+                                && named.entry() == place)
+                    .map(
+                        answer -> new ErasureCommand.Erase.Answer(entry.place(), answer.getKey())));
   }
 
   /** Leaves the id empty if there is no such value, so that validation refuses it by field name. */

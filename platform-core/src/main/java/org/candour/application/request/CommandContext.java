@@ -71,7 +71,8 @@ public record CommandContext(RequestContext request, CommandOptions terms) {
         now(),
         actor,
         terms.basis(),
-        terms.why());
+        terms.why(),
+        terms.allowsGaps());
   }
 
   /**

@@ -262,7 +262,13 @@ final class ReturnRequestHandler {
     if (!events.isEmpty()) {
       RequestContext.OpenedCase opened = open();
       CommandOptions options =
-          new CommandOptions(basis, Optional.empty(), why, Optional.empty(), Optional.empty());
+          new CommandOptions(
+              basis,
+              Optional.empty(),
+              why,
+              Optional.empty(),
+              Optional.empty(),
+              context.terms().allowsGaps());
       new CaseCommandHandler(new CommandContext(context.request(), options))
           .append(opened.row(), opened.journal(), events);
     }
@@ -270,7 +276,8 @@ final class ReturnRequestHandler {
 
   /** Returns the context without the reason, which concerns the case and must stay in it. */
   private CommandContext plain() {
-    return new CommandContext(context.request(), CommandOptions.now());
+    return new CommandContext(
+        context.request(), CommandOptions.now().allowingGaps(context.terms().allowsGaps()));
   }
 
   private RequestContext.OpenedCase open() {

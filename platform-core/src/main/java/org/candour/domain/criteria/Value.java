@@ -144,6 +144,27 @@ public sealed interface Value {
     }
   }
 
+  /**
+   * One version of a document. Users give only its number, and the engine adds the rest.
+   *
+   * @param entry the sequence number of the entry that attached it
+   * @param sha256 the hash of the file, in hex
+   */
+  @Stored("document")
+  record Document(int version, long entry, String sha256) implements Value {
+    /** Parses a version number. */
+    public static Optional<Value> parse(String text) {
+      return text.matches("[1-9][0-9]{0,5}")
+          ? Optional.of(new Document(Integer.parseInt(text), 0, ""))
+          : Optional.empty();
+    }
+
+    @Override
+    public String words() {
+      return "Version " + version + (sha256.isEmpty() ? "" : " (SHA-256 " + sha256 + ")");
+    }
+  }
+
   /** An explicit answer of "none". */
   @Stored("nil")
   record Nil() implements Value {

@@ -21,6 +21,7 @@ public enum FieldKind {
   TEXT(Value.Text.class, "must be one line of 200 characters or fewer"),
   NARRATIVE(Value.Text.class, "must be 20,000 characters or fewer"),
   CASES(Value.Text.class, "must be case references separated by commas, each listed once"),
+  DOCUMENT(Value.Document.class, "must be the number of a version of the document"),
   GROUP(Value.Rows.class, "must be a list of entries"),
   CHRONOLOGY(Value.Rows.class, "must have one entry for each event");
 
@@ -55,6 +56,7 @@ public enum FieldKind {
       case CASES -> Optional.of(new Value.Text(CaseReferences.tidy(text)));
       case MONEY -> Value.Money.parse(text).map(Value.class::cast);
       case PERSON -> NamedPerson.parse(text).map(NamedPerson::toValue);
+      case DOCUMENT -> Value.Document.parse(text);
       case TEXT, NARRATIVE -> Optional.of(new Value.Text(text));
       case DAY, MOMENT, GROUP, CHRONOLOGY -> Optional.empty();
     };
@@ -105,7 +107,15 @@ public enum FieldKind {
   }
 
   boolean alwaysPersonal() {
-    return this == TEXT || this == NARRATIVE || this == PERSON || this == CASES;
+    return this == TEXT || this == NARRATIVE || this == PERSON || this == CASES || this == DOCUMENT;
+  }
+
+  /** Whether clients of API versions before 2026-12-26 can give an answer of this kind. */
+  boolean isKnownToOlderClients() {
+    return switch (this) {
+      case YES_NO, CHOICE, DAY, MOMENT, NUMBER, TEXT, NARRATIVE, GROUP, CHRONOLOGY -> true;
+      default -> false;
+    };
   }
 
   /** Says what an answer must look like, to follow the question in an error message. */

@@ -21,6 +21,8 @@ import org.candour.domain.rule.Rule;
  * @param each the fact that has several entries, of which each is to have one here; empty: none
  * @param unlessAnswered another question of the same form whose answer makes this one optional
  * @param prefill what the form suggests as the answer
+ * @param newlyRequired whether clients of older API versions may leave it unanswered
+ * @param document the rules for the document, if it takes one
  */
 public record PathwayQuestion(
     Field field,
@@ -30,10 +32,37 @@ public record PathwayQuestion(
     Set<String> mustBe,
     Optional<Field> each,
     Optional<String> unlessAnswered,
-    Optional<Prefill> prefill) {
+    Optional<Prefill> prefill,
+    boolean newlyRequired,
+    DocumentRules document) {
   public PathwayQuestion {
     onlyFor = Set.copyOf(onlyFor);
     mustBe = Set.copyOf(mustBe);
+  }
+
+  /**
+   * Creates a question that every client must answer if it has a rule, and that has no document.
+   */
+  public PathwayQuestion(
+      Field field,
+      Optional<Rule> rule,
+      Set<String> onlyFor,
+      Optional<Criterion> onlyWhen,
+      Set<String> mustBe,
+      Optional<Field> each,
+      Optional<String> unlessAnswered,
+      Optional<Prefill> prefill) {
+    this(
+        field,
+        rule,
+        onlyFor,
+        onlyWhen,
+        mustBe,
+        each,
+        unlessAnswered,
+        prefill,
+        false,
+        DocumentRules.NONE);
   }
 
   /** Creates a question that is not tied to the entries of a group fact. */
@@ -81,8 +110,29 @@ public record PathwayQuestion(
                     mustBe,
                     each,
                     unlessAnswered,
-                    prefill))
+                    prefill,
+                    newlyRequired,
+                    document))
         .orElse(this);
+  }
+
+  /** Whether a missing answer from a client of an older API version is a gap, not a refusal. */
+  public boolean isNewRequirement() {
+    return newlyRequired || !field.kind().isKnownToOlderClients();
+  }
+
+  public boolean isAnswered(Map<String, Value> answers) {
+    Value value = answers.get(field.id());
+    return value != null && !Field.isBlank(value);
+  }
+
+  public boolean isDocument() {
+    return field.kind() == FieldKind.DOCUMENT;
+  }
+
+  /** Whether the document is attached at this question, rather than signed off. */
+  public boolean isUpload() {
+    return isDocument() && document.signsOff().isEmpty();
   }
 
   /** Returns whether the question is asked for this decision option and these facts. */
@@ -98,7 +148,8 @@ public record PathwayQuestion(
   public Optional<Reason> validate(Map<String, Value> answers) {
     Value value = answers.get(field.id());
     if (value == null || Field.isBlank(value)) {
-      if (isExcusedBy(answers)) {
+      // Only the journal shows whether a document is attached, so the engine checks that.
+      if (isExcusedBy(answers) || isDocument()) {
         return Optional.empty();
       }
       return rule.map(

@@ -18,6 +18,8 @@ public record EntryFlag(Kind kind, Optional<String> rule, String says) {
     /** A rule was overridden with the reason it requires. */
     OVERRIDDEN,
     /** For information only. */
-    NOTE
+    NOTE,
+    /** A client of an older API version left out something that is now required. */
+    GAP
   }
 }

@@ -12,6 +12,7 @@ public sealed interface FileEvent extends JournalEvent {
    *
    * @param review the step's review; empty for the case as a whole
    * @param agency the agency that owns the file, if each involved agency owes a response
+   * @param document the document of the step that the file is a version of, if any
    */
   @Stored("file-attached")
   record FileAttached(
@@ -19,10 +20,21 @@ public sealed interface FileEvent extends JournalEvent {
       Optional<String> step,
       Optional<String> agency,
       AttachedFile file,
-      Map<String, Value> answers)
+      Map<String, Value> answers,
+      Optional<VersionOf> document)
       implements FileEvent {
     public FileAttached {
       answers = Map.copyOf(answers);
+    }
+
+    /** Creates the event for a file that is not one of a step's documents. */
+    public FileAttached(
+        Optional<String> review,
+        Optional<String> step,
+        Optional<String> agency,
+        AttachedFile file,
+        Map<String, Value> answers) {
+      this(review, step, agency, file, answers, Optional.empty());
     }
 
     /** Returns the step that the file belongs to, if any. */
@@ -42,7 +54,20 @@ public sealed interface FileEvent extends JournalEvent {
 
     @Override
     public JournalEvent withAnswers(Map<String, Value> other) {
-      return new FileAttached(review, step, agency, file, other);
+      return new FileAttached(review, step, agency, file, other, document);
+    }
+  }
+
+  /**
+   * Identifies a file as a version of a document.
+   *
+   * @param version its number, from 1, which the engine assigns and never reuses
+   */
+  @Stored
+  record VersionOf(String id, int version) {
+    /** Asks for the next version of a document. */
+    public static VersionOf next(String id) {
+      return new VersionOf(id, 0);
     }
   }
 }

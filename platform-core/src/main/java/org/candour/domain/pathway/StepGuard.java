@@ -30,6 +30,7 @@ import org.candour.domain.criteria.Criterion;
  *     steps; empty means all
  * @param neededUntil the decision that overtakes the step: once that is made, the step is no longer
  *     owed, although it may still be recorded
+ * @param newlyRequired whether clients of older API versions may take later steps without it
  */
 public record StepGuard(
     Optional<Criterion> onlyWhen,
@@ -39,13 +40,27 @@ public record StepGuard(
     List<Separation> separations,
     List<ReasonRequirement> reasons,
     List<After> answered,
-    Optional<String> neededUntil) {
+    Optional<String> neededUntil,
+    boolean newlyRequired) {
   public StepGuard {
     after = List.copyOf(after);
     either = List.copyOf(either);
     separations = List.copyOf(separations);
     reasons = List.copyOf(reasons);
     answered = List.copyOf(answered);
+  }
+
+  /** Creates the guard of a step that every client must take. */
+  public StepGuard(
+      Optional<Criterion> onlyWhen,
+      List<After> after,
+      boolean evenWhenClosed,
+      List<After> either,
+      List<Separation> apart,
+      List<ReasonRequirement> reasons,
+      List<After> answered,
+      Optional<String> neededUntil) {
+    this(onlyWhen, after, evenWhenClosed, either, apart, reasons, answered, neededUntil, false);
   }
 
   /** Creates the guard of a step that no decision overtakes. */

@@ -134,6 +134,7 @@ final class AnswerRedactor {
         verdict.effective(),
         verdict.marks().stream()
             .filter(flag -> flag.kind() != EntryFlag.Kind.NOTE)
+            .filter(flag -> flag.kind() != EntryFlag.Kind.GAP)
             .map(flag -> flag.kind() == EntryFlag.Kind.LATE ? flag : without(flag))
             .toList(),
         verdict.criteria());

@@ -243,12 +243,26 @@ record CaseContext(
       if (step.state() == StepStatus.State.NOT_ASKED) {
         result.addViolation(notRequiredReason(step));
       }
-      result.addViolation(step.waitsFor());
+      checkPrerequisites(step, result);
     }
     new StepTimingValidator(framework, step, result).checkCompleted(happened());
     new RequiredReasons(step.step(), assessment.facts())
         .owed(sitting(step.step().id()))
         .forEach(result::addViolation);
+  }
+
+  private void checkPrerequisites(StepStatus step, ValidationResult result) {
+    Optional<ReviewStatus> review =
+        proposal.what().stream()
+            .flatMap(event -> ReviewStepKey.from(event).stream())
+            .filter(key -> key.step().equals(step.step().id()))
+            .findFirst()
+            .flatMap(key -> assessment.review(key.review()));
+    if (proposal.allowsGaps() && review.isPresent() && !step.waitsFor().isEmpty()) {
+      new SkippedPrerequisites(review.get(), step).addTo(result);
+    } else {
+      result.addViolation(step.waitsFor());
+    }
   }
 
   /** Returns the meeting at which a step is taken, if any. */

@@ -17,6 +17,8 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.casemigration.PreMigrationView;
+import org.candour.engine.documents.DocumentBinder;
+import org.candour.engine.documents.DocumentValidator;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.EntryFactory;
 import org.candour.engine.validation.EventTimeRule;
@@ -42,20 +44,22 @@ public record CaseProposalValidator(
     Authority authority =
         Authority.at(proposal.now(), caseFile.frameworks(), caseFile.appointments());
     OverrideContext override = OverrideContext.of(proposal, authority);
-    for (JournalEvent event : proposal.what()) {
-      CaseFile then = asThen(current, event);
+    for (JournalEvent proposed : proposal.what()) {
+      CaseFile then = asThen(current, proposed);
       Assessment assessment =
           entries.isEmpty() && then.equals(caseFile) ? initialAssessment() : assess(then);
+      JournalEvent event = new DocumentBinder(assessment, then.journal()).bind(proposed);
       Optional<Framework> framework = framework(assessment, event);
       if (framework.isEmpty()) {
         refused.add(noFramework());
         break;
       }
-      ValidationResult result = new ValidationResult();
+      ValidationResult result = new ValidationResult(proposal.allowsGaps());
       Map<String, Value> answered = FactsAnswered.in(event, framework.get());
       Assessment withKnownFacts = assessment.withFacts(answered);
       CaseContext context = new CaseContext(withKnownFacts, framework.get(), authority, proposal);
       CaseEventValidator.validate(event, context, then, readership, result);
+      new DocumentValidator(withKnownFacts, then.journal(), result).validate(event);
       CaseEventValidator.checkNotInFuture(answered, context, result);
       EventOrderValidator.validate(event, context, then, result);
       refused.addAll(result.refusals(override));

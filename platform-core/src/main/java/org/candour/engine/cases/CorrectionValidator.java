@@ -139,7 +139,15 @@ final class CorrectionValidator {
       validateWithdrawal(event, result);
     } else if (corrected.field().equals(Corrected.HAPPENED)) {
       validateEventTime(corrected.answers(), context, result);
-    } else if (!event.answers().containsKey(corrected.field())) {
+    } else if (asks(event, context).stream()
+        .anyMatch(a -> a.isDocument() && a.field().id().equals(corrected.field()))) {
+      result.addViolation(
+          Reason.integrity(
+                  "field", "The version of a document that an entry names cannot be changed.")
+              .withRemedy("Withdraw the entry and record it again with the correct version."));
+    } else if (!event.answers().containsKey(corrected.field())
+        && asks(event, context).stream()
+            .noneMatch(a -> a.isNewRequirement() && a.field().id().equals(corrected.field()))) {
       result.addViolation(
           Reason.integrity(
                   "field",

@@ -21,6 +21,7 @@ import org.candour.engine.assessment.StepReader;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.decisions.BodyDecisionValidator;
 import org.candour.engine.decisions.CorrectedSitting;
+import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.OverrideContext;
 import org.candour.engine.validation.SupersededEntryCheck;
@@ -45,6 +46,8 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
     }
     new DisputedMeetingRecords(index.all()).all(since::isSuperseded).forEach(found::add);
     reviews.forEach(review -> recheckDecisions(review, found));
+    reviews.forEach(
+        review -> found.addAll(new ReviewDocuments(review, index.all()).laterVersions()));
     return found;
   }
 
@@ -89,9 +92,8 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
         .filter(o -> !readsErased(o))
         .flatMap(o -> new DecisionOptions(index.facts()).unavailableReason(step, o))
         .ifPresent(r -> found.add(new Attention(place, notValidNow(r))));
-    prerequisites
-        .to(step)
-        .first()
+    prerequisites.to(step).first().stream()
+        .filter(first -> SkippedPrerequisites.skippable(first).isEmpty())
         .forEach(
             first ->
                 found.add(

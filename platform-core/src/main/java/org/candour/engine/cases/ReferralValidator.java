@@ -15,6 +15,7 @@ import org.candour.domain.rule.SpellingSuggester;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.DisagreementBlocks;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.documents.Gaps;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -144,7 +145,17 @@ public final class ReferralValidator {
         ValidationResult result) {
       asks.stream()
           .filter(a -> a.applies(option, facts))
-          .forEach(a -> result.addViolation(a.validate(answers, facts)));
+          .forEach(
+              a ->
+                  a.validate(answers, facts)
+                      .ifPresent(
+                          reason -> {
+                            if (a.isNewRequirement() && !a.isAnswered(answers)) {
+                              result.addNewRequirement(reason, Gaps.without(a));
+                            } else {
+                              result.addViolation(reason);
+                            }
+                          }));
       Set<String> known = asks.stream().map(a -> a.field().id()).collect(Collectors.toSet());
       answers.keySet().stream()
           .filter(id -> !known.contains(id) && !id.equals(WHY))

@@ -4,6 +4,7 @@ import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.ReviewDocument;
 
 /** Describes entries about the files of a case. */
 record FileEntryFormatter(CaseNames names) {
@@ -22,14 +23,33 @@ record FileEntryFormatter(CaseNames names) {
                 .map(a -> ", " + FrameworkNames.agency(names.framework(), a))
                 .orElse("");
     return EntryText.of(
-        (fileAttached.file().replaces().isPresent() ? "New version of a file" : "File attached")
-            + where,
+        title(fileAttached) + where,
         fileAttached
             .file()
             .replaces()
             .map(place -> "It replaces the file in entry " + place + ".")
             .stream()
             .toArray(String[]::new));
+  }
+
+  private String title(FileAttached file) {
+    return file.document()
+        .map(
+            version ->
+                "Version "
+                    + version.version()
+                    + " of "
+                    + documentName(file, version.id())
+                    + " attached")
+        .orElse(file.file().replaces().isPresent() ? "New version of a file" : "File attached");
+  }
+
+  private String documentName(FileAttached file, String id) {
+    return file.review()
+        .flatMap(names.assessment()::review)
+        .flatMap(review -> ReviewDocument.find(review.type(), id))
+        .map(document -> "“" + document.name() + "”")
+        .orElse("a document");
   }
 
   private String targetName(ReviewStepKey key) {

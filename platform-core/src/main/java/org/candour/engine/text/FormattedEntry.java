@@ -54,6 +54,7 @@ public record FormattedEntry(
       case BREACH -> "Departed from procedure";
       case OVERRIDDEN -> "Reason given";
       case NOTE -> "Note";
+      case GAP -> "Incomplete";
     };
   }
 }

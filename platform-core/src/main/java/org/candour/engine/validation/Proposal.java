@@ -17,6 +17,7 @@ import org.candour.domain.time.EventTime;
  * @param happened when they occurred; for an act it must be now
  * @param now the time of the request
  * @param why the reason given for overriding a rule that requires one
+ * @param allowsGaps whether a newer requirement that is not met is flagged instead of refused
  */
 public record Proposal(
     List<JournalEvent> what,
@@ -24,9 +25,21 @@ public record Proposal(
     Instant now,
     Actor by,
     EntryBasis basis,
-    Optional<String> why) {
+    Optional<String> why,
+    boolean allowsGaps) {
   public Proposal {
     what = List.copyOf(what);
+  }
+
+  /** Creates a proposal to which every requirement applies. */
+  public Proposal(
+      List<JournalEvent> what,
+      EventTime happened,
+      Instant now,
+      Actor by,
+      EntryBasis basis,
+      Optional<String> why) {
+    this(what, happened, now, by, basis, why, false);
   }
 
   /**
@@ -39,6 +52,6 @@ public record Proposal(
     }
     Instant recorded = journal.get(journal.size() - 1).metadata().recorded();
     EventTime then = happened.equals(new AtInstant(now)) ? new AtInstant(recorded) : happened;
-    return new Proposal(what, then, recorded, by, basis, why);
+    return new Proposal(what, then, recorded, by, basis, why, allowsGaps);
   }
 }

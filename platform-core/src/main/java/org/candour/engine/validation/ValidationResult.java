@@ -22,7 +22,18 @@ public final class ValidationResult {
   private final List<Violation> against = new ArrayList<>();
   private final List<EntryFlag> marks = new ArrayList<>();
   private final Map<String, Finding> criteria = new HashMap<>();
+  private final boolean allowsGaps;
   private boolean waits;
+
+  /** Creates a result to which every requirement applies. */
+  public ValidationResult() {
+    this(false);
+  }
+
+  /** Creates a result for a proposal that may {@linkplain Proposal#allowsGaps allow gaps}. */
+  public ValidationResult(boolean allowsGaps) {
+    this.allowsGaps = allowsGaps;
+  }
 
   /** A violation, with the text of its flag. Flags stay in the journal permanently. */
   private record Violation(Reason reason, String asMark) {}
@@ -48,6 +59,21 @@ public final class ValidationResult {
 
   public void addViolation(List<Reason> reasons) {
     reasons.forEach(this::addViolation);
+  }
+
+  /**
+   * Adds the violation of a requirement that clients of older API versions do not know. For them
+   * the event is accepted, and flagged as incomplete.
+   *
+   * @param gap what is missing, as a sentence without personal data
+   */
+  public void addNewRequirement(Reason reason, String gap) {
+    EntryFlag flag = new EntryFlag(EntryFlag.Kind.GAP, reason.rule().map(r -> r.id().value()), gap);
+    if (!allowsGaps) {
+      addViolation(reason);
+    } else if (!marks.contains(flag)) {
+      marks.add(flag);
+    }
   }
 
   public void flagLate(Rule rule, String says) {

@@ -20,6 +20,7 @@ record DefaultAnswerGenerator(Facts facts, LocalDate today) {
     for (PathwayQuestion question : asks) {
       String id = question.field().id();
       if (question.rule().isPresent()
+          && !question.isDocument()
           && question.applies(option, facts)
           && !all.containsKey(id)
           && !answers.without().contains(id)
@@ -51,6 +52,7 @@ record DefaultAnswerGenerator(Facts facts, LocalDate today) {
       case MONEY -> new Value.Money(100);
       case PERSON -> new Value.Text("Invented Person");
       case CASES -> new Value.Text("XX-2026-0001");
+      case DOCUMENT -> new Value.NotKnown();
       case TEXT, NARRATIVE -> new Value.Text("Invented.");
       case GROUP, CHRONOLOGY -> new Value.Rows(List.of(entry(field)));
     };

@@ -76,6 +76,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
     }
     if (command instanceof ExampleCommand.Endorse endorse) {
       Step step = step(action, endorse.step());
+      supplyDocuments(action, step, endorse.outcome(), Optional.empty(), endorse.answers());
       return submitAsOwner(
           action,
           step.owner(),
@@ -213,6 +214,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
     Optional<String> agency =
         each && otherDo.agency().isEmpty() ? action.by().flatMap(run::agencyOf) : otherDo.agency();
     Optional<String> answer = otherDo.answer().or(() -> firstAnswer(step));
+    supplyDocuments(action, step, answer.orElse(""), agency, otherDo.answers());
     return submit(
         action,
         agency.orElseGet(() -> run.holderOf(step.owner())),
@@ -240,6 +242,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
 
   private EngineReply decide(ExampleAction action, ExampleCommand.Decide decide) {
     Step step = step(action, decide.step());
+    supplyDocuments(action, step, decide.option(), Optional.empty(), decide.answers());
     Map<String, Value> answers = withDefaultAnswers(step, decide.option(), decide.answers());
     return atMeeting(
         action,
@@ -253,6 +256,17 @@ record ExampleActionRunner(ExampleRun run, Example example) {
                 answers,
                 sitting,
                 Optional.empty()));
+  }
+
+  private void supplyDocuments(
+      ExampleAction action,
+      Step step,
+      String outcome,
+      Optional<String> agency,
+      ExampleCommand.Answers answers) {
+    if (step.asks().stream().anyMatch(PathwayQuestion::isDocument)) {
+      new ExampleDocuments(run, action, type(action)).supply(step, outcome, agency, answers);
+    }
   }
 
   private Optional<Owner> extender(Step step, String rule) {

@@ -42,6 +42,7 @@ public final class SemanticChecks {
           new ReportCheck(),
           new MatterCheck(),
           new ChronologyFieldCheck(),
+          new DocumentCheck(),
           new AgendaMonthsCheck(),
           new UnenforcedRuleCheck());
 

@@ -38,7 +38,8 @@ final class GuardParser {
         section.items("only who answered").stream()
             .flatMap(node -> after(node, section).stream())
             .toList(),
-        neededUntil);
+        neededUntil,
+        section.flag("newly required", false));
   }
 
   /** Parses a circumstance in which the step requires a reason. */

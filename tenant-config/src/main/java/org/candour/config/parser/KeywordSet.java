@@ -48,7 +48,10 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
 
   /** The field types allowed outside a repeating group. */
   static final KeywordSet<FieldKind> STANDALONE_KINDS =
-      KINDS.and("chronology", FieldKind.CHRONOLOGY).and("cases", FieldKind.CASES);
+      KINDS
+          .and("chronology", FieldKind.CHRONOLOGY)
+          .and("cases", FieldKind.CASES)
+          .and("document", FieldKind.DOCUMENT);
 
   static final KeywordSet<Strength> STRENGTHS =
       new KeywordSet<>(Strength.MUST_MEET)

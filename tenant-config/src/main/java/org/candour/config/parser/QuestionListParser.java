@@ -11,6 +11,7 @@ import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.criteria.Criterion;
+import org.candour.domain.form.DocumentRules;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
@@ -62,7 +63,20 @@ final class QuestionListParser {
         mustBe(section, field),
         each(section, field),
         alternative.map(YamlNode.Text::text),
-        prefill(section, field));
+        prefill(section, field),
+        section.flag("newly required", false),
+        document(section));
+  }
+
+  /** {@code DocumentCheck} verifies the steps, and that the question takes a document. */
+  private DocumentRules document(YamlSection section) {
+    return new DocumentRules(
+        section.optionalText("signs off").map(YamlNode.Text::text),
+        section.texts("template").stream().map(YamlNode.Text::text).toList(),
+        section.texts("linked from").stream().map(YamlNode.Text::text).toList(),
+        section.texts("comments from").stream()
+            .map(body -> context.names().check(SymbolKind.BODY, body))
+            .toList());
   }
 
   private Optional<Prefill> prefill(YamlSection section, Field field) {

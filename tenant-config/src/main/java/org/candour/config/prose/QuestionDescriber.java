@@ -5,7 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.body.Body;
+import org.candour.domain.form.DocumentRules;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.form.Option;
@@ -20,8 +24,17 @@ import org.candour.domain.rule.Sentence;
  * @param options the step's options, to which a question may be limited
  */
 record QuestionDescriber(
-    FrameworkDisplayNames displayNames, List<PathwayQuestion> asks, List<Option> options) {
+    FrameworkDisplayNames displayNames,
+    List<PathwayQuestion> asks,
+    List<Option> options,
+    UnaryOperator<String> stepNames) {
   private static final String TOPIC = "Questions";
+
+  /** Describes questions that refer to no step. */
+  QuestionDescriber(
+      FrameworkDisplayNames displayNames, List<PathwayQuestion> asks, List<Option> options) {
+    this(displayNames, asks, options, UnaryOperator.identity());
+  }
 
   void addTo(ClauseCollector clauses, Rule otherwise) {
     Map<Optional<Rule>, List<PathwayQuestion>> byRule =
@@ -60,7 +73,33 @@ record QuestionDescriber(
             .orElse("");
     return new ConditionDescriber(displayNames, question.onlyWhen())
         .appendTo(
-            describeField(question.field()) + only + must + each + alternative(question) + prefill);
+            describeField(question.field())
+                + only
+                + must
+                + each
+                + alternative(question)
+                + prefill
+                + document(question.document())
+                + (question.newlyRequired()
+                    ? "; an older integration may leave it out, which is flagged"
+                    : ""));
+  }
+
+  private String document(DocumentRules rules) {
+    return listed(
+            "; this signs off one version of what is attached at ",
+            rules.signsOff().stream().map(stepNames))
+        + listed("; its template has the headings ", rules.template().stream())
+        + listed("; it is linked from ", rules.linkedFrom().stream().map(stepNames))
+        + listed(
+            "; drafts can be sent for comment to ",
+            rules.commentsFrom().stream()
+                .map(id -> displayNames.framework().body(id).map(Body::name).orElse(id)));
+  }
+
+  private static String listed(String introduction, Stream<String> names) {
+    List<String> quoted = names.map(FrameworkDisplayNames::quoted).toList();
+    return quoted.isEmpty() ? "" : introduction + Sentence.and(quoted);
   }
 
   private String alternative(PathwayQuestion question) {
@@ -104,6 +143,7 @@ record QuestionDescriber(
       case MONEY -> "an amount of money";
       case PERSON -> "a person's name, with their email address if known";
       case CASES -> "a list of cases";
+      case DOCUMENT -> "a document";
       case TEXT, NARRATIVE -> field.open() ? "text, which must be more than yes or no" : "text";
       case CHRONOLOGY ->
           "a chronology, with these columns: "

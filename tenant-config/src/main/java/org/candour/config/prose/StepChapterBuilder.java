@@ -59,7 +59,7 @@ final class StepChapterBuilder {
                 GeneralChaptersBuilder.reminders(
                     "The person responsible", schedule, clauses.forKey("reminders")));
     new StepOutcomeDescriber(displayNames, type, step, clauses).addStatements();
-    new QuestionDescriber(displayNames, step.asks(), StepOutcomeDescriber.of(step))
+    new QuestionDescriber(displayNames, step.asks(), StepOutcomeDescriber.of(step), this::stepName)
         .addTo(clauses, rule);
     presentation();
     return new PolicyChapter(
@@ -75,6 +75,12 @@ final class StepChapterBuilder {
    * and hidden steps.
    */
   private void specialConditions() {
+    if (step.guard().newlyRequired()) {
+      clauses
+          .forKey("newly required")
+          .addStatement(
+              rule, "Order", "An older integration may go on without this step, which is flagged.");
+    }
     if (step.guard().evenWhenClosed()) {
       clauses
           .forKey("even when closed")

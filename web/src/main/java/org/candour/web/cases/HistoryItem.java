@@ -32,7 +32,7 @@ public record HistoryItem(FormattedEntry words, Links links) {
     static Note of(EntryFlag flag) {
       String colour =
           switch (flag.kind()) {
-            case LATE -> "yellow";
+            case LATE, GAP -> "yellow";
             case BREACH -> "red";
             case OVERRIDDEN -> "purple";
             case NOTE -> "grey";

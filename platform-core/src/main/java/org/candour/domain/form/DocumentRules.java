@@ -1,0 +1,28 @@
+package org.candour.domain.form;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a framework says about a question that takes a document.
+ *
+ * @param signsOff the step at which the document is attached, if this question signs off a version
+ *     of it
+ * @param template the headings of the template that the policy supplies; empty if there is none
+ * @param linkedFrom the steps whose forms link to the document, and whose owners may read it
+ * @param commentsFrom the bodies to which a draft may be sent for comment
+ */
+public record DocumentRules(
+    Optional<String> signsOff,
+    List<String> template,
+    List<String> linkedFrom,
+    List<String> commentsFrom) {
+  public static final DocumentRules NONE =
+      new DocumentRules(Optional.empty(), List.of(), List.of(), List.of());
+
+  public DocumentRules {
+    template = List.copyOf(template);
+    linkedFrom = List.copyOf(linkedFrom);
+    commentsFrom = List.copyOf(commentsFrom);
+  }
+}

@@ -1,0 +1,57 @@
+package org.candour.domain.pathway;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.form.DocumentRules;
+import org.candour.domain.form.PathwayQuestion;
+
+/**
+ * A document that a type of review produces, with the step and question at which it is attached.
+ */
+public record ReviewDocument(ReviewType type, Step step, PathwayQuestion question) {
+
+  /** Returns the documents of a type of review, in framework order. */
+  public static List<ReviewDocument> of(ReviewType type) {
+    return type.steps().stream()
+        .flatMap(
+            step ->
+                step.asks().stream()
+                    .filter(PathwayQuestion::isUpload)
+                    .map(question -> new ReviewDocument(type, step, question)))
+        .toList();
+  }
+
+  public static Optional<ReviewDocument> find(ReviewType type, String id) {
+    return of(type).stream().filter(document -> document.id().equals(id)).findFirst();
+  }
+
+  /** Returns the id of its question, which is unique among the review's documents. */
+  public String id() {
+    return question.field().id();
+  }
+
+  public String name() {
+    return question.field().label();
+  }
+
+  public DocumentRules rules() {
+    return question.document();
+  }
+
+  /** Whether each agency that is asked attaches its own. */
+  public boolean isPerAgency() {
+    return step.owner() instanceof Owner.ByAgency;
+  }
+
+  /** Returns the steps that sign it off. */
+  public List<Step> signOffs() {
+    return type.steps().stream()
+        .filter(
+            other ->
+                other.asks().stream()
+                    .anyMatch(
+                        ask ->
+                            ask.document().signsOff().isPresent() && ask.field().id().equals(id())))
+        .toList();
+  }
+}

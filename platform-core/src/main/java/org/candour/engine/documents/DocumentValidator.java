@@ -1,0 +1,73 @@
+package org.candour.engine.documents;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.ReviewDocument;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.validation.ValidationResult;
+
+/** Validates the documents of an event that {@link DocumentBinder} has completed. */
+public record DocumentValidator(
+    Assessment assessment, List<JournalEntry> journal, ValidationResult result) {
+
+  public void validate(JournalEvent event) {
+    if (event instanceof FileEvent.FileAttached file) {
+      file.document().ifPresent(version -> requireAskedFor(file, version.id()));
+    }
+    DocumentBinder.documentQuestions(event, assessment)
+        .forEach(question -> validate(event, question));
+  }
+
+  private void requireAskedFor(FileEvent.FileAttached file, String id) {
+    boolean asked =
+        file.review()
+            .flatMap(assessment::review)
+            .flatMap(review -> ReviewDocument.find(review.type(), id))
+            .filter(document -> file.step().equals(Optional.of(document.step().id())))
+            .isPresent();
+    if (!asked) {
+      result.addViolation(
+          Reason.input("document", "That step does not ask for this document.")
+              .withRemedy("Check the review, the step and the document."));
+    }
+  }
+
+  private void validate(JournalEvent event, PathwayQuestion question) {
+    String id = question.field().id();
+    Step step = DocumentBinder.stepOf(event, assessment).orElseThrow();
+    boolean approves =
+        ReviewDocuments.approves(step, DocumentBinder.outcomeOf(event).orElseThrow());
+    Value value = event.answers().get(id);
+    if (value == null) {
+      question
+          .rule()
+          .filter(rule -> approves && !question.isExcusedBy(event.answers()))
+          .ifPresent(
+              rule ->
+                  result.addNewRequirement(
+                      missing(question).withRule(rule), Gaps.without(question)));
+    } else if (value.open() instanceof Value.Document named && named.sha256().isEmpty()) {
+      result.addViolation(
+          Reason.input(
+                  id, "“" + question.field().label() + "” has no version " + named.version() + ".")
+              .withRemedy("Select one of its versions."));
+    }
+  }
+
+  /** Reported as missing input, so that no rule's level or reason can stand in for the document. */
+  private static Reason missing(PathwayQuestion question) {
+    return Reason.input(
+            question.field().id(), "“" + question.field().label() + "” has not been attached.")
+        .withRemedy(
+            question.isUpload()
+                ? "Attach it first."
+                : "Ask its author or the business unit to attach it.");
+  }
+}

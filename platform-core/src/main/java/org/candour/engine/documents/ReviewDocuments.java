@@ -1,0 +1,186 @@
+package org.candour.engine.documents;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.pathway.EndorsementOutcome;
+import org.candour.domain.pathway.ReviewDocument;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.KnownEntry;
+
+/** Reads the versions of one review's documents, and which of them are signed off. */
+public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
+
+  public static ReviewDocuments of(ReviewStatus review, List<JournalEntry> journal) {
+    return new ReviewDocuments(review, KnownEntry.upTo(Instant.MAX, journal));
+  }
+
+  /** Returns every version of every document, oldest first, without those withdrawn. */
+  public List<DocumentVersion> versions() {
+    return attachments()
+        .filter(KnownEntry::isActive)
+        .flatMap(known -> DocumentVersion.of(known).stream())
+        .toList();
+  }
+
+  /** Returns the versions of one document, oldest first. */
+  public List<DocumentVersion> versions(String document, Optional<String> agency) {
+    return versions().stream()
+        .filter(version -> version.document().equals(document) && version.agency().equals(agency))
+        .toList();
+  }
+
+  public Optional<DocumentVersion> version(String document, Optional<String> agency, int number) {
+    return versions(document, agency).stream()
+        .filter(version -> version.number() == number)
+        .findFirst();
+  }
+
+  /** Returns the newest version that has not been erased. */
+  public Optional<DocumentVersion> latest(String document, Optional<String> agency) {
+    return versions(document, agency).stream()
+        .filter(version -> !version.isErased())
+        .reduce((earlier, later) -> later);
+  }
+
+  /** A withdrawn version keeps its number, because a comment or a decision may name it. */
+  int nextNumber(String document, Optional<String> agency) {
+    return 1
+        + attachments()
+            .flatMap(known -> DocumentVersion.of(known).stream())
+            .filter(
+                version -> version.document().equals(document) && version.agency().equals(agency))
+            .mapToInt(DocumentVersion::number)
+            .max()
+            .orElse(0);
+  }
+
+  private Stream<KnownEntry> attachments() {
+    return entries.stream()
+        .filter(
+            known ->
+                known.what() instanceof FileEvent.FileAttached file
+                    && file.review().equals(Optional.of(review.review())));
+  }
+
+  /**
+   * Returns the version that is signed off: the one named by the last of the steps that sign the
+   * document off. Empty until then, if it was sent back, and if the policy has no such step.
+   */
+  public Optional<DocumentVersion> approved(String document) {
+    List<Optional<DocumentVersion>> named =
+        finalSignOffs(document).stream()
+            .map(step -> signedOffAt(step, document))
+            .distinct()
+            .toList();
+    return named.size() == 1 ? named.get(0) : Optional.empty();
+  }
+
+  /**
+   * Returns the version that others work from: the approved one or, if the document needs no
+   * sign-off, the latest once its step is complete.
+   */
+  public Optional<DocumentVersion> issued(ReviewDocument document) {
+    if (needsSignOff(document.id())) {
+      return approved(document.id());
+    }
+    return review
+        .step(document.step().id())
+        .filter(step -> step.state() == StepStatus.State.MET)
+        .flatMap(step -> latest(document.id(), Optional.empty()));
+  }
+
+  /** Whether any step that applies to this review signs the document off. */
+  public boolean needsSignOff(String document) {
+    return !signOffs(document).isEmpty();
+  }
+
+  /** Returns the steps that sign a document off and apply to this review, in framework order. */
+  public List<StepStatus> signOffs(String document) {
+    return ReviewDocument.find(review.type(), document).stream()
+        .flatMap(found -> found.signOffs().stream())
+        .flatMap(step -> review.step(step.id()).stream())
+        .filter(step -> step.state() != StepStatus.State.NOT_ASKED)
+        .filter(step -> step.history().silence().isEmpty()) // silence names no version
+        .toList();
+  }
+
+  private List<StepStatus> finalSignOffs(String document) {
+    List<StepStatus> all = signOffs(document);
+    return all.stream()
+        .filter(
+            step ->
+                all.stream()
+                    .noneMatch(
+                        later -> review.type().precedes(step.step().id(), later.step().id())))
+        .toList();
+  }
+
+  /** Returns the version that one step has signed off, if it has. */
+  public Optional<DocumentVersion> signedOffAt(StepStatus step, String document) {
+    return step.place()
+        .filter(place -> step.state() == StepStatus.State.MET)
+        .filter(place -> approves(step.step(), step.outcome().orElse("")))
+        .flatMap(place -> entries.stream().filter(known -> known.place() == place).findFirst())
+        .flatMap(known -> named(known, document));
+  }
+
+  /** Returns the version of a document that an entry names. */
+  public Optional<DocumentVersion> named(KnownEntry known, String document) {
+    Value value = known.what().answers().get(document);
+    return value != null && value.open() instanceof Value.Document named
+        ? version(document, DocumentBinder.agencyOf(known.what()), named.version())
+            .filter(version -> !version.isErased())
+        : Optional.empty();
+  }
+
+  /** Whether an outcome accepts the document, rather than sending it back. */
+  public static boolean approves(Step step, String outcome) {
+    boolean returns =
+        step instanceof Step.Endorsement endorsement
+            && endorsement
+                .outcome(outcome)
+                .filter(found -> found.effect() == EndorsementOutcome.Effect.RETURNS)
+                .isPresent();
+    return !returns && step.effect(outcome).reopens().isEmpty();
+  }
+
+  /**
+   * Returns a finding for each sign-off that a later version has overtaken, so that it is offered
+   * again.
+   */
+  public List<Assessment.Attention> laterVersions() {
+    List<Assessment.Attention> found = new ArrayList<>();
+    for (ReviewDocument document : ReviewDocument.of(review.type())) {
+      for (StepStatus step : finalSignOffs(document.id())) {
+        signedOffAt(step, document.id())
+            .flatMap(
+                signed ->
+                    latest(document.id(), Optional.empty())
+                        .filter(latest -> latest.place() > step.place().orElseThrow())
+                        .map(latest -> notSignedOff(document, step, signed, latest)))
+            .ifPresent(
+                reason -> found.add(new Assessment.Attention(step.place().orElseThrow(), reason)));
+      }
+    }
+    return found;
+  }
+
+  private static Reason notSignedOff(
+      ReviewDocument document, StepStatus step, DocumentVersion signed, DocumentVersion latest) {
+    return Reason.of(
+            step.step().rule(),
+            "Version %d of “%s” is not signed off. Version %d remains the approved one."
+                .formatted(latest.number(), document.name(), signed.number()))
+        .withRemedy("Record “" + step.step().name() + "” again, or withdraw the later version.");
+  }
+}
