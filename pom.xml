@@ -65,6 +65,8 @@
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.21.0</commons-io.version>
     <commons-codec.version>1.20.0</commons-codec.version>
+    <mime4j.version>0.8.13</mime4j.version>
+    <jsoup.version>1.21.2</jsoup.version>
     <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
     <velocity.version>2.4.1</velocity.version>
     <commonmark.version>0.27.0</commonmark.version>
@@ -273,6 +275,17 @@
         <groupId>com.twelvemonkeys.imageio</groupId>
         <artifactId>imageio-tiff</artifactId>
         <version>${twelvemonkeys.version}</version>
+      </dependency>
+      <!-- read attached emails and their HTML bodies -->
+      <dependency>
+        <groupId>org.apache.james</groupId>
+        <artifactId>apache-mime4j-dom</artifactId>
+        <version>${mime4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jsoup</groupId>
+        <artifactId>jsoup</artifactId>
+        <version>${jsoup.version}</version>
       </dependency>
       <!-- POI and Commons CSV ask for different versions of these -->
       <dependency>

@@ -1,0 +1,44 @@
+package org.candour.document;
+
+/**
+ * The control characters that arrive in pasted text and in files. Word uses U+000B for a manual
+ * line break, U+000C for a page break and U+0007 for the end of a cell. XML allows none of them,
+ * and dropping one would join two words.
+ */
+public final class ControlCharacters {
+  private static final char WORD_NON_BREAKING_HYPHEN = 0x1e;
+  private static final char WORD_OPTIONAL_HYPHEN = 0x1f;
+
+  private ControlCharacters() {}
+
+  /**
+   * Replaces every kind of line break with a line feed, and any other control character except a
+   * tab with a space. Word's non-breaking hyphen becomes a hyphen.
+   */
+  public static String toWhitespace(String text) {
+    if (text.chars().noneMatch(ControlCharacters::isReplaced)) {
+      return text;
+    }
+    StringBuilder out = new StringBuilder(text.replace("\r\n", "\n"));
+    for (int i = 0; i < out.length(); i++) {
+      char c = out.charAt(i);
+      if (isReplaced(c)) {
+        out.setCharAt(i, isLineBreak(c) ? '\n' : c == WORD_NON_BREAKING_HYPHEN ? '-' : ' ');
+      }
+    }
+    return out.toString();
+  }
+
+  /** Removes the marks that tell Word where it may hyphenate, which are inside words. */
+  public static String withoutOptionalHyphens(String wordText) {
+    return wordText.replace(String.valueOf(WORD_OPTIONAL_HYPHEN), "");
+  }
+
+  private static boolean isReplaced(int c) {
+    return c != '\n' && c != '\t' && (Character.isISOControl(c) || isLineBreak(c));
+  }
+
+  private static boolean isLineBreak(int c) {
+    return (c >= '\n' && c <= '\r') || c == 0x85 || c == 0x2028 || c == 0x2029;
+  }
+}

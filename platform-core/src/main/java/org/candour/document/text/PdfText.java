@@ -1,0 +1,40 @@
+package org.candour.document.text;
+
+import java.io.IOException;
+import java.util.BitSet;
+import org.apache.pdfbox.pdmodel.font.PDFont;
+import org.apache.pdfbox.text.PDFTextStripper;
+import org.apache.pdfbox.util.Matrix;
+import org.apache.pdfbox.util.Vector;
+
+/**
+ * Reads the text that a PDF's pages show, including form answers and the recognised text of a scan.
+ */
+final class PdfText extends PDFTextStripper {
+  private final BitSet hidden;
+  private int glyph;
+
+  private PdfText(BitSet hidden, int page) {
+    this.hidden = hidden;
+    setStartPage(page + 1);
+    setEndPage(page + 1);
+    setSortByPosition(true);
+  }
+
+  static void read(byte[] file, TextCollector text) throws IOException, UnreadableFileException {
+    try (FlattenedPdf pdf = FlattenedPdf.open(file, text.deadline())) {
+      for (int page = 0; page < pdf.pageCount(); page++) {
+        BitSet hidden = pdf.flatten(page).unreadableGlyphs();
+        PlainText.paragraphs(new PdfText(hidden, page).getText(pdf.document()), text);
+      }
+    }
+  }
+
+  @Override
+  protected void showGlyph(Matrix position, PDFont font, int code, Vector displacement)
+      throws IOException {
+    if (!hidden.get(glyph++)) {
+      super.showGlyph(position, font, code, displacement);
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package org.candour.document.text;
+
+/** Thrown when a file cannot be read. It has no cause, because a parser's message may quote it. */
+public final class UnreadableFileException extends Exception {
+  private static final long serialVersionUID = 1L;
+
+  /** Why the file cannot be read. */
+  public enum Reason {
+    UNSUPPORTED,
+    LOCKED,
+    DAMAGED,
+    TOO_LARGE
+  }
+
+  private final Reason reason;
+
+  public UnreadableFileException(Reason reason) {
+    super(reason.name());
+    this.reason = reason;
+  }
+
+  public Reason reason() {
+    return reason;
+  }
+}
