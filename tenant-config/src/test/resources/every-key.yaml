@@ -206,11 +206,13 @@ reviews:
         answers: { told: Told, nothing: Nothing to tell }
         tells: [ministry, plain words]
         notice says: The ministry was told.
+        publishes: { as: bulletin, document: findings, without the document if: [nothing], names the reviewer: yes, stays for: 12 months, rule: WS-A-01, says: Two seats., cites: "Handbook, Panel", level: refuse, assumed: A reading., also carries: [WS-K-01] }
         must contain: { form: The form, clause: { name: The clause on secure records, rule: WS-A-01, says: Two seats., cites: "Handbook, Panel", level: refuse, assumed: A reading., also carries: [WS-K-01], when: { fact: harmed } } }
         when: { fact: harmed }
         asks:
           harmed: { rule: WS-A-01, for: told, must be: yes }
           letter: { name: Is there a letter?, hint: Look., takes: yes or no, personal: no, when: { fact: harmed }, must be: yes, rule: WS-A-01, unless answered: why, prefill: whether the referral is in the pack }
+          findings: { name: Findings, takes: document }
           kind: { name: Which kind?, one of: { short: Short, long: Long } }
           others: { name: Who else?, repeats: { name: { name: Name, takes: text }, met-on: { name: Met on, takes: date } }, up to: 40, or none: Nobody, one for each: household }
           why: { name: Why?, takes: text, more than yes or no: yes, or none: No reason }

@@ -7913,7 +7913,7 @@ components:
         id: { type: string }
         label: { type: string }
         hint: { type: string }
-        kind: { type: string, enum: [yes-no, choice, day, moment, number, money, person, text, narrative, document, cases, group, chronology] }
+        kind: { type: string, enum: [yes-no, web-address, choice, day, moment, number, money, person, text, narrative, document, cases, group, chronology] }
         options: { type: array, items: { $ref: "#/components/schemas/StepOutcome" } }
         none: { type: string, description: "The label for an explicit answer of none. If absent, none is not accepted." }
         open: { type: boolean, description: "Whether a bare yes or no is refused." }
@@ -7932,7 +7932,7 @@ components:
         id: { type: string }
         label: { type: string }
         hint: { type: string }
-        kind: { type: string, enum: [yes-no, choice, day, moment, number, money, person, text, narrative, document, cases, group, chronology] }
+        kind: { type: string, enum: [yes-no, web-address, choice, day, moment, number, money, person, text, narrative, document, cases, group, chronology] }
         options: { type: array, items: { $ref: "#/components/schemas/StepOutcome" } }
         none: { type: string }
         open: { type: boolean, description: "Whether a bare yes or no is refused." }

@@ -74,6 +74,7 @@ public record DutyBuilder(Step.Obligation step) {
         Optional.empty(),
         StepLabels.NONE,
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -111,6 +112,7 @@ public record DutyBuilder(Step.Obligation step) {
             false,
             Optional.empty(),
             StepLabels.NONE,
+            Optional.empty(),
             Optional.empty(),
             Optional.of(returns)));
   }

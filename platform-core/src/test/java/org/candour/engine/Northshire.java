@@ -139,6 +139,7 @@ public final class Northshire {
               false,
               Optional.empty(),
               StepLabels.NONE,
+              Optional.empty(),
               Optional.of(new MeetingTask(kind, "what-next")),
               Optional.empty()));
     }

@@ -132,6 +132,7 @@ public final class CasePageFixture {
   private static Value sampleValue(Field field, int option, boolean yes) {
     return switch (field.kind()) {
       case YES_NO -> new Value.YesNo(yes);
+      case WEB_ADDRESS -> new Value.Text("https://www.example.org/?a=1&b=2");
       case CHOICE ->
           new Value.Choice(field.options().get(Math.min(option, field.options().size() - 1)).id());
       case DAY -> new Value.Moment(new OnDate(LocalDate.of(2026, 2, 27)));

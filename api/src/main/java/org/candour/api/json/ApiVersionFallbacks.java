@@ -126,6 +126,7 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
               Map.entry(
                   ReportEvent.ReportReturned.class,
                   new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(FieldKind.WEB_ADDRESS, new Fallback(DECEMBER_26, FieldKind.TEXT)),
               Map.entry(ReadKind.ACTIONS, fallbackTo(ReadKind.CASE)),
               Map.entry(ReadKind.SEARCH, new Fallback(DECEMBER_26, ReadKind.CASE)),
               Map.entry(ReadKind.SUBJECT_ACCESS, new Fallback(DECEMBER_26, ReadKind.EXPORT)),

@@ -94,7 +94,7 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
               .flatMap(text -> JsonTimes.day(text).map(OnDate::new).<Value>map(Value.Moment::new))
               .or(() -> text(node).flatMap(Value.Partly::parse));
       case MOMENT -> text(node).flatMap(JsonTimes::read).map(Value.Moment::new);
-      case CASES, CHOICE, TEXT, NARRATIVE ->
+      case CASES, CHOICE, TEXT, NARRATIVE, WEB_ADDRESS ->
           text(node)
               .map(
                   field.kind() == FieldKind.NARRATIVE
@@ -175,6 +175,7 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
               "must be a valid date, such as 2026-01-14, or a time with its offset, " + years();
           case TEXT ->
               "must be one line of no more than " + FieldKind.LONGEST_TEXT + " characters.";
+          case WEB_ADDRESS -> "must be a web address that starts with https://.";
           case NARRATIVE ->
               "must be text of no more than " + JsonRequest.MAX_NARRATIVE_LENGTH + " characters.";
           case GROUP, CHRONOLOGY ->

@@ -26,6 +26,7 @@ record PackedEntries(
   /** Empty if the packs do not give the answer. */
   Optional<Boolean> answer(Prefill source) {
     return switch (source) {
+      case REVIEWER_NAMED, EARLIEST_REMOVAL -> Optional.empty();
       case REFERRAL_IN_PACK ->
           Optional.of(
               isPacked(

@@ -27,7 +27,8 @@ public record RecordedAnswers(
           case AGENCIES -> contributions().map(RecordedAnswers::contributed);
           case ABSENT_AGENCIES -> contributions().map(RecordedAnswers::absent);
           case DECISION_MAKERS -> Optional.of(decisionMakers());
-          case REFERRAL_IN_PACK, RETURNS_IN_PACK -> Optional.empty();
+          case REFERRAL_IN_PACK, RETURNS_IN_PACK, REVIEWER_NAMED, EARLIEST_REMOVAL ->
+              Optional.empty();
         };
     return text.filter(answer -> !answer.isEmpty());
   }

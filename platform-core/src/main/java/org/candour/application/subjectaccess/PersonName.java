@@ -10,7 +10,7 @@ import org.candour.domain.criteria.SearchNormaliser;
  *
  * @param words without case, accents, apostrophes and a leading title
  */
-record PersonName(List<String> words) {
+public record PersonName(List<String> words) {
   private static final Set<String> TITLES =
       Set.of("mr", "mrs", "ms", "miss", "mx", "dr", "prof", "rev", "cllr");
   private static final Set<String> PARTICLES = Set.of("the", "of", "and", "de", "der", "von");
@@ -18,7 +18,7 @@ record PersonName(List<String> words) {
   /** Reviews use pseudonyms such as "Child Aspen". */
   private static final Set<String> PSEUDONYM_PREFIXES = Set.of("child", "baby", "adult");
 
-  static PersonName of(String typed) {
+  public static PersonName of(String typed) {
     List<String> words = SearchNormaliser.terms(typed.replace('.', ' '));
     boolean titled = words.size() > 1 && TITLES.contains(words.get(0));
     return new PersonName(titled ? words.subList(1, words.size()) : words);
@@ -30,7 +30,7 @@ record PersonName(List<String> words) {
   }
 
   /** The words that identify the person by themselves: no initials, no "de". */
-  List<String> parts() {
+  public List<String> parts() {
     boolean pseudonym = words.size() > 1 && PSEUDONYM_PREFIXES.contains(words.get(0));
     return words.stream()
         .skip(pseudonym ? 1 : 0)

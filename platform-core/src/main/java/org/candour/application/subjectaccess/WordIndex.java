@@ -12,7 +12,7 @@ import org.candour.domain.criteria.SearchNormaliser;
  * <p>Words are also split inside "O’Brien", "ZoeNotes" and "smith2024", because names appear like
  * that in possessives and file names. A name may match several consecutive words.
  */
-final class WordIndex {
+public final class WordIndex {
   private static final String APOSTROPHES = "'’‘ʼ`´′";
 
   /** A shorter name is not matched across spaces: "Isa" must not match "is a". */
@@ -21,14 +21,14 @@ final class WordIndex {
   private static final int SHORTEST_PLURAL = 3;
 
   /** A range of the original text; the end is exclusive. */
-  record Span(int start, int end) {}
+  public record Span(int start, int end) {}
 
   /** A normalised word; {@code attached} if no space or punctuation precedes it. */
   private record Word(String plain, int start, int end, boolean attached) {}
 
   private final List<Word> words = new ArrayList<>();
 
-  WordIndex(String text) {
+  public WordIndex(String text) {
     int position = 0;
     boolean attached = false;
     while (position < text.length()) {
@@ -88,12 +88,12 @@ final class WordIndex {
   }
 
   /** Where one normalised word occurs. */
-  List<Span> findWord(String word) {
+  public List<Span> findWord(String word) {
     return find(word, word.length() >= SHORTEST_SPLIT_NAME);
   }
 
   /** Where these normalised words occur in this order, however they are separated. */
-  List<Span> findPhrase(List<String> phrase) {
+  public List<Span> findPhrase(List<String> phrase) {
     return phrase.size() == 1 ? findWord(phrase.get(0)) : find(String.join("", phrase), true);
   }
 

@@ -9,6 +9,7 @@ import org.candour.domain.criteria.Value;
 /** The data type of a field. Every kind also accepts "not known". */
 public enum FieldKind {
   YES_NO(Value.YesNo.class, "must be yes, no or not known"),
+  WEB_ADDRESS(Value.Text.class, "must be a web address that starts with https://"),
   CHOICE(Value.Choice.class, "must be one of"),
   DAY(
       Value.Moment.class,
@@ -52,6 +53,7 @@ public enum FieldKind {
               ? Optional.of(new Value.YesNo(text.equals("yes")))
               : Optional.empty();
       case CHOICE -> Optional.of(new Value.Choice(text));
+      case WEB_ADDRESS -> Optional.of(new Value.Text(text));
       case NUMBER -> parseWholeNumber(text);
       case CASES -> Optional.of(new Value.Text(CaseReferences.tidy(text)));
       case MONEY -> Value.Money.parse(text).map(Value.class::cast);
@@ -79,6 +81,9 @@ public enum FieldKind {
   }
 
   private boolean isValidText(String text) {
+    if (this == WEB_ADDRESS) {
+      return WebAddress.isValid(text);
+    }
     if (this == CASES) {
       return CaseReferences.isValid(text);
     }
@@ -90,7 +95,7 @@ public enum FieldKind {
   }
 
   /** Detects line breaks, control characters, unpaired surrogates and bidirectional overrides. */
-  private static boolean isIllegalInSingleLine(int c) {
+  static boolean isIllegalInSingleLine(int c) {
     return switch (Character.getType(c)) {
       case Character.CONTROL,
           Character.SURROGATE,
@@ -107,7 +112,12 @@ public enum FieldKind {
   }
 
   boolean alwaysPersonal() {
-    return this == TEXT || this == NARRATIVE || this == PERSON || this == CASES || this == DOCUMENT;
+    return this == TEXT
+        || this == NARRATIVE
+        || this == PERSON
+        || this == CASES
+        || this == DOCUMENT
+        || this == WEB_ADDRESS;
   }
 
   /** Whether clients of API versions before 2026-12-26 can give an answer of this kind. */

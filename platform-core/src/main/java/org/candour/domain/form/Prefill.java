@@ -5,6 +5,8 @@ public enum Prefill {
   AGENCIES("agencies that took part", FieldKind.NARRATIVE),
   ABSENT_AGENCIES("agencies that did not take part", FieldKind.NARRATIVE),
   DECISION_MAKERS("decision makers", FieldKind.NARRATIVE),
+  REVIEWER_NAMED("whether the reviewer is named", FieldKind.YES_NO),
+  EARLIEST_REMOVAL("earliest removal date", FieldKind.DAY),
   REFERRAL_IN_PACK("whether the referral is in the pack", FieldKind.YES_NO),
   RETURNS_IN_PACK("whether all returns are in the pack", FieldKind.YES_NO);
 

@@ -111,6 +111,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
    * @param answers the possible responses, which never include silence; empty if it is simply done
    *     or not
    * @param tells who is notified by it; empty if it is not a notice
+   * @param publishes what it publishes, if publishing a release completes it
    * @param meetingTask the preparation for a meeting that completes it, if any
    * @param byReferral whether the referral itself completes it
    * @param involving the responses by which an agency declares itself involved; it is then treated
@@ -136,6 +137,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       boolean agreedFirst,
       Optional<String> doneOn,
       StepLabels labels,
+      Optional<PublicationRules> publishes,
       Optional<MeetingTask> meetingTask,
       Optional<String> requests)
       implements Step {
@@ -202,6 +204,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
           false,
           Optional.empty(),
           StepLabels.NONE,
+          Optional.empty(),
           Optional.empty(),
           Optional.empty());
     }

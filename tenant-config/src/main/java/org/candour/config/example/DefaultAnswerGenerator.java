@@ -42,6 +42,7 @@ record DefaultAnswerGenerator(Facts facts, LocalDate today) {
   private Value answer(Field field, Set<String> mustBe) {
     return switch (field.kind()) {
       case YES_NO -> new Value.YesNo(mustBe.contains("yes"));
+      case WEB_ADDRESS -> new Value.Text("https://www.example.org/invented");
       case CHOICE ->
           new Value.Choice(
               mustBe.stream()

@@ -41,6 +41,7 @@ public final class SemanticChecks {
           new PaperEntriesCheck(),
           new ReportCheck(),
           new MatterCheck(),
+          new PublicationCheck(),
           new ChronologyFieldCheck(),
           new DocumentCheck(),
           new AgendaMonthsCheck(),

@@ -16,6 +16,7 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Prefill;
 import org.candour.domain.pathway.EndorsementOutcome.Effect;
 import org.candour.domain.pathway.NoResponseRule;
+import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.WeightedCriterion.Strength;
 import org.candour.domain.quorum.CappedQuorum;
@@ -38,6 +39,7 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
   static final KeywordSet<FieldKind> KINDS =
       new KeywordSet<>(FieldKind.YES_NO)
           .and("yes or no", FieldKind.YES_NO)
+          .and("web address", FieldKind.WEB_ADDRESS)
           .and("date", FieldKind.DAY)
           .and("date and time", FieldKind.MOMENT)
           .and("number", FieldKind.NUMBER)
@@ -52,6 +54,14 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
           .and("chronology", FieldKind.CHRONOLOGY)
           .and("cases", FieldKind.CASES)
           .and("document", FieldKind.DOCUMENT);
+
+  /** A meeting is published from its agenda, not by a duty. */
+  static final KeywordSet<ReleaseKind> RELEASE_KINDS =
+      new KeywordSet<>(ReleaseKind.REVIEW)
+          .and("review", ReleaseKind.REVIEW)
+          .and("bulletin", ReleaseKind.BULLETIN)
+          .and("annual report", ReleaseKind.ANNUAL_REPORT)
+          .and("guidance", ReleaseKind.GUIDANCE);
 
   static final KeywordSet<Strength> STRENGTHS =
       new KeywordSet<>(Strength.MUST_MEET)

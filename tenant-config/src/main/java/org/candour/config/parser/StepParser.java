@@ -18,6 +18,7 @@ import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.StepMailSettings;
@@ -104,6 +105,7 @@ final class StepParser {
         needsManagerApproval(section, common.owner()),
         doneOn(section, byReferral),
         labels.labels(section),
+        inReview ? publication(section, common) : Optional.empty(),
         inReview ? meetingTask(section, common.owner()) : Optional.empty(),
         inReview ? section.optionalText("requests").map(steps::check) : Optional.empty());
   }
@@ -137,6 +139,16 @@ final class StepParser {
         .optionalText(key)
         .map(steps::checkDecision)
         .map(decision -> new MeetingTask(kind, decision));
+  }
+
+  /** Parses what a duty publishes. Agencies answer separately, so they cannot share a release. */
+  private Optional<PublicationRules> publication(YamlSection section, Common common) {
+    if (section.peek(PublicationParser.KEY) && common.owner() instanceof Owner.ByAgency) {
+      section.reportError(
+          Kind.NOT_TOGETHER, PublicationParser.KEY, "who: " + common.owner().name());
+    }
+    return section.subsection(
+        PublicationParser.KEY, new PublicationParser(context, common.rule())::rules);
   }
 
   /** Parses the fact that says when a duty completed by the referral was done. */

@@ -134,6 +134,7 @@ record QuestionDescriber(
   private static String answerType(Field field) {
     return switch (field.kind()) {
       case YES_NO -> "yes or no";
+      case WEB_ADDRESS -> "a web address that starts with https://";
       case CHOICE ->
           Sentence.or(
               field.options().stream().map(o -> FrameworkDisplayNames.quoted(o.label())).toList());

@@ -9,6 +9,7 @@ import org.candour.domain.form.Option;
 import org.candour.domain.framework.BusinessRules;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReasonRequirement;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -51,6 +52,8 @@ final class StepChapterBuilder {
     }
     after();
     specialConditions();
+    PublicationRules.of(step)
+        .ifPresent(new PublicationDescriber(type, step, clauses.forKey("publishes"))::describe);
     new StepLimitDescriber(displayNames, step, this::stepName).addTo(clauses);
     type.mails(step.id())
         .reminders()

@@ -1,0 +1,128 @@
+package org.candour.application.publication;
+
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.candour.domain.body.Agency;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.time.PartialDate;
+import org.candour.engine.family.FamilyFields;
+
+/**
+ * The details in a case that must not be published unnoticed. They come from the whole journal, so
+ * a name that was later corrected, or a relative who was removed, is still searched for.
+ */
+record CaseIdentifiers(
+    Set<String> names,
+    Set<PartialDate> births,
+    Set<PartialDate> deaths,
+    Set<String> addresses,
+    Set<String> schools,
+    Set<String> references) {
+
+  /** The repeating questions whose rows describe people other than professionals in the review. */
+  private static final Pattern PEOPLE =
+      Pattern.compile(".*(famil|relative|household|sibling|children|people|practitioner).*");
+
+  private static final Pattern OTHER_NAME =
+      Pattern.compile(
+          "(?=.*\\bnames?\\b).*\\b(mother|father|parent|carer|victim|perpetrator)s?\\b.*");
+
+  private static final Pattern ADDRESS = Pattern.compile("(?!web-|email-).*(address|postcode)");
+
+  private static final Pattern SCHOOL_QUESTION =
+      Pattern.compile("(.*-)?(school|nursery|college)(-name)?");
+
+  /** A school named in running text, such as "St Anne's Primary School". */
+  private static final Pattern SCHOOL_IN_TEXT =
+      Pattern.compile(
+          "\\b(?:\\p{Lu}[\\p{L}’'-]{1,30} ){1,5}(?:School|Academy|Nursery|College|Primary|Pre-school)\\b");
+
+  private static final Pattern SENTENCE_OPENING =
+      Pattern.compile(
+          "^((The|A|An|At|In|To|From|By|For|On|When|After|Before|And|But|Her|His|Their|Our|This|No"
+              + "|Attended|Attends|Joined|Left|Started|Rang|Called|Visited) )+");
+
+  static CaseIdentifiers none() {
+    return new CaseIdentifiers(
+        new LinkedHashSet<>(),
+        new LinkedHashSet<>(),
+        new LinkedHashSet<>(),
+        new LinkedHashSet<>(),
+        new LinkedHashSet<>(),
+        new LinkedHashSet<>());
+  }
+
+  /**
+   * Collects the identifiers of a case.
+   *
+   * @param agencies the agencies and named organisations, by id
+   */
+  static CaseIdentifiers of(
+      String reference, List<JournalEntry> journal, Map<String, Agency> agencies) {
+    CaseIdentifiers found = none();
+    found.references.add(reference);
+    for (JournalEntry entry : journal) {
+      entry.what().answers().forEach((id, value) -> found.add(id, value.open(), true));
+      agenciesIn(entry.what())
+          .flatMap(id -> Stream.ofNullable(agencies.get(id)))
+          .filter(agency -> agency.isOrganisation() || SCHOOL_IN_TEXT.matcher(agency.name()).find())
+          .forEach(agency -> found.schools.add(agency.name().replaceFirst(" \\(.*\\)$", "")));
+    }
+    return found;
+  }
+
+  private static Stream<String> agenciesIn(JournalEvent event) {
+    if (event instanceof AgencyEvent.AgenciesNamed named) {
+      return named.agencies().stream();
+    }
+    if (event instanceof AgencyEvent.AgenciesAsked asked) {
+      return asked.agencies().stream();
+    }
+    return event instanceof ReviewEvent.ReviewOpened opened
+        ? Stream.of(opened.agency())
+        : Stream.empty();
+  }
+
+  private void add(String id, Value value, boolean aboutFamily) {
+    if (value instanceof Value.Rows group) {
+      boolean people = PEOPLE.matcher(id).matches();
+      group.rows().forEach(row -> row.forEach((part, cell) -> add(part, cell.open(), people)));
+    } else if (value instanceof Value.Text text) {
+      SCHOOL_IN_TEXT
+          .matcher(text.text())
+          .results()
+          .forEach(school -> schools.add(SENTENCE_OPENING.matcher(school.group()).replaceAll("")));
+      if (aboutFamily) {
+        addText(id, text.text().strip());
+      }
+    } else if (id.equals(FamilyFields.DIED_ON)) {
+      value.knownDay().filter(PartialDate::whole).ifPresent(deaths::add);
+    } else if (aboutFamily && CaseSubject.identifies(id)) {
+      value.knownDay().ifPresent(births::add);
+    }
+  }
+
+  private void addText(String id, String text) {
+    if (id.endsWith("nhs-number")) {
+      references.add(text);
+    } else if (SCHOOL_QUESTION.matcher(id).matches() && text.length() <= FieldKind.LONGEST_TEXT) {
+      schools.add(text);
+    } else if (ADDRESS.matcher(id).matches()) {
+      addresses.add(text);
+    } else if ((CaseSubject.identifies(id) && !id.endsWith("sex"))
+        || OTHER_NAME.matcher(id).matches()) {
+      Arrays.stream(text.split(";")).map(String::strip).forEach(names::add);
+    }
+  }
+}

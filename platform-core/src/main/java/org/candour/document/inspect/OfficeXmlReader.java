@@ -1,0 +1,220 @@
+package org.candour.document.inspect;
+
+import java.io.ByteArrayInputStream;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Set;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+
+/**
+ * Reads one XML part of an Office or OpenDocument file. Runs are joined, because editors split a
+ * word wherever it was corrected, and the text is read both with and without its tracked changes.
+ */
+final class OfficeXmlReader {
+  /** The elements that put their content somewhere other than the part's own location. */
+  private static final Map<String, TextLocation> CONTAINERS =
+      Map.of(
+          "txbxContent", TextLocation.TEXT_BOX,
+          "text-box", TextLocation.TEXT_BOX,
+          "annotation", TextLocation.COMMENT,
+          "note-body", TextLocation.FOOTNOTE,
+          "tracked-changes", TextLocation.TRACKED_CHANGE,
+          "header", TextLocation.HEADER,
+          "footer", TextLocation.FOOTER);
+
+  private static final Set<String> DELETED = Set.of("del", "moveFrom");
+  private static final Set<String> INSERTED = Set.of("ins", "moveTo");
+  private static final Set<String> FIELD_CODES = Set.of("instrText", "delInstrText");
+
+  /** The elements that end a word. In a part that holds data, every element does. */
+  private static final Set<String> BREAKS =
+      Set.of(
+          "p",
+          "h",
+          "br",
+          "cr",
+          "tab",
+          "ptab",
+          "s",
+          "line-break",
+          "noBreakHyphen",
+          "si",
+          "c",
+          "v",
+          "f",
+          "author",
+          "creator",
+          "date",
+          "title",
+          "desc",
+          "definedName",
+          "comment",
+          "text",
+          "posOffset",
+          "align");
+
+  private static final Map<String, TextLocation> ATTRIBUTES =
+      Map.ofEntries(
+          Map.entry("descr", TextLocation.ALT_TEXT),
+          Map.entry("alt", TextLocation.ALT_TEXT),
+          Map.entry("title", TextLocation.ALT_TEXT),
+          Map.entry("docPr name", TextLocation.ALT_TEXT),
+          Map.entry("cNvPr name", TextLocation.ALT_TEXT),
+          Map.entry("frame name", TextLocation.ALT_TEXT),
+          Map.entry("tblCaption val", TextLocation.ALT_TEXT),
+          Map.entry("tblDescription val", TextLocation.ALT_TEXT),
+          Map.entry("Target", TextLocation.LINK),
+          Map.entry("href", TextLocation.LINK),
+          Map.entry("instr", TextLocation.LINK),
+          Map.entry("tooltip", TextLocation.LINK),
+          Map.entry("hyperlink anchor", TextLocation.LINK),
+          Map.entry("bookmarkStart name", TextLocation.BOOKMARK),
+          Map.entry("bookmark name", TextLocation.BOOKMARK),
+          Map.entry("bookmark-start name", TextLocation.BOOKMARK),
+          Map.entry("definedName name", TextLocation.BOOKMARK),
+          Map.entry("sheet name", TextLocation.BOOKMARK),
+          Map.entry("table name", TextLocation.BOOKMARK),
+          Map.entry("author", TextLocation.PROPERTIES),
+          Map.entry("author name", TextLocation.PROPERTIES),
+          Map.entry("cmAuthor name", TextLocation.PROPERTIES),
+          Map.entry("userId", TextLocation.PROPERTIES),
+          Map.entry("displayName", TextLocation.PROPERTIES),
+          Map.entry("property name", TextLocation.PROPERTIES),
+          Map.entry("absPath url", TextLocation.PROPERTIES),
+          Map.entry("textpath string", TextLocation.TEXT_BOX),
+          Map.entry("lvlText val", TextLocation.HIDDEN_DATA),
+          Map.entry("docVar val", TextLocation.HIDDEN_DATA),
+          Map.entry("string-value", TextLocation.HIDDEN_DATA),
+          Map.entry("date-value", TextLocation.HIDDEN_DATA),
+          Map.entry("s v", TextLocation.HIDDEN_DATA),
+          Map.entry("alias val", TextLocation.FORM_FIELD),
+          Map.entry("tag val", TextLocation.FORM_FIELD),
+          Map.entry("default val", TextLocation.FORM_FIELD),
+          Map.entry("listEntry val", TextLocation.FORM_FIELD),
+          Map.entry("displayText", TextLocation.FORM_FIELD),
+          Map.entry("fullDate", TextLocation.FORM_FIELD));
+
+  private final DocumentText text;
+  private final TextLocation part;
+  private final TextBlock.Builder current = new TextBlock.Builder();
+  private final TextBlock.Builder beforeChanges = new TextBlock.Builder();
+  private final StringBuilder fieldCodes = new StringBuilder();
+  private final Deque<Element> open = new ArrayDeque<>();
+  private boolean hiddenRun;
+
+  /** An open element, with what it inherits from those around it. */
+  private record Element(
+      String name, TextLocation location, boolean deleted, boolean inserted, boolean inParagraph) {}
+
+  OfficeXmlReader(DocumentText text, TextLocation part) {
+    this.text = text;
+    this.part = part;
+  }
+
+  void read(byte[] content) throws XMLStreamException {
+    XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+    factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+    XMLStreamReader xml = factory.createXMLStreamReader(new ByteArrayInputStream(content));
+    open.push(new Element("", part, false, false, false));
+    try {
+      while (xml.hasNext()) {
+        switch (xml.next()) {
+          case XMLStreamConstants.START_ELEMENT -> start(xml);
+          case XMLStreamConstants.END_ELEMENT -> end();
+          case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA -> characters(xml.getText());
+          default -> {}
+        }
+      }
+    } finally {
+      xml.close();
+      text.add(current.build());
+      text.add(beforeChanges.build());
+      text.add(TextLocation.LINK, decodeUrl(fieldCodes.toString()));
+    }
+  }
+
+  private void start(XMLStreamReader xml) {
+    String name = xml.getLocalName();
+    Element parent = open.element();
+    open.push(
+        new Element(
+            name,
+            CONTAINERS.getOrDefault(name, parent.location()),
+            parent.deleted() || DELETED.contains(name),
+            parent.inserted() || INSERTED.contains(name),
+            parent.inParagraph() || Set.of("p", "h", "r").contains(name)));
+    switch (name) {
+      case "r" -> hiddenRun = false;
+      case "vanish" -> hiddenRun = !"0".equals(xml.getAttributeValue(null, "val"));
+      case "fldChar" -> fieldCodes.append('\n');
+      case "binData", "binary-data" -> text.addUnchecked(UncheckedKind.EMBEDDED_OBJECT);
+      default -> {}
+    }
+    if (BREAKS.contains(name)) {
+      separate();
+    }
+    readAttributes(xml, name);
+  }
+
+  private void readAttributes(XMLStreamReader xml, String element) {
+    if (element.equals("Relationship") && xml.getAttributeValue(null, "TargetMode") == null) {
+      return; // it names another part of the same file
+    }
+    for (int index = 0; index < xml.getAttributeCount(); index++) {
+      String name = xml.getAttributeLocalName(index);
+      TextLocation location = ATTRIBUTES.getOrDefault(element + " " + name, ATTRIBUTES.get(name));
+      if (location != null) {
+        String value = xml.getAttributeValue(index);
+        text.add(location, location == TextLocation.LINK ? decodeUrl(value) : value);
+      }
+    }
+  }
+
+  private void end() {
+    Element closed = open.pop();
+    if (BREAKS.contains(closed.name()) || !closed.inParagraph()) {
+      separate();
+    }
+  }
+
+  private void separate() {
+    current.addContext("\n");
+    beforeChanges.addContext("\n");
+  }
+
+  private void characters(String piece) {
+    Element element = open.element();
+    if (FIELD_CODES.contains(element.name())) {
+      fieldCodes.append(piece);
+    } else if (isIndentation(element, piece)) {
+      return;
+    } else if (element.deleted()) {
+      beforeChanges.add(TextLocation.TRACKED_CHANGE, piece);
+    } else if (element.inserted()) {
+      current.add(TextLocation.TRACKED_CHANGE, piece);
+    } else {
+      current.add(hiddenRun ? TextLocation.HIDDEN_TEXT : element.location(), piece);
+      beforeChanges.addContext(piece);
+    }
+  }
+
+  private static boolean isIndentation(Element element, String piece) {
+    return piece.isBlank() && piece.contains("\n") && !element.name().equals("t");
+  }
+
+  /** Decodes percent escapes, or returns the text unchanged if it has a stray percent sign. */
+  static String decodeUrl(String url) {
+    try {
+      return URLDecoder.decode(url, StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException notEncoded) {
+      return url.replace("%20", " ");
+    }
+  }
+}

@@ -1,0 +1,26 @@
+package org.candour.config.parser;
+
+import java.util.Optional;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.pathway.PublicationRules;
+import org.candour.domain.rule.Rule;
+
+/** Parses what a duty publishes. */
+record PublicationParser(FrameworkParseContext context, Rule ofStep) {
+  static final String KEY = "publishes";
+
+  private static final String WITHHELD = "without the document if";
+
+  PublicationRules rules(YamlSection section) {
+    Optional<String> document = section.optionalText("document").map(YamlNode.Text::text);
+    return new PublicationRules(
+        KeywordSet.RELEASE_KINDS.of(
+            section.required("as").flatMap(section::text), context.frameworkErrors()),
+        document,
+        section.texts(WITHHELD).stream().map(YamlNode.Text::text).toList(),
+        section.flag("names the reviewer", false),
+        section.optionalText("stays for").map(new TimeAmountParser(context)::days),
+        context.rules().optionalRule(section).orElse(ofStep));
+  }
+}

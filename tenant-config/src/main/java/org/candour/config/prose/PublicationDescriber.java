@@ -1,0 +1,81 @@
+package org.candour.config.prose;
+
+import java.util.stream.Stream;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.Option;
+import org.candour.domain.pathway.PublicationRules;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Sentence;
+
+/** Describes what a duty publishes. */
+record PublicationDescriber(ReviewType type, Step step, ClauseCollector clauses) {
+  private static final String TOPIC = "Publication";
+
+  void describe(PublicationRules rules) {
+    clauses.addStatement(
+        step.rule(),
+        TOPIC,
+        "This is completed by publishing, once a second person has confirmed the release. It is listed as "
+            + FrameworkDisplayNames.quoted(rules.kind().label())
+            + ".");
+    rules
+        .document()
+        .ifPresent(
+            id ->
+                clauses
+                    .forKey("document")
+                    .addStatement(
+                        step.rule(),
+                        TOPIC,
+                        "Only the signed-off version of " + question(id) + " can be published."));
+    if (!rules.withheldIf().isEmpty()) {
+      clauses
+          .forKey("without the document if")
+          .addStatement(
+              step.rule(),
+              TOPIC,
+              "The document itself is not published if the answer was "
+                  + Sentence.or(rules.withheldIf().stream().map(this::answer).toList())
+                  + ".");
+    }
+    if (rules.namesReviewer()) {
+      clauses
+          .forKey("names the reviewer")
+          .addStatement(step.rule(), TOPIC, "The publication must name the reviewer.");
+    }
+    clauses
+        .forKey("stays for")
+        .addStatement(
+            rules.rule(),
+            TOPIC,
+            rules
+                .staysFor()
+                .map(
+                    period ->
+                        "It stays public for at least "
+                            + period.words()
+                            + ", unless it has to be withdrawn urgently.")
+                .orElse("It can be withdrawn at any time, with a reason."));
+  }
+
+  private String question(String id) {
+    return FrameworkDisplayNames.quoted(
+        type.questions()
+            .filter(field -> field.id().equals(id))
+            .map(Field::label)
+            .findFirst()
+            .orElse(id));
+  }
+
+  private String answer(String id) {
+    return FrameworkDisplayNames.quoted(
+        Stream.concat(
+                type.steps().stream().flatMap(each -> StepOutcomeDescriber.of(each).stream()),
+                type.questions().flatMap(field -> field.options().stream()))
+            .filter(option -> option.id().equals(id))
+            .map(Option::label)
+            .findFirst()
+            .orElse(id));
+  }
+}
