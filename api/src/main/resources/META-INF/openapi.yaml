@@ -372,6 +372,33 @@ paths:
         "404": { $ref: "#/components/responses/NotFound" }
         "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/frameworks/{version}/policy/search:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - name: version
+        in: path
+        required: true
+        description: The number of a published version.
+        schema: { type: string, example: "1" }
+    get:
+      operationId: searchPolicy
+      tags: [partnerships]
+      summary: Search a framework version's plain-English text
+      parameters:
+        - name: q
+          in: query
+          description: The words to find. A section matches if it has all of them.
+          schema: { type: string, example: quorum }
+      responses:
+        "200":
+          description: The matching sections, the best first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PolicyMatches" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/frameworks/{version}/cases:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -3571,6 +3598,31 @@ paths:
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/items/{item}/suggested-answers:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/body"
+      - $ref: "#/components/parameters/meeting"
+      - name: item
+        in: path
+        required: true
+        description: The id of a case's item on the agenda.
+        schema: { type: string }
+    get:
+      operationId: getSuggestedAnswers
+      tags: [meetings]
+      summary: Get the answers that the record already holds for a decision
+      description: Such as who decided and which agencies contributed. Check them, then send them with `decide-item`.
+      responses:
+        "200":
+          description: The suggested answers, by question id.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/SuggestedAnswers" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/entries:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -5457,6 +5509,28 @@ components:
         person: { type: string, maxLength: 120, description: The name of the first administrator. }
         agency: { type: string, description: "The administrator's agency, as an id in the template." }
         post: { type: string, description: "The administrator's post, as an id in the template." }
+    PolicyMatches:
+      type: object
+      required: [matches]
+      additionalProperties: false
+      properties:
+        matches: { type: array, items: { $ref: "#/components/schemas/PolicyMatch" } }
+    PolicyMatch:
+      type: object
+      required: [section, title, within, excerpt]
+      additionalProperties: false
+      properties:
+        section: { type: string, description: The id of a chapter or glossary. }
+        title: { type: string }
+        within: { type: string, description: The title of the chapter that contains it; empty at the top level. }
+        rule: { type: string, description: The id of the rule that matches best. }
+        excerpt: { type: string }
+    SuggestedAnswers:
+      type: object
+      required: [answers]
+      additionalProperties: false
+      properties:
+        answers: { type: object, additionalProperties: { type: string } }
     LinkReceived:
       type: object
       required: [link]

@@ -1,7 +1,11 @@
 package org.candour.api.frameworks;
 
+import org.candour.config.prose.PolicySearch;
+
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -40,6 +44,16 @@ public class PolicyResource {
   public String asMarkdown(
       @PathParam("partnership") String partnership, @PathParam("version") String version) {
     return PolicyMarkdownRenderer.of(plain(partnership, version));
+  }
+
+  /** Returns the sections that contain every word of the query. */
+  @GET
+  @Path("{version}/policy/search")
+  @RateLimited(RateLimit.POLICY)
+  @Produces(MediaType.APPLICATION_JSON)
+  public PolicySearchResponse search(
+      @PathParam("partnership") String partnership, @PathParam("version") String version, @QueryParam("q") @DefaultValue("") String query) {
+    return PolicySearchResponse.of(new PolicySearch(plain(partnership, version), query).results());
   }
 
   private PlainPolicy plain(String partnership, String version) {

@@ -1,5 +1,11 @@
 package org.candour.api.meetings;
 
+import org.candour.application.cases.CaseView;
+import java.util.Optional;
+import org.candour.application.reports.RecordedAnswers;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.domain.pathway.Step;
+
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -124,6 +130,27 @@ public class MeetingsResource {
         .view(callers.tenantUser(partnership), body, meeting)
         .map(view -> MEETING_RESPONSES.ok(view).build())
         .orElseThrow(ProblemException::notFound);
+  }
+
+  /** Returns the answers that the record already holds for an item's decision. */
+  @GET
+  @Path("bodies/{body}/meetings/{meeting}/items/{item}/suggested-answers")
+  public SuggestedAnswersResponse suggestedAnswers(
+      @PathParam("partnership") String partnership,
+      @PathParam("body") String body,
+      @PathParam("meeting") String meeting,
+      @PathParam("item") String itemId) {
+    TenantUser user = callers.tenantUser(partnership);
+    MeetingView view = casework.meetings().view(user, body, meeting).orElseThrow(ProblemException::notFound);
+    ItemStanding item = view.status().item(itemId).orElseThrow(ProblemException::notFound);
+    CaseView inCase =
+        Optional.ofNullable(view.cases().get(item.caseId()))
+            .flatMap(label -> casework.cases().view(user, label.reference()))
+            .orElseThrow(ProblemException::notFound);
+    ReviewStatus review = inCase.assessment().review(item.review()).orElseThrow(ProblemException::notFound);
+    return new SuggestedAnswersResponse(
+        new RecordedAnswers(inCase, review, item.sitting(), view.names())
+            .suggestions(review.type().step(item.step()).map(Step::asks).orElse(List.of())));
   }
 
   /** Executes the meeting command selected by {@code do}. */

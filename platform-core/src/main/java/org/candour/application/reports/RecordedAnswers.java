@@ -1,5 +1,8 @@
 package org.candour.application.reports;
 
+import java.util.LinkedHashMap;
+import org.candour.domain.form.PathwayQuestion;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +22,15 @@ import org.candour.engine.assessment.StepStatus;
  */
 public record RecordedAnswers(
     CaseView view, ReviewStatus review, Sitting sitting, Map<String, String> names) {
+
+  /** Returns the suggested answer to each question that has one, by question id. */
+  public Map<String, String> suggestions(List<PathwayQuestion> questions) {
+    Map<String, String> answers = new LinkedHashMap<>();
+    for (PathwayQuestion question : questions) {
+      question.prefill().flatMap(this::text).ifPresent(text -> answers.put(question.field().id(), text));
+    }
+    return answers;
+  }
 
   /** Empty if the record, as the reader may see it, does not give the answer. */
   public Optional<String> text(Prefill source) {

@@ -1,5 +1,7 @@
 package org.candour.application.reports;
 
+import org.candour.domain.form.FieldKind;
+
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -87,7 +89,11 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
       }
     }
     List<ReviewRecord.Answer> answers =
-        answers(section).filter(answer -> !answer.isNarrative()).toList();
+        answers(section)
+            .filter(answer -> !answer.isNarrative())
+            // the table of relatives replaces a referral's own list of them
+            .filter(answer -> !listsRelatives(section) || answer.field().kind() != FieldKind.GROUP)
+            .toList();
     answers.forEach(answer -> details.add(List.of(label(answer, answers), answer.text())));
     tables.add(0, new Passage.Table(section.name(), ReportSection.DETAIL_COLUMNS, details));
     return tables.stream().filter(table -> !table.rows().isEmpty()).toList();
@@ -95,10 +101,13 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
 
   /** Returns the genogram with ages on a day, if the section lists a family with relatives. */
   Optional<Drawing> genogram(ReportTemplate.Section section, LocalDate day) {
-    return section.shows().contains(ReportTemplate.Listing.FAMILY)
-            && !record.family().relatives().isEmpty()
+    return listsRelatives(section)
         ? Optional.of(Genogram.of(record.family(), day).drawing())
         : Optional.empty();
+  }
+
+  private boolean listsRelatives(ReportTemplate.Section section) {
+    return section.shows().contains(ReportTemplate.Listing.FAMILY) && !record.family().relatives().isEmpty();
   }
 
   /** Returns the tables that come after the section's text. */

@@ -110,6 +110,9 @@ record AssessmentFilter(
         .flatMap(step -> step.step().asks().stream())
         .forEach(
             question -> {
+              if (!question.mustBe().isEmpty()) {
+                needed.add(question.field().id()); // it may rule out one way of answering
+              }
               question.each().ifPresent(fact -> needed.add(fact.id()));
               question.onlyWhen().ifPresent(condition -> condition.factIds().forEach(needed::add));
             });

@@ -59,7 +59,7 @@ public record ReviewProgress(
    */
   public record Task(StepStatus status, Optional<StepDeadline> deadline) {
     public String name() {
-      return status.step().taskName();
+      return status.state() == State.WITH_LADDER ? "Settle the disagreement" : status.step().taskName();
     }
 
     public boolean isOverdue() {

@@ -1,5 +1,8 @@
 package org.candour.web.policy;
 
+import org.candour.config.prose.PolicySearch;
+import org.candour.config.prose.PolicyTopic;
+
 import java.util.List;
 import org.candour.domain.rule.Rule;
 import org.candour.web.common.RuleLink;
@@ -23,7 +26,9 @@ public record PolicyListPage(
   public record Item(String heading, String href, String context, String text) {}
 
   static PolicyListPage search(PolicyOutline outline, String query) {
-    List<Item> found = new PolicySearch(outline, query).results();
+    List<Item> found = new PolicySearch(outline.policy(), query).results().stream()
+        .map(result -> new Item(result.title(), outline.urlOf(result.section()) + result.rule().map(RuleLink::to).orElse(""), result.within(), result.excerpt()))
+        .toList();
     return new PolicyListPage(
         outline.policy().version(),
         outline.url(),
@@ -59,7 +64,7 @@ public record PolicyListPage(
 
   private static Item assumption(PolicyOutline outline, Rule rule) {
     String id = rule.id().value();
-    PolicyOutline.Topic topic = outline.topicOf(id);
+    PolicyTopic topic = outline.topicOf(id);
     return new Item(
         topic.title() + " (rule " + id + ")",
         outline.urlOf(topic.id()) + RuleLink.to(id),

@@ -1,5 +1,7 @@
 package org.candour.web.policy;
 
+import org.candour.config.prose.PolicyTopic;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,44 +15,15 @@ import org.candour.web.common.Urls;
 
 /** Divides a policy into topics that each fit on a short page, in reading order. */
 final class PolicyOutline {
-  /**
-   * A chapter, subchapter or glossary.
-   *
-   * @param path the part of the document that it describes; empty for a glossary
-   * @param parentId the id of the topic that lists it; empty at the top level
-   */
-  record Topic(
-      String id,
-      String title,
-      String path,
-      String parentId,
-      List<PolicyClause> clauses,
-      List<Glossary.Term> terms) {}
-
   private final PlainPolicy policy;
   private final String url;
-  private final List<Topic> topics = new ArrayList<>();
+  private final List<PolicyTopic> topics;
 
   /** Creates the outline of the policy whose index page is at {@code url}. */
   PolicyOutline(PlainPolicy policy, String url) {
     this.policy = policy;
     this.url = url;
-    policy.chapters().forEach(chapter -> add(chapter, ""));
-    for (Glossary glossary : policy.glossaries()) {
-      topics.add(new Topic(glossary.id(), glossary.title(), "", "", List.of(), glossary.terms()));
-    }
-  }
-
-  private void add(PolicyChapter chapter, String parentId) {
-    topics.add(
-        new Topic(
-            chapter.id(),
-            chapter.shortTitle(),
-            chapter.at(),
-            parentId,
-            chapter.clauses(),
-            List.of()));
-    chapter.chapters().forEach(child -> add(child, chapter.id()));
+    this.topics = PolicyTopic.of(policy);
   }
 
   PlainPolicy policy() {
@@ -65,29 +38,29 @@ final class PolicyOutline {
     return url + "?section=" + Urls.encode(section);
   }
 
-  Link link(Topic topic) {
+  Link link(PolicyTopic topic) {
     return Link.to(topic.title(), urlOf(topic.id()));
   }
 
-  Stream<Topic> topics() {
+  Stream<PolicyTopic> topics() {
     return topics.stream();
   }
 
-  Optional<Topic> find(String id) {
+  Optional<PolicyTopic> find(String id) {
     return topics().filter(topic -> topic.id().equals(id)).findFirst();
   }
 
-  List<Topic> childrenOf(String id) {
+  List<PolicyTopic> childrenOf(String id) {
     return topics().filter(topic -> topic.parentId().equals(id)).toList();
   }
 
   /** Returns the title of a topic's parent, or an empty string at the top level. */
-  String parentTitle(Topic topic) {
-    return find(topic.parentId()).map(Topic::title).orElse("");
+  String parentTitle(PolicyTopic topic) {
+    return find(topic.parentId()).map(PolicyTopic::title).orElse("");
   }
 
   /** Returns the first topic that uses a rule. Every rule of a policy has one. */
-  Topic topicOf(String ruleId) {
+  PolicyTopic topicOf(String ruleId) {
     return topics()
         .filter(
             topic ->

@@ -1,5 +1,7 @@
 package org.candour.web.policy;
 
+import org.candour.config.prose.PolicyTopic;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -117,7 +119,7 @@ public record PolicyPage(
     List<Link> bodies = new ArrayList<>();
     List<Link> general = new ArrayList<>();
     List<Link> reference = new ArrayList<>();
-    for (PolicyOutline.Topic topic : outline.childrenOf("")) {
+    for (PolicyTopic topic : outline.childrenOf("")) {
       if (topic.path().equals("bodies")) {
         outline.childrenOf(topic.id()).forEach(body -> bodies.add(outline.link(body)));
       } else if (topic.path().startsWith("reviews.")) {
@@ -140,7 +142,7 @@ public record PolicyPage(
 
   private static Shortcut shortcut(PolicyOutline outline, Rule rule) {
     String id = rule.id().value();
-    PolicyOutline.Topic topic = outline.topicOf(id);
+    PolicyTopic topic = outline.topicOf(id);
     return new Shortcut(
         RuleLink.anchor(id),
         rule.says() + " " + rule.cites().words() + " (rule " + id + ").",

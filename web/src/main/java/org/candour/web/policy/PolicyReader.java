@@ -1,5 +1,7 @@
 package org.candour.web.policy;
 
+import org.candour.config.prose.PolicyTopic;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +95,7 @@ public final class PolicyReader {
     return new View("policy/results.vm", below(index, model.title()), model);
   }
 
-  private View topic(Page index, PolicyOutline.Topic topic) {
+  private View topic(Page index, PolicyTopic topic) {
     Link[] parent = outline.find(topic.parentId()).map(outline::link).stream().toArray(Link[]::new);
     return topic(index, PolicyTopicPage.of(outline, topic, editUrl), parent);
   }

@@ -1,5 +1,7 @@
 package org.candour.web.policy;
 
+import org.candour.config.prose.PolicyTopic;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -11,7 +13,6 @@ import org.candour.domain.rule.RuleDescription;
 import org.candour.web.common.Link;
 import org.candour.web.common.RuleLink;
 import org.candour.web.common.Urls;
-import org.candour.web.policy.PolicyOutline.Topic;
 import org.candour.web.policy.PolicyPage.RuleNote;
 
 /**
@@ -55,8 +56,8 @@ public record PolicyTopicPage(
   public record StatementView(
       String topic, String text, List<RuleDescription> parts, boolean notSet, String editQuery) {}
 
-  static PolicyTopicPage of(PolicyOutline outline, Topic topic, String editUrl) {
-    List<Topic> siblings =
+  static PolicyTopicPage of(PolicyOutline outline, PolicyTopic topic, String editUrl) {
+    List<PolicyTopic> siblings =
         topic.parentId().isEmpty() ? List.of(topic) : outline.childrenOf(topic.parentId());
     int position = siblings.indexOf(topic);
     return new PolicyTopicPage(
@@ -88,7 +89,7 @@ public record PolicyTopicPage(
   }
 
   /** Returns the first statements on who does a step and on its deadline, where they are set. */
-  private static String summary(Topic topic) {
+  private static String summary(PolicyTopic topic) {
     return List.of(topic.path() + ".who", topic.path() + ".limits").stream()
         .flatMap(
             path ->
@@ -100,7 +101,7 @@ public record PolicyTopicPage(
         .collect(Collectors.joining(" "));
   }
 
-  private static Block block(Topic topic, String heading, Set<String> anchored) {
+  private static Block block(PolicyTopic topic, String heading, Set<String> anchored) {
     return new Block(
         topic.id(),
         heading,

@@ -1,5 +1,7 @@
 package org.candour.web.worklist;
 
+import org.candour.application.store.progress.OpenTaskRow;
+
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -134,7 +136,7 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
         meeting(review, href, view),
         review
             .nextTask()
-            .map(next -> nextTask(next, review.reference(), view))
+            .map(next -> nextTask(next, review, view))
             .orElse(Link.to("No open tasks", "")),
         review
             .nextTask()
@@ -182,7 +184,8 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
     return Link.to(starts.dayOnly() ? day : day + ", " + LondonTime.formatTime(starts.start()), "");
   }
 
-  private static Link nextTask(LiveReviews.NextTask next, String reference, HomeView view) {
+  private static Link nextTask(LiveReviews.NextTask next, LiveReviews.Review review, HomeView view) {
+    String reference = review.reference();
     boolean runs = view.caller().inBusinessUnit();
     if (next.reportTask().isPresent()) {
       String caseUrl = CaseHeader.url(view.caller(), reference);
@@ -191,12 +194,23 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
     }
     if (next.agencies().isEmpty()) {
       return Link.to(
-          next.task().name(), runs ? TaskLine.href(view.caller(), reference, next.task()) : "");
+          taskName(next.task(), review, view), runs ? TaskLine.href(view.caller(), reference, next.task()) : "");
     }
     String who =
         next.agencies().size() == 1 ? next.agencies().get(0) : next.agencies().size() + " agencies";
     return runs && next.task().isOverdue(view.now())
         ? Link.to("Chase " + who, CaseHeader.url(view.caller(), reference))
         : Link.to("Waiting for " + who, "");
+  }
+
+  /** Until its meeting starts, a decision is named as the case overview names it. */
+  private static String taskName(OpenTaskRow task, LiveReviews.Review review, HomeView view) {
+    if (task.kind() != OpenTaskRow.Kind.MEETING || !view.caller().inBusinessUnit()) {
+      return task.name();
+    }
+    return review
+        .meeting()
+        .map(meeting -> view.now().isBefore(meeting.startsAt()) ? "Prepare for the meeting" : task.name())
+        .orElse("Book a meeting");
   }
 }

@@ -287,6 +287,7 @@ class ReturnPagesTest {
             .orElseThrow();
     String field = narrative(of(view)).field().id();
     assertTrue(new ReturnForm(of(view), formData("answer-" + field, " ")).lacksContent());
+    assertTrue(new ReturnForm(of(view), formData("answer-" + field, "x.")).lacksContent());
     assertFalse(new ReturnForm(of(view), formData("answer-" + field, "Seen.")).lacksContent());
   }
 

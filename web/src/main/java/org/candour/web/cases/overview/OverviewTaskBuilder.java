@@ -1,5 +1,7 @@
 package org.candour.web.cases.overview;
 
+import org.candour.web.common.Urls;
+
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -134,7 +136,7 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
         request
             ? OverviewTask.Priority.REQUEST
             : task.booking() ? OverviewTask.Priority.BOOKING : OverviewTask.Priority.NORMAL;
-    return task(todo.name(), todo.href(), todo.hint(), deadline, priority);
+    return task(todo.name(), todo.href(), todo.hint(), task.preparing() ? Optional.empty() : deadline, priority);
   }
 
   /** A duty whose window has not opened is listed, but not offered as the next task. */
@@ -156,7 +158,16 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
   private OverviewTask others(ReviewProgress.Task task) {
     String owner =
         task.status().takenBy(view.assessment().facts()).map(by -> "For " + by.said()).orElse("");
-    return task(task.name(), "", owner, task.deadline(), OverviewTask.Priority.NORMAL);
+    return task(task.name(), settlementUrl(task.status()), owner, task.deadline(), OverviewTask.Priority.NORMAL);
+  }
+
+  /** The business unit records how a disagreement was settled outside the service. */
+  private String settlementUrl(StepStatus step) {
+    String id = step.step().id();
+    return view.caller().inBusinessUnit()
+            && review.offers().stream().anyMatch(offer -> offer.act() == Act.SETTLE_DISAGREEMENT && offer.step().equals(id))
+        ? CaseHeader.stepsUrl(base, review.review()) + Urls.of(id, "settle-disagreement")
+        : "";
   }
 
   /** The business unit requests returns and chases them; otherwise it waits like everyone else. */

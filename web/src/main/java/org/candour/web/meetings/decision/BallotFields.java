@@ -89,6 +89,19 @@ record BallotFields(
         .toList();
   }
 
+  /** Returns the names of the voters who have yet to declare their interests in a case. */
+  List<String> undeclaredVoters(String reference) {
+    return voters().stream()
+        .filter(voter -> meeting.undeclaredCases(voter.person()).contains(reference))
+        .map(this::name)
+        .toList();
+  }
+
+  /** Whether members are present and the policy says who chairs them. */
+  boolean needsChair() {
+    return !voters().isEmpty() && constitution().flatMap(Constitution::chairRule).isPresent();
+  }
+
   /** Validates the submitted votes. */
   List<FieldError> validate() {
     boolean unknown =

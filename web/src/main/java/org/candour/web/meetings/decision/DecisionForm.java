@@ -1,5 +1,7 @@
 package org.candour.web.meetings.decision;
 
+import org.candour.domain.rule.Sentence;
+
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.ArrayList;
@@ -263,8 +265,32 @@ record DecisionForm(
     }
     wrong.addAll(FormAnswers.allowingDepartures(asks(), formData).errors());
     List<FieldError> invalidVotes = ballots().validate();
+    wrong.addAll(attendanceErrors());
     wrong.addAll(invalidVotes.isEmpty() ? ballots().checkCarried(escalationRule()) : invalidVotes);
     wrong.addAll(CommandOptionFields.validate(formData));
+    return wrong;
+  }
+
+  /**
+   * A decision made now needs a chair, and voters who have declared their interests. One that is
+   * reported afterwards is recorded as it happened.
+   */
+  private List<FieldError> attendanceErrors() {
+    if (formData.is("basis", "report")) {
+      return List.of();
+    }
+    List<FieldError> wrong = new ArrayList<>();
+    List<String> undeclared = ballots().undeclaredVoters(view.reference());
+    if (!undeclared.isEmpty()) {
+      wrong.add(
+          FieldError.input(
+              "votes",
+              Sentence.and(undeclared)
+                  + " must declare any interests before voting. The meeting page has a link to record each declaration"));
+    }
+    if (item.sitting().chair().isEmpty() && ballots().needsChair()) {
+      wrong.add(FieldError.input("votes", "Record who is chairing, on the meeting page, before you record the decision"));
+    }
     return wrong;
   }
 
@@ -278,12 +304,7 @@ record DecisionForm(
   DecisionForm prefilled() {
     MultivaluedMap<String, String> fields = new MultivaluedHashMap<>(formData.fields());
     RecordedAnswers recorded = new RecordedAnswers(view, review, item.sitting(), meeting.names());
-    for (PathwayQuestion question : asks()) {
-      question
-          .prefill()
-          .flatMap(recorded::text)
-          .ifPresent(text -> fields.putSingle(FormAnswers.ANSWER + question.field().id(), text));
-    }
+    recorded.suggestions(asks()).forEach((id, text) -> fields.putSingle(FormAnswers.ANSWER + id, text));
     return new DecisionForm(meeting, item, view, review, step, caller, new FormData(fields));
   }
 

@@ -1,4 +1,4 @@
-package org.candour.web.policy;
+package org.candour.config.prose;
 
 import java.util.Comparator;
 import java.util.List;
@@ -6,32 +6,34 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.config.prose.Glossary;
-import org.candour.config.prose.PolicyClause;
-import org.candour.config.prose.PolicyStatement;
 import org.candour.domain.rule.Rule;
-import org.candour.web.common.RuleLink;
-import org.candour.web.policy.PolicyListPage.Item;
-import org.candour.web.policy.PolicyOutline.Topic;
 
 /**
  * Finds the topics of a policy that contain every word of a query. The words may be split between a
  * passage and the titles above it, so a name and "quorum" find the quorum of that body.
  */
-final class PolicySearch {
+public final class PolicySearch {
   private static final int MAX_WORDS = 20;
   private static final int MAX_EXCERPT = 280;
 
-  /** A statement, rule or glossary term, with the fragment that leads to it. */
-  private record Passage(String text, String fragment) {}
+  /** A statement, rule or glossary term, with the id of its rule; empty if it has none. */
+  private record Passage(String text, String rule) {}
 
-  private record Match(Item item, long titleWords, long passageWords) {}
+  /**
+   * A topic that matches.
+   *
+   * @param within the title of the topic that lists it; empty at the top level
+   * @param rule the id of the rule that matches best
+   */
+  public record Result(String section, String title, String within, Optional<String> rule, String excerpt) {}
 
-  private final PolicyOutline outline;
+  private record Match(Result result, long titleWords, long passageWords) {}
+
+  private final List<PolicyTopic> topics;
   private final List<String> words;
 
-  PolicySearch(PolicyOutline outline, String query) {
-    this.outline = outline;
+  public PolicySearch(PlainPolicy policy, String query) {
+    this.topics = PolicyTopic.of(policy);
     this.words =
         Stream.of(normalise(query).split("[^\\p{L}\\p{N}'-]+"))
             .filter(word -> !word.isEmpty())
@@ -40,23 +42,22 @@ final class PolicySearch {
   }
 
   /** Returns one result for each matching topic, those with most words in their title first. */
-  List<Item> results() {
+  public List<Result> results() {
     if (words.isEmpty()) {
       return List.of();
     }
-    return outline
-        .topics()
+    return topics.stream()
         .flatMap(topic -> match(topic).stream())
         .sorted(
             Comparator.comparingLong(Match::titleWords)
                 .thenComparingLong(Match::passageWords)
                 .reversed())
-        .map(Match::item)
+        .map(Match::result)
         .toList();
   }
 
-  private Optional<Match> match(Topic topic) {
-    String parent = outline.parentTitle(topic);
+  private Optional<Match> match(PolicyTopic topic) {
+    String parent = topics.stream().filter(other -> other.id().equals(topic.parentId())).map(PolicyTopic::title).findFirst().orElse("");
     String titles = parent + " " + topic.title() + " ";
     return Stream.concat(passages(topic), Stream.of(new Passage("", "")))
         .filter(passage -> countWords(titles + passage.text()) == words.size())
@@ -67,10 +68,7 @@ final class PolicySearch {
         .map(
             passage ->
                 new Match(
-                    new Item(
-                        topic.title(),
-                        outline.urlOf(topic.id()) + passage.fragment(),
-                        parent,
+                    new Result(topic.id(), topic.title(), parent, Optional.of(passage.rule()).filter(id -> !id.isEmpty()),
                         excerpt(passage.text())),
                     countWords(topic.title()),
                     countWords(passage.text())));
@@ -90,17 +88,17 @@ final class PolicySearch {
     return text.toLowerCase(Locale.UK).replace('’', '\'');
   }
 
-  private static Stream<Passage> passages(Topic topic) {
+  private static Stream<Passage> passages(PolicyTopic topic) {
     return Stream.concat(
         topic.clauses().stream().flatMap(PolicySearch::passages),
         topic.terms().stream().map(PolicySearch::passage));
   }
 
   private static Stream<Passage> passages(PolicyClause clause) {
-    String fragment = RuleLink.to(clause.rule().id().value());
+    String ruleId = clause.rule().id().value();
     return Stream.concat(
-        clause.statements().stream().map(statement -> new Passage(text(statement), fragment)),
-        clause.rules().map(rule -> new Passage(text(rule), RuleLink.to(rule.id().value()))));
+        clause.statements().stream().map(statement -> new Passage(text(statement), ruleId)),
+        clause.rules().map(rule -> new Passage(text(rule), rule.id().value())));
   }
 
   private static Passage passage(Glossary.Term term) {
