@@ -3,6 +3,7 @@ package org.candour.application;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import org.candour.application.access.AccessService;
 import org.candour.application.access.DeclarationService;
 import org.candour.application.actions.ActionService;
@@ -15,6 +16,9 @@ import org.candour.application.casemigration.DryRunService;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.erasure.ErasureService;
+import org.candour.application.files.AttachmentSearch;
+import org.candour.application.files.FileKeys;
+import org.candour.application.files.FileStorageConfig;
 import org.candour.application.home.HomeService;
 import org.candour.application.letters.LetterService;
 import org.candour.application.mail.MailService;
@@ -57,10 +61,23 @@ import org.candour.application.worklist.ListService;
 public class Casework {
   private final CommandRunner runner;
   private final QueryRunner queries;
+  private final AttachmentSearch attachments;
   private final BackgroundWorkTrigger trigger = new BackgroundWorkTrigger();
 
   @Inject
+  public Casework(
+      Store store, ReferenceDataCache cache, InstantSource clock, FileStorageConfig files) {
+    this(store, cache, clock, Optional.of(files.keys()));
+  }
+
+  /** Creates services that have no file key, so that searches do not read attachments. */
   public Casework(Store store, ReferenceDataCache cache, InstantSource clock) {
+    this(store, cache, clock, Optional.empty());
+  }
+
+  private Casework(
+      Store store, ReferenceDataCache cache, InstantSource clock, Optional<FileKeys> keys) {
+    this.attachments = new AttachmentSearch(store, keys);
     this.runner = new CommandRunner(store, cache, clock);
     this.queries = new QueryRunner(store, cache, clock);
   }
@@ -79,7 +96,7 @@ public class Casework {
   }
 
   public ListService lists() {
-    return new ListService(queries);
+    return new ListService(queries, attachments);
   }
 
   public CaseService cases() {
@@ -158,7 +175,7 @@ public class Casework {
 
   /** Subject access requests. */
   public SubjectAccessService subjectAccess() {
-    return new SubjectAccessService(queries);
+    return new SubjectAccessService(queries, attachments);
   }
 
   public ReportService reports() {

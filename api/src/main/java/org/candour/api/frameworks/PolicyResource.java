@@ -1,19 +1,18 @@
 package org.candour.api.frameworks;
 
-import org.candour.config.prose.PolicySearch;
-
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import org.candour.api.filter.ApiCallerResolver;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyMarkdownRenderer;
+import org.candour.config.prose.PolicySearch;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 
@@ -52,7 +51,9 @@ public class PolicyResource {
   @RateLimited(RateLimit.POLICY)
   @Produces(MediaType.APPLICATION_JSON)
   public PolicySearchResponse search(
-      @PathParam("partnership") String partnership, @PathParam("version") String version, @QueryParam("q") @DefaultValue("") String query) {
+      @PathParam("partnership") String partnership,
+      @PathParam("version") String version,
+      @QueryParam("q") @DefaultValue("") String query) {
     return PolicySearchResponse.of(new PolicySearch(plain(partnership, version), query).results());
   }
 

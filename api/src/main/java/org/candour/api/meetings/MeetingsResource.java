@@ -1,11 +1,5 @@
 package org.candour.api.meetings;
 
-import org.candour.application.cases.CaseView;
-import java.util.Optional;
-import org.candour.application.reports.RecordedAnswers;
-import org.candour.engine.assessment.ReviewStatus;
-import org.candour.domain.pathway.Step;
-
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -20,6 +14,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
+import java.util.Optional;
 import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.filter.CommandOptionsParser;
 import org.candour.api.filter.OutcomeResponses;
@@ -28,6 +23,7 @@ import org.candour.api.json.JsonResponse;
 import org.candour.api.problem.ProblemException;
 import org.candour.api.view.MeetingRowResponse;
 import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.MeetingCommand;
 import org.candour.application.command.NewMeetingCommand;
@@ -35,7 +31,11 @@ import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.BodyView;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MemberAttendanceRow;
+import org.candour.application.reports.RecordedAnswers;
 import org.candour.application.request.Caller;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.http.MaxBodySize;
 
 /** REST endpoint for a partnership's bodies and their meetings. */
@@ -141,13 +141,15 @@ public class MeetingsResource {
       @PathParam("meeting") String meeting,
       @PathParam("item") String itemId) {
     TenantUser user = callers.tenantUser(partnership);
-    MeetingView view = casework.meetings().view(user, body, meeting).orElseThrow(ProblemException::notFound);
+    MeetingView view =
+        casework.meetings().view(user, body, meeting).orElseThrow(ProblemException::notFound);
     ItemStanding item = view.status().item(itemId).orElseThrow(ProblemException::notFound);
     CaseView inCase =
         Optional.ofNullable(view.cases().get(item.caseId()))
             .flatMap(label -> casework.cases().view(user, label.reference()))
             .orElseThrow(ProblemException::notFound);
-    ReviewStatus review = inCase.assessment().review(item.review()).orElseThrow(ProblemException::notFound);
+    ReviewStatus review =
+        inCase.assessment().review(item.review()).orElseThrow(ProblemException::notFound);
     return new SuggestedAnswersResponse(
         new RecordedAnswers(inCase, review, item.sitting(), view.names())
             .suggestions(review.type().step(item.step()).map(Step::asks).orElse(List.of())));

@@ -83,9 +83,16 @@ public class AttachmentService {
       return new Outcome.Refused<>(List.of(rejected.reason()));
     }
     try {
-      return OutcomeMapper.map(
-          attaching.attach(taken, sent.replaces()),
-          place -> findAttached(user, target, place, taken.hash()));
+      Outcome<FileView> outcome =
+          OutcomeMapper.map(
+              attaching.attach(taken, sent.replaces()),
+              place -> findAttached(user, target, place, taken.hash()));
+      if (outcome instanceof Outcome.Done<FileView> done
+          && done.result().state() == FileView.State.OPENS
+          && taken.length() <= AttachmentIndexer.MAX_BYTES_ON_UPLOAD) {
+        new AttachmentIndexer(user.partnership(), store, storage).index(done.result().file());
+      }
+      return outcome;
     } finally {
       removeUnlessAttached(user, taken.id());
     }

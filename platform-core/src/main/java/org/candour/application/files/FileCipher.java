@@ -76,6 +76,19 @@ final class FileCipher {
         .doFinal(sealed);
   }
 
+  /** Encrypts a text that belongs to the file. Its nonce is random, because it may be replaced. */
+  ByteString encryptText(byte[] text) throws GeneralSecurityException {
+    byte[] nonce = random(NONCE);
+    byte[] sealed = gcm(Cipher.ENCRYPT_MODE, key, nonce, "text of " + file).doFinal(text);
+    return ByteString.of(ByteBuffer.allocate(NONCE + sealed.length).put(nonce).put(sealed).array());
+  }
+
+  byte[] decryptText(ByteString encrypted) throws GeneralSecurityException {
+    byte[] bytes = encrypted.array();
+    return gcm(Cipher.DECRYPT_MODE, key, Arrays.copyOf(bytes, NONCE), "text of " + file)
+        .doFinal(bytes, NONCE, bytes.length - NONCE);
+  }
+
   private String associatedData(int number, boolean last) {
     return file + "/" + number + "/" + last;
   }

@@ -22,7 +22,7 @@ import org.candour.domain.tenancy.PartnershipId;
 
 /**
  * Background file maintenance, run on one node at a time. It rescans files that have not been
- * virus-scanned and deletes orphaned ones.
+ * virus-scanned, indexes their text for search and deletes orphaned ones.
  */
 @SingletonBean
 public class FileMaintenanceService {
@@ -62,6 +62,7 @@ public class FileMaintenanceService {
                 tx.repository(FileRepository.class)
                     .removable(partnership, Clocks.now(clock).minus(ABANDONED_AFTER), BATCH_SIZE))
         .forEach(removal::remove);
+    new AttachmentIndexer(partnership, store, storage).indexUnread(BATCH_SIZE);
     if (storage.scanner().isPresent()) {
       List<FileRow> waiting =
           store.inTransactionWithRetry(

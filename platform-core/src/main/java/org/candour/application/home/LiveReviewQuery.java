@@ -157,6 +157,7 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
         row.outcome().isEmpty() && isDecidedByBody(row.type()),
         nextTask(
             review,
+            meetings,
             Optional.ofNullable(reporting.get(review.inCase().id()))
                 .flatMap(caseFile -> reportTask(review.row().review(), caseFile))));
   }
@@ -183,17 +184,23 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
   }
 
   /**
-   * A task may have become overdue since the priorities were projected, and then comes first. An
-   * unfinished report comes next, as it does on the case overview.
+   * A task may have become overdue since the priorities were projected, and then comes first. As on
+   * the case overview, an unfinished report comes next, then booking a meeting, and waiting for
+   * returns comes last.
    */
   private Optional<LiveReviews.NextTask> nextTask(
-      VisibleProgress.Review review, Optional<String> reportTask) {
+      VisibleProgress.Review review, List<CaseMeetingRow> meetings, Optional<String> reportTask) {
     Optional<OpenTaskRow> sending = reportTask.flatMap(name -> sendingTask(review));
     Instant now = request().now();
     return review.tasks().stream()
         .min(
             Comparator.comparing((OpenTaskRow task) -> !task.isOverdue(now))
                 .thenComparing(task -> !sending.equals(Optional.of(task)))
+                .thenComparing(task -> task.kind() == OpenTaskRow.Kind.RETURN)
+                .thenComparing(
+                    task ->
+                        task.kind() != OpenTaskRow.Kind.MEETING
+                            || meetingFor(task, review, meetings).isPresent())
                 .thenComparingInt(OpenTaskRow::priority)
                 .thenComparing(task -> task.dueAt().orElse(Instant.MAX)))
         .map(
@@ -202,7 +209,17 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
                     task,
                     agencies(task, review.tasks()),
                     lateBy(task, review.row().type()),
-                    sending.filter(task::equals).flatMap(row -> reportTask)));
+                    sending.filter(task::equals).flatMap(row -> reportTask),
+                    meetingFor(task, review, meetings)));
+  }
+
+  private Optional<MeetingRow> meetingFor(
+      OpenTaskRow task, VisibleProgress.Review review, List<CaseMeetingRow> all) {
+    return meeting(
+        review,
+        all.stream()
+            .filter(listed -> listed.item().step().equals(Optional.of(task.step())))
+            .toList());
   }
 
   private List<String> agencies(OpenTaskRow next, List<OpenTaskRow> tasks) {

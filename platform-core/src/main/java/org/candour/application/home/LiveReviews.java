@@ -58,7 +58,8 @@ public record LiveReviews(
       OpenTaskRow task,
       List<String> agencies,
       Optional<String> lateBy,
-      Optional<String> reportTask) {}
+      Optional<String> reportTask,
+      Optional<MeetingRow> meeting) {}
 
   /** The end of a review's clock. */
   public record TimeLimit(String reference, String subject, String caption, LocalDate day) {}

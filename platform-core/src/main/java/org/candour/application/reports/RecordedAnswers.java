@@ -1,14 +1,13 @@
 package org.candour.application.reports;
 
 import java.util.LinkedHashMap;
-import org.candour.domain.form.PathwayQuestion;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.body.Attendee;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.form.Prefill;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
@@ -27,7 +26,10 @@ public record RecordedAnswers(
   public Map<String, String> suggestions(List<PathwayQuestion> questions) {
     Map<String, String> answers = new LinkedHashMap<>();
     for (PathwayQuestion question : questions) {
-      question.prefill().flatMap(this::text).ifPresent(text -> answers.put(question.field().id(), text));
+      question
+          .prefill()
+          .flatMap(this::text)
+          .ifPresent(text -> answers.put(question.field().id(), text));
     }
     return answers;
   }

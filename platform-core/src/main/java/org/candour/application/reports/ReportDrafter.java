@@ -1,7 +1,5 @@
 package org.candour.application.reports;
 
-import org.candour.domain.form.FieldKind;
-
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,6 +17,7 @@ import org.candour.document.pdf.Passage;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.Sitting;
@@ -107,7 +106,8 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
   }
 
   private boolean listsRelatives(ReportTemplate.Section section) {
-    return section.shows().contains(ReportTemplate.Listing.FAMILY) && !record.family().relatives().isEmpty();
+    return section.shows().contains(ReportTemplate.Listing.FAMILY)
+        && !record.family().relatives().isEmpty();
   }
 
   /** Returns the tables that come after the section's text. */

@@ -7,7 +7,8 @@ import java.util.List;
  * "nothing held". The wording is fixed and so reveals nothing about any case.
  */
 public final class NotSearched {
-  private static final String ATTACHMENTS = "The contents of attached files (only their names)";
+  private static final String ATTACHMENTS =
+      "Text in pictures, scans, unreadable files and files attached to emails, text that a file hides, and anything after the first million characters of a file";
   private static final String PRIVATE_NOTES = "Other people’s private notes";
   private static final String DRAFT_RETURNS = "Draft returns and their files, until they are sent";
   private static final String OTHER_MEETING_TEXT =

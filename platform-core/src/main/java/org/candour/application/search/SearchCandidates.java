@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.files.AttachmentSearch;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.AccessScope;
 import org.candour.application.store.CaseRow;
@@ -84,8 +85,8 @@ public record SearchCandidates(RequestContext request) {
         .collect(Collectors.toSet());
   }
 
-  /** The meetings whose minutes or file names may match, the newest first. */
-  public List<MeetingRow> meetings(Predicate<String> matcher) {
+  /** The meetings whose minutes or files may match, the newest first. */
+  public List<MeetingRow> meetings(Predicate<String> matcher, AttachmentSearch.Matches inFiles) {
     List<MinutesTextRow> drafts =
         request.tx().repository(SearchRepository.class).draftMinutes(request.partnership());
     List<MeetingRow> meetings = new ArrayList<>();
@@ -94,7 +95,7 @@ public record SearchCandidates(RequestContext request) {
           drafts.stream()
               .filter(draft -> draft.body().equals(body) && matcher.test(draft.content().utf8()))
               .map(MinutesTextRow::meeting);
-      Stream.concat(inDrafts, inJournal(body, matcher))
+      Stream.concat(inDrafts, inJournal(body, matcher, inFiles))
           .distinct()
           .flatMap(id -> request.tx().meetings().find(request.partnership(), body, id).stream())
           .forEach(meetings::add);
@@ -117,14 +118,16 @@ public record SearchCandidates(RequestContext request) {
         .toList();
   }
 
-  private Stream<String> inJournal(String body, Predicate<String> matcher) {
+  private Stream<String> inJournal(
+      String body, Predicate<String> matcher, AttachmentSearch.Matches inFiles) {
     String subject = Ids.ofBody(body);
-    if (!SearchableText.mayMatch(
-        request.tx().journals().values(request.partnership(), subject), matcher)) {
+    if (!inFiles.subjects().contains(subject)
+        && !SearchableText.mayMatch(
+            request.tx().journals().values(request.partnership(), subject), matcher)) {
       return Stream.empty();
     }
     return request.data().journal(JournalSubject.ofBody(body), subject).entries().stream()
-        .filter(entry -> SearchableText.matches(entry, matcher))
+        .filter(entry -> SearchableText.matches(entry, matcher) || inFiles.isAttachedBy(entry))
         .flatMap(entry -> meetingOf(entry.what()).stream());
   }
 

@@ -6,7 +6,7 @@ import org.candour.application.request.ListRows;
 /**
  * One page of an ordinary search. Cases and meetings are paged side by side, each with its total.
  *
- * @param meetings those that match outside any case's item: in general notes or a file name
+ * @param meetings those that match outside any case's item: in general notes or a file
  * @param notSearched empty when cases were only listed, or found by reference
  */
 public record SearchResults(
@@ -17,7 +17,7 @@ public record SearchResults(
   /**
    * A meeting that matches.
    *
-   * @param inMinutes whether its minutes match; otherwise the name of one of its files does
+   * @param inMinutes whether its minutes match; otherwise one of its files does
    */
   public record MeetingMatch(String body, String meeting, String title, boolean inMinutes) {}
 

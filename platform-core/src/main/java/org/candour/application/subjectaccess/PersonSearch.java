@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.candour.application.files.AttachmentSearch;
 import org.candour.application.request.ListRows;
 import org.candour.application.request.RequestContext;
 import org.candour.application.search.Batches;
@@ -29,10 +30,11 @@ import org.candour.engine.text.NameComparator;
 /**
  * Searches every case, meeting and person's record that the user can read for one person.
  *
- * <p>Unlike the ordinary search it compares all text in the service, not in the database, whose
- * collation misses "OBrien" for "O’Brien". It reads a few cases at a time to bound memory.
+ * <p>Unlike the ordinary search it compares all text in the service, without a first selection by
+ * the database. It reads a few cases at a time to bound memory.
  */
-record PersonSearch(BusinessUnitReader reader, PersonQuery query) {
+record PersonSearch(
+    BusinessUnitReader reader, PersonQuery query, AttachmentSearch.Matches inFiles) {
   private static final int BATCH = 20;
   private static final int MAX_EXCERPTS = 10;
   private static final String STAGE = "search";
@@ -44,7 +46,7 @@ record PersonSearch(BusinessUnitReader reader, PersonQuery query) {
     List<Result> meetings = new ArrayList<>();
     Map<String, List<MeetingContent>> minutesByCase = new HashMap<>();
     for (MeetingRow row :
-        reader.read(request -> new SearchCandidates(request).meetings(query::matches))) {
+        reader.read(request -> new SearchCandidates(request).meetings(query::matches, inFiles))) {
       MeetingContent meeting = reader.read(request -> MeetingContent.load(request, row));
       result(RecordLoader.ofMeeting(meeting)).ifPresent(meetings::add);
       meeting.partsMatching(query::matches).stream()
@@ -66,6 +68,7 @@ record PersonSearch(BusinessUnitReader reader, PersonQuery query) {
     Predicate<CaseRow> isCandidate =
         row ->
             everyCase
+                || inFiles.subjects().contains(row.id())
                 || withNotes.contains(row.id())
                 || minutesByCase.containsKey(row.id())
                 || query.resembles(row.about());
@@ -104,7 +107,18 @@ record PersonSearch(BusinessUnitReader reader, PersonQuery query) {
   }
 
   private Optional<Result> result(HeldRecord held) {
-    List<Excerpt> excerpts = held.sections().stream().flatMap(this::excerpts).toList();
+    List<Excerpt> excerpts =
+        Stream.concat(
+                held.sections().stream().flatMap(this::excerpts),
+                held.files().stream()
+                    .map(HeldRecord.Attachment::file)
+                    .filter(file -> inFiles.files().contains(file.id()))
+                    .map(
+                        file ->
+                            new Excerpt(
+                                "Attached file: " + file.name(),
+                                "The text of this file mentions them. Select the whole record to include it.")))
+            .toList();
     if (excerpts.isEmpty() && !query.resembles(held.subject())) {
       return Optional.empty();
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.candour.application.command.TenantUser;
+import org.candour.application.files.AttachmentSearch;
 import org.candour.application.files.AttachmentService;
 import org.candour.application.files.FileView;
 import org.candour.application.request.QueryRunner;
@@ -21,7 +22,7 @@ import org.candour.engine.text.NameComparator;
  * <p>Every method is empty for a user outside the business unit, and for a selection that includes
  * a record the user cannot open.
  */
-public record SubjectAccessService(QueryRunner queries) {
+public record SubjectAccessService(QueryRunner queries, AttachmentSearch attachmentSearch) {
   private static final String PREVIEW = "preparing a bundle";
 
   /** Whether the user may answer subject access requests. A refusal is logged. */
@@ -31,7 +32,12 @@ public record SubjectAccessService(QueryRunner queries) {
 
   /** Page {@code page} (from 1) of the records that mention the person. */
   public Optional<SubjectAccessResults> search(TenantUser user, PersonQuery query, int page) {
-    return asBusinessUnit(user, reader -> new PersonSearch(reader, query).run(page));
+    return asBusinessUnit(
+        user,
+        reader ->
+            new PersonSearch(
+                    reader, query, attachmentSearch.matching(user.partnership(), query::matches))
+                .run(page));
   }
 
   /** The files of a selection, and the names to suggest for redaction. */

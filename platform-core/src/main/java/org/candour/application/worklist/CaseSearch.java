@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.TenantUser;
-import org.candour.application.files.FileView;
+import org.candour.application.files.AttachmentSearch;
 import org.candour.application.minutes.MinutesPart;
 import org.candour.application.request.ListRows;
 import org.candour.application.request.QueryRunner;
@@ -40,13 +40,13 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.engine.family.FamilyMember;
 
 /**
- * Finds cases by name, date of birth or text, and meetings by their minutes and file names.
+ * Finds cases by name, date of birth or text, and meetings by their minutes and files.
  *
  * <p>A case counts only if it matches in the user's own view of it, so neither results nor totals
  * reveal anything hidden. Views are built in batches, one transaction each, which bounds memory.
  * The same transaction writes each match to the case's access log.
  */
-record CaseSearch(QueryRunner queries, TenantUser who) {
+record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser who) {
   /** How many views are built in one transaction. */
   private static final int VIEW_BATCH = 50;
 
@@ -189,20 +189,22 @@ record CaseSearch(QueryRunner queries, TenantUser who) {
             person -> person.matchesName(words),
             limit - matches.size()));
     List<CaseRow> others = without(cases, matches);
-    Predicate<String> matcher = text -> !significant.isEmpty() && contains(text, words);
-    MeetingMatches meetings = inMeetings(matcher);
-    matches.addAll(byText(others, typed, matcher, meetings.byCase(), limit - matches.size()));
+    Predicate<String> matcher =
+        text ->
+            !significant.isEmpty()
+                && SearchNormaliser.isIn(SearchNormaliser.searchable(text), words);
+    AttachmentSearch.Matches inFiles =
+        significant.isEmpty()
+            ? AttachmentSearch.Matches.NONE
+            : attachments.containing(who.partnership(), words);
+    MeetingMatches meetings = inMeetings(matcher, inFiles);
+    matches.addAll(
+        byText(others, typed, matcher, inFiles, meetings.byCase(), limit - matches.size()));
     return new Matches(
         matches.isEmpty()
             ? bySubject(cases, subject -> subject.matchesNameFuzzily(words), limit)
             : matches,
         meetings.general());
-  }
-
-  /** Full stops are ignored in "J.R." but separate the words of "notes.smith.pdf". */
-  private static boolean contains(String text, List<String> words) {
-    return SearchNormaliser.matchesPrefixes(text, words)
-        || (text.contains(".") && SearchNormaliser.matchesPrefixes(text.replace('.', ' '), words));
   }
 
   /** Without the filler in "the Hawthorn case" or "case 12". */
@@ -238,6 +240,7 @@ record CaseSearch(QueryRunner queries, TenantUser who) {
       List<CaseRow> cases,
       String typed,
       Predicate<String> matcher,
+      AttachmentSearch.Matches inFiles,
       Map<String, ListRows.Found> inMinutes,
       long limit) {
     Set<String> inNotes =
@@ -246,11 +249,12 @@ record CaseSearch(QueryRunner queries, TenantUser who) {
             .orElse(Set.of());
     Set<String> candidates = new HashSet<>(storedTextMatches(cases, typed));
     candidates.addAll(inNotes);
+    candidates.addAll(inFiles.subjects());
     candidates.addAll(inMinutes.keySet());
     return confirm(
         cases.stream().filter(row -> candidates.contains(row.id())).toList(),
         view ->
-            newestEntry(view, matcher)
+            newestEntry(view, matcher, inFiles.entriesIn(view.history()))
                 .or(() -> Optional.ofNullable(inMinutes.get(view.id())))
                 .or(
                     () ->
@@ -259,10 +263,11 @@ record CaseSearch(QueryRunner queries, TenantUser who) {
         limit);
   }
 
-  private static Optional<ListRows.Found> newestEntry(CaseView view, Predicate<String> matcher) {
+  private static Optional<ListRows.Found> newestEntry(
+      CaseView view, Predicate<String> matcher, Set<Long> withFile) {
     return view.history().stream()
         .sorted(Comparator.comparing(JournalEntry::place).reversed())
-        .filter(entry -> SearchableText.matches(entry, matcher))
+        .filter(entry -> withFile.contains(entry.place()) || SearchableText.matches(entry, matcher))
         .findFirst()
         .map(entry -> ListRows.Found.in(entry.place(), view.words().title(entry)));
   }
@@ -288,18 +293,22 @@ record CaseSearch(QueryRunner queries, TenantUser who) {
     return matching;
   }
 
-  private MeetingMatches inMeetings(Predicate<String> matcher) {
+  private MeetingMatches inMeetings(Predicate<String> matcher, AttachmentSearch.Matches inFiles) {
     MeetingMatches matches = new MeetingMatches(new HashMap<>(), new ArrayList<>());
-    for (MeetingRow row : read(request -> new SearchCandidates(request).meetings(matcher))) {
+    for (MeetingRow row :
+        read(request -> new SearchCandidates(request).meetings(matcher, inFiles))) {
       queries
           .read(who, request -> MeetingContent.load(request, row))
-          .ifPresent(meeting -> collect(meeting, matcher, matches));
+          .ifPresent(meeting -> collect(meeting, matcher, inFiles, matches));
     }
     return matches;
   }
 
   private static void collect(
-      MeetingContent meeting, Predicate<String> matcher, MeetingMatches matches) {
+      MeetingContent meeting,
+      Predicate<String> matcher,
+      AttachmentSearch.Matches inFiles,
+      MeetingMatches matches) {
     MeetingRow row = meeting.row();
     List<MinutesPart> parts = meeting.partsMatching(matcher);
     ListRows.Found found = ListRows.Found.inMinutes(row, meeting.title());
@@ -307,7 +316,9 @@ record CaseSearch(QueryRunner queries, TenantUser who) {
         .flatMap(part -> meeting.caseOf(part).stream())
         .forEach(caseId -> matches.byCase().putIfAbsent(caseId, found));
     boolean inMinutes = parts.stream().anyMatch(part -> meeting.caseOf(part).isEmpty());
-    if (inMinutes || meeting.files().stream().map(FileView::name).anyMatch(matcher)) {
+    if (inMinutes
+        || meeting.files().stream()
+            .anyMatch(file -> matcher.test(file.name()) || inFiles.files().contains(file.id()))) {
       matches
           .general()
           .add(new MeetingMatch(row.body(), row.meeting(), meeting.title(), inMinutes));

@@ -1,8 +1,5 @@
 package org.candour.application.worklist;
 
-import java.util.HashSet;
-import java.util.Set;
-
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -41,14 +38,12 @@ record DeadlineExport(QueryRunner queries, TenantUser who, ListRows.WorkFilter w
 
   /**
    * Writes all rows. Each batch resumes from the last due time, skipping the rows already written
-   * for that time. The caller's post-review actions are merged in by due time, as on the page. A
-   * task with several time limits is written once, at the earliest.
+   * for that time. The caller's post-review actions are merged in by due time, as on the page.
    */
   private void writeAll(SpreadsheetWriter.Sheet sheet) throws IOException {
     Deque<ListRows.WorkRow> personalRows = new ArrayDeque<>(personalRows());
     Optional<Instant> moment = Optional.empty();
     long writtenAtDueTime = 0;
-    Set<List<String>> written = new HashSet<>();
     List<ListRows.WorkRow> rows = next(moment, writtenAtDueTime);
     while (!rows.isEmpty()) {
       for (ListRows.WorkRow row : rows) {
@@ -58,9 +53,7 @@ record DeadlineExport(QueryRunner queries, TenantUser who, ListRows.WorkFilter w
         }
         writtenAtDueTime = moment.equals(Optional.of(row.dueBefore())) ? writtenAtDueTime + 1 : 1;
         moment = Optional.of(row.dueBefore());
-        if (row.reference().isEmpty() || written.add(List.of(row.reference(), row.stepName(), row.owesName()))) {
-          write(sheet, row);
-        }
+        write(sheet, row);
       }
       rows = next(moment, writtenAtDueTime);
     }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.command.TenantUser;
+import org.candour.application.files.AttachmentSearch;
 import org.candour.application.request.ListRows;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.search.SearchResults;
@@ -21,7 +22,7 @@ import org.candour.engine.family.FamilyMember;
  * Queries for the work list, case list and meeting list. Results are empty for a user with no role
  * in the partnership.
  */
-public record ListService(QueryRunner queries) {
+public record ListService(QueryRunner queries, AttachmentSearch attachments) {
   /** The most tasks without a due date that a list shows. */
   public static final int MAX_UNDATED = 100;
 
@@ -97,7 +98,7 @@ public record ListService(QueryRunner queries) {
   /** Also finds the cases that share a relative, or in which the subject is a relative. */
   public List<ListRows.CaseRow> referredBefore(
       TenantUser user, Facts facts, List<Map<String, Value>> relatives) {
-    return new CaseSearch(queries, user)
+    return new CaseSearch(queries, attachments, user)
         .about(
             CaseSubject.of(facts),
             relatives.stream().map(details -> new FamilyMember("", details).identity()).toList());
@@ -113,7 +114,7 @@ public record ListService(QueryRunner queries) {
                 rows.total() == 0 && !text.isBlank()
                     ? SearchResults.noMatch(rows)
                     : SearchResults.listing(rows))
-        .orElseGet(() -> new CaseSearch(queries, user).search(text, page));
+        .orElseGet(() -> new CaseSearch(queries, attachments, user).search(text, page));
   }
 
   /** The cases that {@link #search} finds. */

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Normalises and matches text for search, ignoring accents, case and punctuation, so that "obrien"
@@ -14,13 +14,16 @@ import java.util.stream.IntStream;
  */
 public final class SearchNormaliser {
   // Letters that Unicode normalisation does not decompose into a base letter and a diacritic.
-  private static final Map<String, String> TRANSLITERATIONS =
+  public static final Map<String, String> TRANSLITERATIONS =
       Map.of(
           "ł", "l", "ø", "o", "ß", "ss", "æ", "ae", "œ", "oe", "đ", "d", "ð", "d", "þ", "th", "ı",
           "i");
 
   /** The minimum word length for fuzzy matching. */
   private static final int MIN_FUZZY_LENGTH = 4;
+
+  private static final Pattern INNER_STOP =
+      Pattern.compile("(?<![^\\s.])[^\\s.]++(?:\\.[^\\s.]++)++");
 
   private SearchNormaliser() {}
 
@@ -52,11 +55,44 @@ public final class SearchNormaliser {
    * matches O’Brien, and "smithjones" matches Smith-Jones.
    */
   public static boolean matchesConsecutively(String text, List<String> wanted) {
-    List<String> words = terms(text);
-    String run = String.join("", wanted);
-    return IntStream.range(0, words.size())
-        .mapToObj(from -> String.join("", words.subList(from, words.size())))
-        .anyMatch(rest -> rest.startsWith(run));
+    return hasRun(" " + of(text), String.join("", wanted));
+  }
+
+  private static boolean hasRun(String words, String run) {
+    for (int space = words.indexOf(' '); space >= 0; space = words.indexOf(' ', space + 1)) {
+      int matched = 0;
+      for (int at = space + 1; at < words.length() && matched < run.length(); at++) {
+        if (words.charAt(at) == run.charAt(matched)) {
+          matched++;
+        } else if (words.charAt(at) != ' ') {
+          break;
+        }
+      }
+      if (matched == run.length()) {
+        return words.length() > 1;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Normalises running text for {@link #isIn}. Full stops are ignored in "J.R." but separate the
+   * words of "notes.smith.pdf", so such words are given both ways.
+   */
+  public static String searchable(String text) {
+    String dotted =
+        INNER_STOP
+            .matcher(text)
+            .results()
+            .map(word -> word.group().replace('.', ' '))
+            .collect(Collectors.joining(" "));
+    return " " + of(text) + (dotted.isEmpty() ? "" : " " + of(dotted));
+  }
+
+  /** Matches terms in a {@link #searchable} text in the same ways as in a name. */
+  public static boolean isIn(String searchable, List<String> wanted) {
+    return wanted.stream().allMatch(word -> searchable.contains(" " + word))
+        || hasRun(searchable, String.join("", wanted));
   }
 
   /** Returns whether each search term matches a word in the text to within one edit. */

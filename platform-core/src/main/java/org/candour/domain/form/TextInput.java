@@ -1,5 +1,6 @@
 package org.candour.domain.form;
 
+import java.text.Normalizer;
 import java.util.regex.Pattern;
 
 /** Helpers for text that users type or paste from documents and spreadsheets. */
@@ -18,7 +19,7 @@ public final class TextInput {
     }
     StringBuilder result = new StringBuilder(text.length());
     text.replace("\r\n", "\n").chars().forEach(c -> result.append(replacement((char) c)));
-    return result.toString();
+    return Normalizer.normalize(result, Normalizer.Form.NFC);
   }
 
   private static String replacement(char c) {

@@ -59,7 +59,9 @@ public record ReviewProgress(
    */
   public record Task(StepStatus status, Optional<StepDeadline> deadline) {
     public String name() {
-      return status.state() == State.WITH_LADDER ? "Settle the disagreement" : status.step().taskName();
+      return status.state() == State.WITH_LADDER
+          ? "Settle the disagreement"
+          : status.step().taskName();
     }
 
     public boolean isOverdue() {

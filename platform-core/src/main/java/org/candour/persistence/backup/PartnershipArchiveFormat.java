@@ -31,7 +31,7 @@ final class PartnershipArchiveFormat {
                            personal_value  names, dates of birth and accounts, by entry
                            person, appointment, review_case, due, meeting: lists made from it
                            signed_head, head_leaf, head_key: what the record came to, signed
-                           attached_file, file_entry, file_piece: files that people attached, encrypted with
+                           attached_file, file_entry, file_piece, file_text: files that people attached, encrypted with
                                            the filesKey of partnership.json
                            half_return: what agencies have saved of returns, and not sent
                            return_word: who was asked to agree to one before it is sent

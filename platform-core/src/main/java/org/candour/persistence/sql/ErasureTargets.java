@@ -59,6 +59,8 @@ public record ErasureTargets(Sql sql) {
           Map.entry("personal_value", "what is erased itself"),
           Map.entry("refusal", "names rules, never values; nothing is added to it"),
           Map.entry("file_piece", "files, sealed with keys that go with the values of their entry"),
+          Map.entry(
+              "file_text", "the text of files, encrypted with their keys and erased with them"),
           Map.entry("pack", "entries and page numbers; files made of it go with any erasure"),
           Map.entry("head_key", "public keys"),
           Map.entry("letterhead", "the partnership's own address and logo"),

@@ -176,14 +176,14 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
     }
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     values.addAll(cases);
-    words.forEach(word -> values.add("%" + escapeLike(word) + "%"));
+    StringBuilder conditions = new StringBuilder();
+    words.forEach(word -> conditions.append(" and ").append(TextMatchSql.contains(word, values)));
     return Set.copyOf(
         sql.query(
             "select distinct subject from personal_value where partnership = ? and subject in ("
                 + Sql.placeholders(cases)
                 + ")"
-                + " and convert(content using utf8mb4) collate utf8mb4_general_ci like ?"
-                    .repeat(words.size()),
+                + conditions,
             row -> row.getString(1),
             values));
   }

@@ -128,6 +128,8 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
       sql.update(
           "delete from file_piece where partnership = ? and file = ?", partnership.value(), file);
       sql.update(
+          "delete from file_text where partnership = ? and file = ?", partnership.value(), file);
+      sql.update(
           "update attached_file set sealed_key = null where partnership = ? and id = ?",
           partnership.value(),
           file);

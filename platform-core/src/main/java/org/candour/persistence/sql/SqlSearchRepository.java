@@ -1,10 +1,8 @@
 package org.candour.persistence.sql;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.candour.application.search.SearchRepository;
 import org.candour.application.store.AccessScope;
 import org.candour.application.store.minutes.MinutesTextRow;
@@ -17,22 +15,19 @@ public record SqlSearchRepository(Sql sql) implements SearchRepository {
   /** The most bytes in a stored line of text, which has up to 200 characters. */
   private static final int SHORT_VALUE = 850;
 
-  private static final String CONTAINS =
-      "replace(replace(convert(content using utf8mb4), ?, ''), ?, '') collate utf8mb4_general_ci like ?";
-
   @Override
   public Set<String> casesWithShortValue(PartnershipId partnership, List<List<String>> groups) {
     if (groups.isEmpty()) {
       return Set.of();
     }
     List<Object> values = new ArrayList<>(List.of(partnership.value(), SHORT_VALUE));
-    groups.stream()
-        .flatMap(List::stream)
-        .forEach(term -> values.addAll(List.of("'", "’", "%" + term + "%")));
-    String anyGroup =
-        groups.stream()
-            .map(terms -> String.join(" and ", Collections.nCopies(terms.size(), CONTAINS)))
-            .collect(Collectors.joining(" or ", "(", ")"));
+    List<String> conditions = new ArrayList<>();
+    for (List<String> terms : groups) {
+      List<String> all = new ArrayList<>();
+      terms.forEach(term -> all.add(TextMatchSql.contains(term, values)));
+      conditions.add(String.join(" and ", all));
+    }
+    String anyGroup = "(" + String.join(" or ", conditions) + ")";
     return Set.copyOf(
         sql.query(
             "select distinct subject from personal_value where partnership = ? and length(content) <= ? and "

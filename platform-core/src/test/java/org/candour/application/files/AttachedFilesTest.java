@@ -1,5 +1,6 @@
 package org.candour.application.files;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -24,12 +25,14 @@ import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.common.PDStream;
 import org.apache.pdfbox.pdmodel.encryption.AccessPermission;
 import org.apache.pdfbox.pdmodel.encryption.StandardProtectionPolicy;
+import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.CorrectionCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.request.ListRows;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.files.FileRepository;
 import org.candour.domain.criteria.Value;
@@ -439,5 +442,70 @@ class AttachedFilesTest {
     }
     assertEquals(
         "the attached file is corrupt or was changed.", ground.checked().faults().get(0).says());
+  }
+
+  private static List<String> search(Fixture ground, String person, String text) {
+    return casework(ground).lists().find(ground.panel().who(person), text, 1).rows().stream()
+        .map(ListRows.CaseRow::reference)
+        .toList();
+  }
+
+  private static Casework casework(Fixture ground) {
+    return new Casework(
+        ground.panel().db().store(),
+        new ReferenceDataCache(new StubPolicyTextService()),
+        ground.panel()::now,
+        VAULT);
+  }
+
+  private static IncomingFile note() {
+    return sent("note.txt", "Seen with Declan O’Quillfeather.".getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static List<String> storedTexts(TestStore db) {
+    return db.withSql(
+        sql ->
+            sql.query(
+                "select words, content from file_text where partnership = ?",
+                row ->
+                    new String(row.getBytes(1), StandardCharsets.ISO_8859_1)
+                        + new String(row.getBytes(2), StandardCharsets.ISO_8859_1),
+                List.of(db.here().value())));
+  }
+
+  @Test
+  void is_found_by_its_text_until_it_is_erased(TestStore db) {
+    Fixture ground = Fixture.on(db);
+    FileView file = done(ground.attach("manager", ground.theCase(), note()));
+    assertThat(search(ground, "inspector", "oquillfeather declan"))
+        .containsExactly(ground.reference());
+    assertThat(search(ground, "head", "oquillfeather")).isEmpty();
+    assertThat(storedTexts(db))
+        .singleElement()
+        .asString()
+        .doesNotContainIgnoringCase("quillfeather");
+
+    done(
+        ground
+            .files()
+            .erase(
+                ground.panel().who("manager"),
+                ground.theCase(),
+                file.place(),
+                "Asked for.",
+                CommandOptions.now()));
+    assertThat(search(ground, "manager", "oquillfeather")).isEmpty();
+    assertThat(storedTexts(db)).isEmpty();
+  }
+
+  @Test
+  void is_indexed_in_the_background_if_it_has_no_stored_text(TestStore db) {
+    Fixture ground = Fixture.on(db);
+    done(ground.attach("manager", ground.theCase(), note()));
+    db.withSql(sql -> sql.update("delete from file_text where partnership = ?", db.here().value()));
+    assertThat(search(ground, "manager", "oquillfeather")).isEmpty();
+
+    new AttachmentIndexer(db.here(), db.store(), VAULT).indexUnread(10);
+    assertThat(search(ground, "manager", "oquillfeather")).containsExactly(ground.reference());
   }
 }

@@ -85,7 +85,7 @@ class SearchResultsTest {
         .isZero();
     SearchResults insideFile = search(at, at.manager(), "inkwell", 1);
     assertThat(insideFile.meetings().total()).isZero();
-    assertThat(insideFile.notSearched()).anyMatch(line -> line.contains("attached files"));
+    assertThat(insideFile.notSearched()).anyMatch(line -> line.contains("pictures, scans"));
   }
 
   @Test

@@ -159,4 +159,29 @@ class CaseSearchTest {
     assertEquals(
         zoe.reference(), at.casework().lists().referredBefore(ann, facts).get(0).reference());
   }
+
+  @Test
+  void a_name_in_a_text_as_forgivingly_as_the_name_of_the_child(TestStore db) {
+    RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
+    String reference =
+        refer(
+                at,
+                "Jo Li",
+                "Declan O’Rourke, Łukasz Smith-Jones, Søren Strauß, J.R. Vance and করিম came.")
+            .reference();
+    for (String typed :
+        List.of(
+            "orourke",
+            "O'Rourke",
+            "o rourke",
+            "lukasz",
+            "smithjones",
+            "jones",
+            "soren strauss",
+            "jr vance",
+            "করিম")) {
+      assertEquals(List.of(reference), found(at, "ann", typed), typed);
+    }
+    assertEquals(List.of(), found(at, "ann", "ukasz"));
+  }
 }

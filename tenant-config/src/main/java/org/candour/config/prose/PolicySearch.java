@@ -25,7 +25,8 @@ public final class PolicySearch {
    * @param within the title of the topic that lists it; empty at the top level
    * @param rule the id of the rule that matches best
    */
-  public record Result(String section, String title, String within, Optional<String> rule, String excerpt) {}
+  public record Result(
+      String section, String title, String within, Optional<String> rule, String excerpt) {}
 
   private record Match(Result result, long titleWords, long passageWords) {}
 
@@ -57,7 +58,12 @@ public final class PolicySearch {
   }
 
   private Optional<Match> match(PolicyTopic topic) {
-    String parent = topics.stream().filter(other -> other.id().equals(topic.parentId())).map(PolicyTopic::title).findFirst().orElse("");
+    String parent =
+        topics.stream()
+            .filter(other -> other.id().equals(topic.parentId()))
+            .map(PolicyTopic::title)
+            .findFirst()
+            .orElse("");
     String titles = parent + " " + topic.title() + " ";
     return Stream.concat(passages(topic), Stream.of(new Passage("", "")))
         .filter(passage -> countWords(titles + passage.text()) == words.size())
@@ -68,7 +74,11 @@ public final class PolicySearch {
         .map(
             passage ->
                 new Match(
-                    new Result(topic.id(), topic.title(), parent, Optional.of(passage.rule()).filter(id -> !id.isEmpty()),
+                    new Result(
+                        topic.id(),
+                        topic.title(),
+                        parent,
+                        Optional.of(passage.rule()).filter(id -> !id.isEmpty()),
                         excerpt(passage.text())),
                     countWords(topic.title()),
                     countWords(passage.text())));

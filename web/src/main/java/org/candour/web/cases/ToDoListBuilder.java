@@ -51,7 +51,8 @@ public record ToDoListBuilder(ReviewStatus review, CaseView view, String here, I
    * @param booking whether it is to book a meeting that has no date yet
    * @param preparing whether it is to prepare for a meeting, and so due at that meeting
    */
-  public record RequiredTask(Instant dueBefore, ToDo todo, String step, boolean booking, boolean preparing) {}
+  public record RequiredTask(
+      Instant dueBefore, ToDo todo, String step, boolean booking, boolean preparing) {}
 
   /** Returns the required tasks, omitting those done only if needed. */
   public Stream<RequiredTask> required() {
@@ -63,7 +64,8 @@ public record ToDoListBuilder(ReviewStatus review, CaseView view, String here, I
                     dueBefore(o),
                     of(o),
                     o.step(),
-                    o.act() == Act.PLAN_MEETING && meeting(o).isEmpty(), meeting(o).filter(link -> now.isBefore(link.startsAt().start())).isPresent()));
+                    o.act() == Act.PLAN_MEETING && meeting(o).isEmpty(),
+                    meeting(o).filter(link -> now.isBefore(link.startsAt().start())).isPresent()));
   }
 
   private Stream<Offer> offersForUser() {

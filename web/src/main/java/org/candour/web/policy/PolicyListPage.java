@@ -1,9 +1,8 @@
 package org.candour.web.policy;
 
+import java.util.List;
 import org.candour.config.prose.PolicySearch;
 import org.candour.config.prose.PolicyTopic;
-
-import java.util.List;
 import org.candour.domain.rule.Rule;
 import org.candour.web.common.RuleLink;
 import org.candour.web.policy.PolicyPage.WarningView;
@@ -26,9 +25,18 @@ public record PolicyListPage(
   public record Item(String heading, String href, String context, String text) {}
 
   static PolicyListPage search(PolicyOutline outline, String query) {
-    List<Item> found = new PolicySearch(outline.policy(), query).results().stream()
-        .map(result -> new Item(result.title(), outline.urlOf(result.section()) + result.rule().map(RuleLink::to).orElse(""), result.within(), result.excerpt()))
-        .toList();
+    List<Item> found =
+        new PolicySearch(outline.policy(), query)
+            .results().stream()
+                .map(
+                    result ->
+                        new Item(
+                            result.title(),
+                            outline.urlOf(result.section())
+                                + result.rule().map(RuleLink::to).orElse(""),
+                            result.within(),
+                            result.excerpt()))
+                .toList();
     return new PolicyListPage(
         outline.policy().version(),
         outline.url(),

@@ -1,15 +1,11 @@
 package org.candour.web.policy;
 
-import org.candour.config.prose.PolicyTopic;
-
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.config.prose.Glossary;
 import org.candour.config.prose.PlainPolicy;
-import org.candour.config.prose.PolicyChapter;
 import org.candour.config.prose.PolicyClause;
+import org.candour.config.prose.PolicyTopic;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 

@@ -1,7 +1,5 @@
 package org.candour.web.policy;
 
-import org.candour.config.prose.PolicyTopic;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -9,6 +7,7 @@ import org.candour.config.error.FrameworkError;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.prose.PolicyClause;
+import org.candour.config.prose.PolicyTopic;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.Sentence;

@@ -1,13 +1,12 @@
 package org.candour.web.policy;
 
-import org.candour.config.prose.PolicyTopic;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.candour.application.request.Caller;
 import org.candour.config.prose.PlainPolicy;
+import org.candour.config.prose.PolicyTopic;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;

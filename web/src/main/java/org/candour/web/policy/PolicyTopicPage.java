@@ -1,7 +1,5 @@
 package org.candour.web.policy;
 
-import org.candour.config.prose.PolicyTopic;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -9,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.config.prose.PolicyClause;
 import org.candour.config.prose.PolicyStatement;
+import org.candour.config.prose.PolicyTopic;
 import org.candour.domain.rule.RuleDescription;
 import org.candour.web.common.Link;
 import org.candour.web.common.RuleLink;

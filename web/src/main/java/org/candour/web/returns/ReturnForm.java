@@ -172,7 +172,8 @@ record ReturnForm(ReturnView view, FormData formData) {
 
   /** A stray character, such as a full stop typed to get past a question, is not an answer. */
   private static boolean blank(Value value) {
-    return (value.open() instanceof Value.Text text && text.text().codePoints().filter(Character::isLetterOrDigit).count() < 2)
+    return (value.open() instanceof Value.Text text
+            && text.text().codePoints().filter(Character::isLetterOrDigit).count() < 2)
         || (value.open() instanceof Value.Rows rows && rows.rows().isEmpty());
   }
 

@@ -1,7 +1,5 @@
 package org.candour.web.worklist;
 
-import org.candour.application.store.progress.OpenTaskRow;
-
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -13,6 +11,7 @@ import java.util.stream.Stream;
 import org.candour.application.home.HomeView;
 import org.candour.application.home.LiveReviews;
 import org.candour.application.request.ListRows;
+import org.candour.application.store.progress.OpenTaskRow;
 import org.candour.application.store.progress.ReviewProgressRow;
 import org.candour.application.store.progress.ReviewProgressRow.Phase;
 import org.candour.domain.rule.Sentence;
@@ -136,7 +135,7 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
         meeting(review, href, view),
         review
             .nextTask()
-            .map(next -> nextTask(next, review, view))
+            .map(next -> nextTask(next, review.reference(), view))
             .orElse(Link.to("No open tasks", "")),
         review
             .nextTask()
@@ -184,8 +183,7 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
     return Link.to(starts.dayOnly() ? day : day + ", " + LondonTime.formatTime(starts.start()), "");
   }
 
-  private static Link nextTask(LiveReviews.NextTask next, LiveReviews.Review review, HomeView view) {
-    String reference = review.reference();
+  private static Link nextTask(LiveReviews.NextTask next, String reference, HomeView view) {
     boolean runs = view.caller().inBusinessUnit();
     if (next.reportTask().isPresent()) {
       String caseUrl = CaseHeader.url(view.caller(), reference);
@@ -194,7 +192,7 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
     }
     if (next.agencies().isEmpty()) {
       return Link.to(
-          taskName(next.task(), review, view), runs ? TaskLine.href(view.caller(), reference, next.task()) : "");
+          taskName(next, view), runs ? TaskLine.href(view.caller(), reference, next.task()) : "");
     }
     String who =
         next.agencies().size() == 1 ? next.agencies().get(0) : next.agencies().size() + " agencies";
@@ -204,13 +202,15 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
   }
 
   /** Until its meeting starts, a decision is named as the case overview names it. */
-  private static String taskName(OpenTaskRow task, LiveReviews.Review review, HomeView view) {
+  private static String taskName(LiveReviews.NextTask next, HomeView view) {
+    OpenTaskRow task = next.task();
     if (task.kind() != OpenTaskRow.Kind.MEETING || !view.caller().inBusinessUnit()) {
       return task.name();
     }
-    return review
-        .meeting()
-        .map(meeting -> view.now().isBefore(meeting.startsAt()) ? "Prepare for the meeting" : task.name())
+    return next.meeting()
+        .map(
+            meeting ->
+                view.now().isBefore(meeting.startsAt()) ? "Prepare for the meeting" : task.name())
         .orElse("Book a meeting");
   }
 }

@@ -269,11 +269,11 @@ class ReturnPagesTest {
   void ask_for_confirmation_only_when_expected_questions_are_blank() {
     ReturnView view =
         returns().filter(each -> !each.knownAnswers().isEmpty()).findFirst().orElseThrow();
-    FormData partial = formData("do", "send", "option", "summary", "answer-basic-facts", "x");
+    FormData partial = formData("do", "send", "option", "summary", "answer-basic-facts", "Seen");
 
     assertThat(new ReturnForm(view, partial).blankExpectedQuestions()).hasSize(4);
     assertThat(render(view, partial, List.of()))
-        .contains("value=\"send-incomplete\"", "x</textarea>");
+        .contains("value=\"send-incomplete\"", "Seen</textarea>");
     assertThat(render(view, FormData.empty(), List.of())).doesNotContain("send-incomplete");
   }
 

@@ -139,7 +139,11 @@ class HomePageTest {
         true,
         Optional.of(
             new LiveReviews.NextTask(
-                task, List.of("The hospital"), Optional.empty(), Optional.empty())));
+                task,
+                List.of("The hospital"),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty())));
   }
 
   private static LiveReviews only(LiveReviews.Review review, long total) {
@@ -262,7 +266,8 @@ class HomePageTest {
                             next.task(),
                             List.of(),
                             Optional.empty(),
-                            Optional.of("Prepare the report"))));
+                            Optional.of("Prepare the report"),
+                            Optional.empty())));
 
     assertThat(render(view(PrimaryRole.BUSINESS_UNIT, only(reporting, 1))))
         .contains("Prepare the report", "/reviews/review-1/report")

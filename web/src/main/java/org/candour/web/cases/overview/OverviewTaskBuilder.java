@@ -1,7 +1,5 @@
 package org.candour.web.cases.overview;
 
-import org.candour.web.common.Urls;
-
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -9,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.pathway.Owner;
-import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Offer.Act;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -27,6 +25,7 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.OverviewTask;
 import org.candour.web.cases.ToDo;
 import org.candour.web.cases.ToDoListBuilder;
+import org.candour.web.common.Urls;
 import org.candour.web.reports.ReportSummary;
 import org.candour.web.returns.ReturnUrls;
 
@@ -40,8 +39,19 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
             .required()
             .toList();
     List<OverviewTask> tasks = new ArrayList<>(report(progress).stream().toList());
+    boolean unsigned = !tasks.isEmpty();
     for (ReviewProgress.Task task : progress.tasks()) {
       if (!task.isOverdue() && awaitsFirstReturn(task.status().step())) {
+        continue;
+      }
+      if (unsigned && !task.isOverdue() && sendsReport(task)) {
+        tasks.add(
+            task(
+                task.name(),
+                "",
+                "When the report has been signed off",
+                task.deadline(),
+                OverviewTask.Priority.NORMAL));
         continue;
       }
       Optional<ToDoListBuilder.RequiredTask> mine =
@@ -92,11 +102,8 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
     if (summary.isEmpty()) {
       return Optional.empty();
     }
-    ReportTemplate template = review.type().report().orElseThrow();
     Optional<ReviewProgress.Task> sending =
-        progress.tasks().stream()
-            .filter(task -> template.sentAt().contains(task.status().step().id()))
-            .findFirst();
+        progress.tasks().stream().filter(this::sendsReport).findFirst();
     Optional<StepDeadline> deadline = sending.flatMap(ReviewProgress.Task::deadline);
     PersonId reader = view.caller().who().person();
     Optional<ReportTask> assigned =
@@ -129,6 +136,14 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
             OverviewTask.Priority.NORMAL));
   }
 
+  private boolean sendsReport(ReviewProgress.Task task) {
+    return review
+        .type()
+        .report()
+        .filter(report -> report.sentAt().contains(task.status().step().id()))
+        .isPresent();
+  }
+
   private OverviewTask own(ToDoListBuilder.RequiredTask task, Optional<StepDeadline> deadline) {
     ToDo todo = task.todo();
     boolean request = todo.href().startsWith(ReturnUrls.request(view, review.review()));
@@ -136,7 +151,12 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
         request
             ? OverviewTask.Priority.REQUEST
             : task.booking() ? OverviewTask.Priority.BOOKING : OverviewTask.Priority.NORMAL;
-    return task(todo.name(), todo.href(), todo.hint(), task.preparing() ? Optional.empty() : deadline, priority);
+    return task(
+        todo.name(),
+        todo.href(),
+        todo.hint(),
+        task.preparing() ? Optional.empty() : deadline,
+        priority);
   }
 
   /** A duty whose window has not opened is listed, but not offered as the next task. */
@@ -158,14 +178,21 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
   private OverviewTask others(ReviewProgress.Task task) {
     String owner =
         task.status().takenBy(view.assessment().facts()).map(by -> "For " + by.said()).orElse("");
-    return task(task.name(), settlementUrl(task.status()), owner, task.deadline(), OverviewTask.Priority.NORMAL);
+    return task(
+        task.name(),
+        settlementUrl(task.status()),
+        owner,
+        task.deadline(),
+        OverviewTask.Priority.NORMAL);
   }
 
   /** The business unit records how a disagreement was settled outside the service. */
   private String settlementUrl(StepStatus step) {
     String id = step.step().id();
     return view.caller().inBusinessUnit()
-            && review.offers().stream().anyMatch(offer -> offer.act() == Act.SETTLE_DISAGREEMENT && offer.step().equals(id))
+            && review.offers().stream()
+                .anyMatch(
+                    offer -> offer.act() == Act.SETTLE_DISAGREEMENT && offer.step().equals(id))
         ? CaseHeader.stepsUrl(base, review.review()) + Urls.of(id, "settle-disagreement")
         : "";
   }

@@ -1,7 +1,5 @@
 package org.candour.web.meetings.decision;
 
-import org.candour.domain.rule.Sentence;
-
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.ArrayList;
@@ -21,6 +19,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.EscalationPosition;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.Offer.Act;
@@ -289,7 +288,9 @@ record DecisionForm(
                   + " must declare any interests before voting. The meeting page has a link to record each declaration"));
     }
     if (item.sitting().chair().isEmpty() && ballots().needsChair()) {
-      wrong.add(FieldError.input("votes", "Record who is chairing, on the meeting page, before you record the decision"));
+      wrong.add(
+          FieldError.input(
+              "", "Record who is chairing, on the meeting page, before you record the decision"));
     }
     return wrong;
   }
@@ -304,7 +305,9 @@ record DecisionForm(
   DecisionForm prefilled() {
     MultivaluedMap<String, String> fields = new MultivaluedHashMap<>(formData.fields());
     RecordedAnswers recorded = new RecordedAnswers(view, review, item.sitting(), meeting.names());
-    recorded.suggestions(asks()).forEach((id, text) -> fields.putSingle(FormAnswers.ANSWER + id, text));
+    recorded
+        .suggestions(asks())
+        .forEach((id, text) -> fields.putSingle(FormAnswers.ANSWER + id, text));
     return new DecisionForm(meeting, item, view, review, step, caller, new FormData(fields));
   }
 

@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.MeetingViewFixture;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.web.CasePageFixture;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
@@ -88,5 +90,52 @@ class DecisionAtMeetingTest {
     assertThat(filled.text("answer-who-decided"))
         .contains(form().page(List.of()).ballots().get(0).label());
     assertThat(filled.text("answer-reasons")).isEmpty();
+  }
+
+  @Test
+  void waits_for_every_voter_to_declare_their_interests() {
+    PersonId voter = meeting.status().items().get(0).sitting().present().get(0).person();
+    MeetingView.CaseLabel label = meeting.cases().get("case");
+    MeetingView undeclared =
+        MeetingViewFixture.of(
+            meeting.caller(),
+            meeting.framework(),
+            meeting.status(),
+            meeting.seats(),
+            meeting.maySit(),
+            Map.of(
+                "case",
+                new MeetingView.CaseLabel(
+                    kent.view().reference(),
+                    label.title(),
+                    label.options(),
+                    label.stepName(),
+                    true,
+                    List.of(),
+                    List.of(voter))),
+            Map.of(voter.value(), "Amara Cole"),
+            meeting.history(),
+            meeting.tag(),
+            meeting.agenda(),
+            Optional.empty(),
+            false,
+            Map.of());
+    DecisionForm form =
+        DecisionForm.of(
+                undeclared,
+                meeting.status().items().get(0),
+                kent.view(),
+                kent.caller(),
+                new FormData(fields))
+            .orElseThrow();
+    assertThat(FieldError.messageFor("votes", form.errors()))
+        .startsWith("Amara Cole must declare any interests");
+  }
+
+  @Test
+  void needs_a_chair_where_the_policy_names_one() {
+    assertThat(FieldError.messageFor("", form().errors())).startsWith("Record who is chairing");
+    fields.putSingle("basis", "report");
+    assertThat(FieldError.messageFor("", form().errors())).isEmpty();
   }
 }

@@ -1,0 +1,52 @@
+package org.candour.persistence.sql;
+
+import java.util.List;
+import org.candour.application.store.files.FileTextRepository;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.proof.ByteString;
+
+/** The JDBC repository for the text of attachments. */
+public record SqlFileTextRepository(Sql sql) implements FileTextRepository {
+  private static final String ATTACHED =
+      " from attached_file f join file_entry e on e.partnership = f.partnership and e.file = f.id"
+          + " left join file_text t on t.partnership = f.partnership and t.file = f.id"
+          + " where f.partnership = ? and f.sealed_key is not null and f.scan in ('NONE', 'CLEAN')";
+
+  @Override
+  public List<Attached> unread(PartnershipId partnership, int most) {
+    return sql.query(
+        "select f.id, e.subject, e.place"
+            + ATTACHED
+            + " and t.file is null order by f.id desc limit ?",
+        row -> new Attached(row.getString(1), row.getString(2), row.getLong(3)),
+        List.of(partnership.value(), most));
+  }
+
+  @Override
+  public void put(PartnershipId partnership, String file, ByteString words, ByteString content) {
+    sql.update(
+        "insert into file_text (partnership, file, words, content) select partnership, id, ?, ?"
+            + " from attached_file where partnership = ? and id = ? and sealed_key is not null"
+            + " on duplicate key update words = values(words), content = values(content)",
+        words.array(),
+        content.array(),
+        partnership.value(),
+        file);
+  }
+
+  @Override
+  public List<EncryptedText> after(PartnershipId partnership, Form form, String file, int most) {
+    return sql.query(
+        "select f.id, e.subject, f.sealed_key, "
+            + (form == Form.WORDS ? "t.words" : "t.content")
+            + ATTACHED
+            + " and t.file > ? order by t.file limit ?",
+        row ->
+            new EncryptedText(
+                row.getString(1),
+                row.getString(2),
+                ByteString.of(row.getBytes(3)),
+                ByteString.of(row.getBytes(4))),
+        List.of(partnership.value(), file, most));
+  }
+}
