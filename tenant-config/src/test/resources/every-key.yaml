@@ -158,6 +158,9 @@ case duties:
   council-kept: { duty: Council kept informed, who: manager, rule: WS-A-01, every: month, of: referral, until: council-met, from the last time: yes }
   council-shown: { duty: Council shown, who: manager, rule: WS-A-01, earliest of: [{ within: 2 weeks, of: council-told }, { by: day 9, of: referral }] }
   council-known: { duty: Council known, who: every agency, rule: WS-A-01, answers: { yes: So it is, no: It is not } }
+  promised: { duty: Promised, who: manager, rule: WS-A-01, for each: promise, any number of times: no, reports on actions: no }
+  lead-named: { duty: Lead named, who: manager, rule: WS-A-01, makes: family contact, in place of: [] }
+  all-impact: { duty: All impact, who: manager, rule: WS-A-01, for each: completed action, check after: 3 months }
   council-written: { duty: Council written, who: every agency, rule: WS-A-01, only who answered: [council-known], a manager agrees first: yes }
   council-set: { duty: Council set, who: manager, rule: WS-A-01, set by case: Some day., day set by: [manager] }
   council-first: { duty: Council first, who: manager, reminders: { rule: WS-A-01, rungs: { working days before: 1 } }, takes a reason: { rule: WS-A-01, when: { fact: harmed } }, rule: WS-A-01, by: day 4, of: referral }
@@ -260,6 +263,11 @@ reviews:
       told: { duty: Told, who: every agency, rule: WS-A-01, answers: { yes: So it is, no: It is not } }
       chronicle: { duty: Chronicle, who: every agency, rule: WS-A-01, only who answered: { told: [yes] }, a manager agrees first: yes, asks: { chronology: { name: What was done and when?, takes: chronology, or none: No contact, columns: { day: Date, event: Event, child-seen: Was the child seen? } } } }
       begin: { duty: Begun, who: each involved agency, after: { meet: [review] }, rule: WS-A-01, earliest of: { within: 2 weeks, of: meet } }
+      family: { duty: Family told, who: manager, rule: WS-A-01, for each: family member }
+      calls: { duty: Calls, who: manager, rule: WS-A-01, any number of times: yes }
+      planned: { duty: Planned, who: manager, rule: WS-A-01, makes: actions, in place of: [smart], asks: { smart: { name: Is it smart?, takes: yes or no } } }
+      progress: { duty: Progress, who: manager, rule: WS-A-01, reports on actions: yes }
+      impact: { duty: Impact, who: manager, rule: WS-A-01, for each: completed action, check after: 6 months }
       round: { duty: Round, who: manager, rule: WS-A-01, every: month, of: { first of: [aware, referral] }, until: later, from the last time: yes }
       rounds: { duty: Rounds, who: manager, rule: WS-A-01, limits: [{ rule: WS-A-01, every: month, of: referral, until: later, from the last time: no }] }
       chase: { duty: Chased, who: manager, rule: WS-A-01, when: [{ figure: open actions, more than: 0, words: Some are open }, { figure: open actions, at least: 1 }, { figure: open actions, less than: 9 }] }
@@ -328,6 +336,8 @@ examples:
       - { endorse: agree, outcome: agrees }
       - { settle: meet, option: none, present: [ann] }
       - { disagree: meet }
+      - { add: [family member, recommendation] }
+      - { contact: family, with: first, result: declined, note: By letter. }
       - { escalate: meet, rung: 2, present: [ann] }
       - { extend: notify, limit: WS-A-01, until: 2026-05-01 }
       - { plan: meet, for: 2026-05-01 }

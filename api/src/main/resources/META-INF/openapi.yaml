@@ -6565,6 +6565,17 @@ components:
         - $ref: "#/components/schemas/RemindAgencies"
         - $ref: "#/components/schemas/SendNotice"
         - $ref: "#/components/schemas/AgreeActions"
+        - $ref: "#/components/schemas/AnswerRecommendation"
+        - $ref: "#/components/schemas/SetMeasure"
+        - $ref: "#/components/schemas/BookImpactCheck"
+        - $ref: "#/components/schemas/RecordImpact"
+        - $ref: "#/components/schemas/NameFamilyContact"
+        - $ref: "#/components/schemas/AddPractitioner"
+        - $ref: "#/components/schemas/ChangeContactDetails"
+        - $ref: "#/components/schemas/RecordContact"
+        - $ref: "#/components/schemas/NoteContact"
+        - $ref: "#/components/schemas/MakePromise"
+        - $ref: "#/components/schemas/ClosePromise"
         - $ref: "#/components/schemas/ChangeAction"
         - $ref: "#/components/schemas/AnswerAction"
         - $ref: "#/components/schemas/RemindActions"
@@ -6596,6 +6607,17 @@ components:
           remind-agencies: "#/components/schemas/RemindAgencies"
           send-notice: "#/components/schemas/SendNotice"
           agree-actions: "#/components/schemas/AgreeActions"
+          answer-recommendation: "#/components/schemas/AnswerRecommendation"
+          set-measure: "#/components/schemas/SetMeasure"
+          book-impact-check: "#/components/schemas/BookImpactCheck"
+          record-impact: "#/components/schemas/RecordImpact"
+          name-family-contact: "#/components/schemas/NameFamilyContact"
+          add-practitioner: "#/components/schemas/AddPractitioner"
+          change-contact-details: "#/components/schemas/ChangeContactDetails"
+          record-contact: "#/components/schemas/RecordContact"
+          note-contact: "#/components/schemas/NoteContact"
+          make-promise: "#/components/schemas/MakePromise"
+          close-promise: "#/components/schemas/ClosePromise"
           change-action: "#/components/schemas/ChangeAction"
           answer-action: "#/components/schemas/AnswerAction"
           remind-actions: "#/components/schemas/RemindActions"
@@ -6695,11 +6717,138 @@ components:
             recommendation: { type: string, maxLength: 200, description: An existing recommendation. }
             recommends: { type: string, maxLength: 20000, description: "The text of a new recommendation." }
             actions: { type: array, items: { $ref: "#/components/schemas/NewAction" } }
+    AnswerRecommendation:
+      description: "Records the partnership's response to a recommendation. The latest applies. Business unit only."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, recommendation, response]
+          properties:
+            do: { type: string, enum: [answer-recommendation] }
+            recommendation: { type: string, maxLength: 200 }
+            response: { type: string, enum: [accepted, not-accepted, met-another-way, superseded] }
+            reason: { type: string, maxLength: 20000, description: "Required unless it is accepted." }
+            supersededBy: { type: string, maxLength: 200, description: The recommendation that replaces it. }
+    SetMeasure:
+      description: "Adds or replaces an action's measure of success. Business unit only."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, action, measure]
+          properties:
+            do: { type: string, enum: [set-measure] }
+            action: { type: string, maxLength: 200 }
+            measure: { type: string, maxLength: 20000, description: "How success will be measured." }
+    BookImpactCheck:
+      description: "Sets the date and method of a completed action's impact check. Business unit only."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, action, "on", method]
+          properties:
+            do: { type: string, enum: [book-impact-check] }
+            action: { type: string, maxLength: 200 }
+            "on": { $ref: "#/components/schemas/GivenDay" }
+            method: { type: string, maxLength: 20000, description: "For example, an audit of ten case files." }
+    RecordImpact:
+      description: "Records whether a completed action changed practice. `too-early` needs the date of the next check. Business unit only."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, action, result, evidence]
+          properties:
+            do: { type: string, enum: [record-impact] }
+            action: { type: string, maxLength: 200 }
+            result: { type: string, enum: [improved, unchanged, too-early] }
+            evidence: { type: string, maxLength: 20000, description: "What the check found." }
+            next: { $ref: "#/components/schemas/GivenDay" }
+    NameFamilyContact:
+      description: "Names the person who leads contact with the family, which gives them access to the case. Business unit only."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, person]
+          properties:
+            do: { type: string, enum: [name-family-contact] }
+            person: { type: string, minLength: 1, maxLength: 80 }
+    AddPractitioner:
+      description: "Adds a practitioner, who gains no access. Ids are given in order, from `practitioner-1`."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, details]
+          properties:
+            do: { type: string, enum: [add-practitioner] }
+            details: { $ref: "#/components/schemas/PersonContactDetails" }
+    ChangeContactDetails:
+      description: "Changes the given contact details of a person, and keeps the others."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, member, details]
+          properties:
+            do: { type: string, enum: [change-contact-details] }
+            member: { type: string, maxLength: 200, description: "The id of a relative or practitioner, or `subject`." }
+            details: { $ref: "#/components/schemas/PersonContactDetails" }
+    RecordContact:
+      description: "Records, for one person, a step that is repeated for each family member or practitioner."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, step, member, outcome]
+          properties:
+            do: { type: string, enum: [record-contact] }
+            review: { type: string, maxLength: 200 }
+            step: { type: string, maxLength: 200 }
+            member: { type: string, maxLength: 200, description: "The id of a relative or practitioner, or `subject`." }
+            outcome: { type: string, enum: [done, declined, not-reached, not-attempted] }
+            note: { type: string, maxLength: 20000, description: "What was said or done. For `not-attempted`, the reason is required." }
+    NoteContact:
+      description: "Notes a call, visit or letter that belongs to no step."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, member, note]
+          properties:
+            do: { type: string, enum: [note-contact] }
+            member: { type: string, maxLength: 200, description: "The id of a relative or practitioner, or `subject`." }
+            note: { type: string, maxLength: 20000, description: "What was said or done." }
+    MakePromise:
+      description: "Records a promise to a member of the family. Ids are given in order, from `promise-1`."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, member, text, due]
+          properties:
+            do: { type: string, enum: [make-promise] }
+            member: { type: string, maxLength: 200, description: "The id of a relative or practitioner, or `subject`." }
+            text: { type: string, maxLength: 20000, description: "What was promised." }
+            due: { $ref: "#/components/schemas/GivenDay" }
+    ClosePromise:
+      description: "Closes a promise to the family."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, promise, note]
+          properties:
+            do: { type: string, enum: [close-promise] }
+            promise: { type: string, maxLength: 200 }
+            note: { type: string, maxLength: 20000, description: "What was done about it." }
+    PersonContactDetails:
+      type: object
+      description: |
+        Details by id, in the same format as a case's facts. `{"notKnown": true}` clears one.
+
+        - Family: `telephone`, `email`, `postal-address`, `preferences`, `advocate`, `language`, `safety-warning`, `date-to-avoid`.
+        - Practitioners: `name` (required), `role`, `organisation`, `telephone`, `email`.
+        - Both: `left-out`, the reason why no contact with them is owed.
+      additionalProperties: true
     NewAction:
       type: object
       required: [what, agency, by]
       properties:
         what: { type: string, maxLength: 20000, description: What must be done. The owner sees this without the rest of the case. }
+        measure: { type: string, maxLength: 20000, description: "How its success will be measured. From 2026-12-26, required in a review that agrees an action plan." }
         agency: { type: string, maxLength: 200 }
         person: { type: string, minLength: 1, maxLength: 80, description: "The responsible person at the agency. If absent, the agency decides." }
         by: { $ref: "#/components/schemas/GivenDay" }
@@ -8403,6 +8552,16 @@ components:
             - retention-ended
             - attendance-corrected
             - relative-added
+            - recommendation-answered
+            - measure-set
+            - impact-check-booked
+            - impact-checked
+            - family-contact-named
+            - contact-details-recorded
+            - contact-made
+            - contact-noted
+            - promise-made
+            - promise-closed
             - family-member-changed
             - relative-removed
             - scrutiny-noted

@@ -2,10 +2,13 @@ package org.candour.api.cases;
 
 import java.util.List;
 import org.candour.api.json.JsonRequest;
+import org.candour.api.json.WireCodes;
 import org.candour.application.command.ActionCommand;
 import org.candour.application.command.ActionCommand.AgreeActions.Agreed;
 import org.candour.application.command.CaseCommand;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.ActionPlanEvent.ImpactChecked.Result;
+import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered.Response;
 
 /** Parses the commands with which the business unit manages recommendations and actions. */
 final class ActionCommandParser {
@@ -25,7 +28,8 @@ final class ActionCommandParser {
                         jsonRequest.narrative("what"),
                         jsonRequest.text("agency"),
                         jsonRequest.optionalPerson("person"),
-                        jsonRequest.day("by")))));
+                        jsonRequest.day("by"),
+                        jsonRequest.optionalNarrative("measure")))));
   }
 
   static CaseCommand change(JsonRequest json, Framework framework) {
@@ -44,5 +48,30 @@ final class ActionCommandParser {
 
   static CaseCommand remind(JsonRequest json, Framework framework) {
     return new ActionCommand.RemindActions(json.texts("actions"));
+  }
+
+  static CaseCommand answerRecommendation(JsonRequest json) {
+    return new ActionCommand.AnswerRecommendation(
+        json.text("recommendation"),
+        json.oneOf("response", WireCodes.all(Response.class), Response.ACCEPTED),
+        json.optionalNarrative("reason"),
+        json.optionalText("supersededBy"));
+  }
+
+  static CaseCommand setMeasure(JsonRequest json) {
+    return new ActionCommand.SetMeasure(json.text("action"), json.narrative("measure"));
+  }
+
+  static CaseCommand bookCheck(JsonRequest json) {
+    return new ActionCommand.BookImpactCheck(
+        json.text("action"), json.day("on"), json.narrative("method"));
+  }
+
+  static CaseCommand recordImpact(JsonRequest json) {
+    return new ActionCommand.RecordImpact(
+        json.text("action"),
+        json.oneOf("result", WireCodes.all(Result.class), Result.IMPROVED),
+        json.narrative("evidence"),
+        json.optionalDay("next"));
   }
 }

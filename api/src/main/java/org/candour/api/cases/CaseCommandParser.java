@@ -43,6 +43,27 @@ public final class CaseCommandParser {
               Map.entry("change-action", ActionCommandParser::change),
               Map.entry("answer-action", ActionCommandParser::answer),
               Map.entry("remind-actions", ActionCommandParser::remind),
+              Map.entry(
+                  "answer-recommendation",
+                  (json, framework) -> ActionCommandParser.answerRecommendation(json)),
+              Map.entry("set-measure", (json, framework) -> ActionCommandParser.setMeasure(json)),
+              Map.entry(
+                  "book-impact-check", (json, framework) -> ActionCommandParser.bookCheck(json)),
+              Map.entry(
+                  "record-impact", (json, framework) -> ActionCommandParser.recordImpact(json)),
+              Map.entry(
+                  "name-family-contact", (json, framework) -> ContactCommandParser.nameLead(json)),
+              Map.entry(
+                  "add-practitioner",
+                  (json, framework) -> ContactCommandParser.addPractitioner(json)),
+              Map.entry(
+                  "change-contact-details",
+                  (json, framework) -> ContactCommandParser.changeDetails(json)),
+              Map.entry("record-contact", (json, framework) -> ContactCommandParser.contact(json)),
+              Map.entry("note-contact", (json, framework) -> ContactCommandParser.note(json)),
+              Map.entry("make-promise", (json, framework) -> ContactCommandParser.promise(json)),
+              Map.entry(
+                  "close-promise", (json, framework) -> ContactCommandParser.closePromise(json)),
               Map.entry("do-step", CaseCommandParser::doStep),
               Map.entry("plan-day", CaseCommandParser::planDay),
               Map.entry("decide", CaseCommandParser::decide),

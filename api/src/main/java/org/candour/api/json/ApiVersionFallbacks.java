@@ -11,6 +11,7 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.CalendarEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.DutyEvent;
@@ -102,6 +103,36 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
               Map.entry(
                   ActionPlanEvent.ActionAnswered.class,
                   fallbackTo(ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ActionPlanEvent.RecommendationAnswered.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ActionPlanEvent.MeasureSet.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ActionPlanEvent.ImpactCheckBooked.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ActionPlanEvent.ImpactChecked.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ContactEvent.FamilyContactNamed.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ContactEvent.ContactDetailsRecorded.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ContactEvent.ContactMade.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ContactEvent.ContactNoted.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ContactEvent.PromiseMade.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ContactEvent.PromiseClosed.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
               Map.entry(
                   FamilyEvent.RelativeAdded.class,
                   new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),

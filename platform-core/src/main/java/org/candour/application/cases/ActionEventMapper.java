@@ -1,6 +1,7 @@
 package org.candour.application.cases;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RollbackException;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionAnswered;
 import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
@@ -50,7 +52,41 @@ record ActionEventMapper(CommandContext context, PartnershipData.Journal journal
                       text -> Map.of(ActionReported.TEXT, new Value.Text(text)))
                   .orElse(Map.of())));
     }
+    if (command instanceof ActionCommand.AnswerRecommendation answer) {
+      return List.of(
+          new ActionPlanEvent.RecommendationAnswered(
+              answer.recommendation(),
+              answer.response(),
+              answer.supersededBy(),
+              answer
+                  .reason()
+                  .map(reason -> text(ActionPlanEvent.RecommendationAnswered.REASON, reason))
+                  .orElse(Map.of())));
+    }
+    if (command instanceof ActionCommand.SetMeasure set) {
+      return List.of(
+          new ActionPlanEvent.MeasureSet(set.action(), text(ActionAgreed.MEASURE, set.measure())));
+    }
+    if (command instanceof ActionCommand.BookImpactCheck book) {
+      return List.of(
+          new ActionPlanEvent.ImpactCheckBooked(
+              book.action(),
+              book.on(),
+              text(ActionPlanEvent.ImpactCheckBooked.METHOD, book.method())));
+    }
+    if (command instanceof ActionCommand.RecordImpact check) {
+      return List.of(
+          new ActionPlanEvent.ImpactChecked(
+              check.action(),
+              check.result(),
+              check.next(),
+              text(ActionPlanEvent.ImpactChecked.EVIDENCE, check.evidence())));
+    }
     throw new IllegalArgumentException("No events for " + command.getClass());
+  }
+
+  private static Map<String, Value> text(String key, String text) {
+    return Map.of(key, new Value.Text(text));
   }
 
   private List<JournalEvent> agreed(ActionCommand.AgreeActions agreeActions) {
@@ -73,6 +109,8 @@ record ActionEventMapper(CommandContext context, PartnershipData.Journal journal
     long number = nextNumber(ActionAgreed.class);
     for (ActionCommand.AgreeActions.Agreed agreed : agreeActions.actions()) {
       agreed.person().ifPresent(context::requireKnownPerson);
+      Map<String, Value> answers = new HashMap<>(text(ActionAgreed.TEXT, agreed.what()));
+      agreed.measure().ifPresent(measure -> answers.putAll(text(ActionAgreed.MEASURE, measure)));
       all.add(
           new ActionAgreed(
               "action-" + number++,
@@ -82,7 +120,7 @@ record ActionEventMapper(CommandContext context, PartnershipData.Journal journal
               agreed.agency(),
               agreed.person(),
               agreed.by(),
-              Map.of(ActionAgreed.TEXT, new Value.Text(agreed.what()))));
+              answers));
     }
     if (all.isEmpty()) {
       throw new RollbackException(

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.candour.application.command.ActionCommand;
 import org.candour.application.command.AgencyCommand;
 import org.candour.application.command.CaseCommand;
+import org.candour.application.command.ContactCommand;
 import org.candour.application.command.CorrectionCommand;
 import org.candour.application.command.DecisionCommand;
 import org.candour.application.command.ErasureCommand;
@@ -245,6 +246,9 @@ public record CaseCommandHandler(CommandContext context) {
     }
     if (command instanceof CorrectionCommand correctionCommand) {
       return List.of(new CorrectionEventMapper(context, journal).eventFor(correctionCommand));
+    }
+    if (command instanceof ContactCommand contactCommand) {
+      return List.of(new ContactEventMapper(context, journal.entries()).eventFor(contactCommand));
     }
     if (command instanceof FamilyCommand familyCommand) {
       return List.of(FamilyEventMapper.eventFor(familyCommand, journal.entries()));

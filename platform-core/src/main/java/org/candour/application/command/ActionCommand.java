@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.storage.Stored;
 import org.candour.domain.tenancy.PersonId;
 
@@ -34,9 +35,20 @@ public sealed interface ActionCommand extends CaseCommand {
      *
      * @param person the responsible person; if empty, the agency decides
      * @param by the due date
+     * @param measure how its success will be measured
      */
     @Stored
-    public record Agreed(String what, String agency, Optional<PersonId> person, LocalDate by) {}
+    public record Agreed(
+        String what,
+        String agency,
+        Optional<PersonId> person,
+        LocalDate by,
+        Optional<String> measure) {
+      /** Creates an action without a measure. */
+      public Agreed(String what, String agency, Optional<PersonId> person, LocalDate by) {
+        this(what, agency, person, by, Optional.empty());
+      }
+    }
   }
 
   /** Changes an action's owner or due date. */
@@ -55,5 +67,35 @@ public sealed interface ActionCommand extends CaseCommand {
   @Stored("AnswerAction")
   @CommandLabel("Sign off or reopen an action")
   record AnswerAction(String action, boolean accepts, Optional<String> text)
+      implements ActionCommand {}
+
+  /** Records the partnership's response to a recommendation. */
+  @Stored("AnswerRecommendation")
+  @CommandLabel("Respond to a recommendation")
+  record AnswerRecommendation(
+      String recommendation,
+      ActionPlanEvent.RecommendationAnswered.Response response,
+      Optional<String> reason,
+      Optional<String> supersededBy)
+      implements ActionCommand {}
+
+  /** Adds or replaces an action's measure of success. */
+  @Stored("SetMeasure")
+  @CommandLabel("Set an action’s measure of success")
+  record SetMeasure(String action, String measure) implements ActionCommand {}
+
+  /** Sets the date and method of a completed action's impact check. */
+  @Stored("BookImpactCheck")
+  @CommandLabel("Book an impact check")
+  record BookImpactCheck(String action, LocalDate on, String method) implements ActionCommand {}
+
+  /** Records whether a completed action changed practice. */
+  @Stored("RecordImpact")
+  @CommandLabel("Record an impact check")
+  record RecordImpact(
+      String action,
+      ActionPlanEvent.ImpactChecked.Result result,
+      String evidence,
+      Optional<LocalDate> next)
       implements ActionCommand {}
 }

@@ -4,6 +4,7 @@ package org.candour.application.command;
 public sealed interface CaseCommand extends Command
     permits ActionCommand,
         AgencyCommand,
+        ContactCommand,
         CorrectionCommand,
         DecisionCommand,
         FamilyCommand,

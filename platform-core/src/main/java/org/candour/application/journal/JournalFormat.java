@@ -22,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.application.command.ActionCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.PersonCommand;
 import org.candour.application.command.ReferralCommand;
@@ -122,6 +123,7 @@ public final class JournalFormat {
             .addMixIn(FileEvent.FileAttached.class, FileAttachedMixin.class)
             .addMixIn(PersonCommand.NamePerson.class, NamePersonMixin.class)
             .addMixIn(ReferralCommand.Refer.class, ReferMixin.class)
+            .addMixIn(ActionCommand.AgreeActions.Agreed.class, NewActionMixin.class)
             .build();
     subtypes(mapper, JournalEvent.class);
     subtypes(mapper, Value.class);
@@ -204,6 +206,12 @@ public final class JournalFormat {
   interface NamePersonMixin {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<String> address();
+  }
+
+  /** Omits an absent measure, to match requests serialised before the field existed. */
+  interface NewActionMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<String> measure();
   }
 
   /** Omits an absent family, to match requests serialised before the field existed. */

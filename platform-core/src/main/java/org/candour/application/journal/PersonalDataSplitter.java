@@ -16,6 +16,7 @@ import org.candour.application.store.StoredValue;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.HashChain;
 import org.candour.domain.journal.JournalEntry;
@@ -76,7 +77,8 @@ final class PersonalDataSplitter {
     boolean isPersonal =
         value instanceof Value.Text
             || personal.contains(field)
-            || entry.what() instanceof FamilyEvent;
+            || entry.what() instanceof FamilyEvent
+            || entry.what() instanceof ContactEvent;
     if (!hasPlainContent || !isPersonal) {
       return value;
     }

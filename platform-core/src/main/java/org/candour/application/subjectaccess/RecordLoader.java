@@ -1,5 +1,6 @@
 package org.candour.application.subjectaccess;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -27,15 +28,18 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.contacts.Contacts;
 import org.candour.engine.family.Family;
 import org.candour.engine.people.PersonRecords;
 import org.candour.engine.text.CaseEntryFormatter;
 import org.candour.engine.text.FormattedEntry;
 import org.candour.engine.text.PartnershipEntryFormatter;
+import org.candour.engine.validation.KnownEntry;
 
 /** Builds the {@link HeldRecord} of a case, meeting or person from the user's own views. */
 record RecordLoader(RequestContext request) {
@@ -155,15 +159,23 @@ record RecordLoader(RequestContext request) {
 
   /** Naming a family member in the title makes all their details part of an extract about them. */
   private static String familyMemberIn(JournalEntry entry, CaseView view) {
-    if (!(entry.what() instanceof FamilyEvent event)) {
+    String id =
+        entry.what() instanceof FamilyEvent event
+            ? event.member()
+            : entry.what() instanceof ContactEvent contact ? contact.about().orElse("") : "";
+    if (id.isEmpty()) {
       return "";
     }
+    if (Contacts.isPractitioner(id)) {
+      return Contacts.of(KnownEntry.upTo(Instant.MAX, view.history()))
+          .person(id)
+          .map(person -> " (" + person.name() + ")")
+          .orElse("");
+    }
     Family family =
-        event.member().equals(Family.SUBJECT)
-            ? view.family()
-            : Family.includingRemoved(view.history());
+        id.equals(Family.SUBJECT) ? view.family() : Family.includingRemoved(view.history());
     return family
-        .member(event.member())
+        .member(id)
         .map(member -> String.join("; ", member.identity().names()))
         .filter(names -> !names.isEmpty())
         .map(names -> " (" + names + ")")

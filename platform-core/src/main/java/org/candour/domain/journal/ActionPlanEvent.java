@@ -56,6 +56,9 @@ public sealed interface ActionPlanEvent extends JournalEvent {
     /** The answer key for the action's description. */
     public static final String TEXT = "what-is-to-be-done";
 
+    /** The answer key for how the action's success will be measured. */
+    public static final String MEASURE = "measure-of-success";
+
     public ActionAgreed {
       answers = Map.copyOf(answers);
     }
@@ -128,6 +131,119 @@ public sealed interface ActionPlanEvent extends JournalEvent {
   record ActionsReminded(Set<String> actions) implements ActionPlanEvent {
     public ActionsReminded {
       actions = Set.copyOf(actions);
+    }
+  }
+
+  /**
+   * The partnership responded to a recommendation. The latest response applies.
+   *
+   * @param supersededBy the recommendation that replaces it, if it is one of this case's
+   */
+  @Stored("recommendation-answered")
+  record RecommendationAnswered(
+      String recommendation,
+      Response response,
+      Optional<String> supersededBy,
+      Map<String, Value> answers)
+      implements ActionPlanEvent {
+    /** The answer key for the reason. */
+    public static final String REASON = "reason";
+
+    /** The partnership's response. */
+    public enum Response {
+      ACCEPTED("Accepted"),
+      NOT_ACCEPTED("Not accepted"),
+      MET_ANOTHER_WAY("Met another way"),
+      SUPERSEDED("Superseded");
+
+      private final String label;
+
+      Response(String label) {
+        this.label = label;
+      }
+
+      public String label() {
+        return label;
+      }
+    }
+
+    public RecommendationAnswered {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new RecommendationAnswered(recommendation, response, supersededBy, other);
+    }
+  }
+
+  /** An action's measure of success was added or replaced. */
+  @Stored("measure-set")
+  record MeasureSet(String action, Map<String, Value> answers)
+      implements ActionPlanEvent, ActionEvent {
+    public MeasureSet {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new MeasureSet(action, other);
+    }
+  }
+
+  /** A date and a method were set for checking whether a completed action changed practice. */
+  @Stored("impact-check-booked")
+  record ImpactCheckBooked(String action, LocalDate on, Map<String, Value> answers)
+      implements ActionPlanEvent, ActionEvent {
+    /** The answer key for the method. */
+    public static final String METHOD = "how-it-is-checked";
+
+    public ImpactCheckBooked {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new ImpactCheckBooked(action, on, other);
+    }
+  }
+
+  /**
+   * The impact of a completed action was checked.
+   *
+   * @param next when to check again, if it was too early to say
+   */
+  @Stored("impact-checked")
+  record ImpactChecked(
+      String action, Result result, Optional<LocalDate> next, Map<String, Value> answers)
+      implements ActionPlanEvent, ActionEvent {
+    /** The answer key for the evidence. */
+    public static final String EVIDENCE = "what-the-check-found";
+
+    /** Whether practice changed. */
+    public enum Result {
+      IMPROVED("Practice has improved"),
+      UNCHANGED("Practice is unchanged"),
+      TOO_EARLY("Too early to say");
+
+      private final String label;
+
+      Result(String label) {
+        this.label = label;
+      }
+
+      public String label() {
+        return label;
+      }
+    }
+
+    public ImpactChecked {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new ImpactChecked(action, result, next, other);
     }
   }
 }

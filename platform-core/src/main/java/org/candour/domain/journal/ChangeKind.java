@@ -4,10 +4,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
-import org.candour.domain.journal.ActionPlanEvent.ActionAnswered;
-import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
-import org.candour.domain.journal.ActionPlanEvent.ActionReported;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
@@ -74,10 +70,8 @@ public enum ChangeKind {
       return DECISION_MADE;
     }
     return event instanceof Recommended
-            || event instanceof ActionAgreed
-            || event instanceof ActionChanged
-            || event instanceof ActionReported
-            || event instanceof ActionAnswered
+            || event instanceof ActionPlanEvent.RecommendationAnswered
+            || event instanceof ActionEvent
         ? ACTION_CHANGED
         : CASE_CHANGED;
   }

@@ -21,6 +21,7 @@ public sealed interface JournalEvent
         AttendanceEvent,
         CalendarEvent,
         CaseMigrationEvent,
+        ContactEvent,
         CorrectionEvent,
         DutyEvent,
         ErasureEvent,

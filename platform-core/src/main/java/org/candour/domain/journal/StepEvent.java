@@ -1,7 +1,8 @@
 package org.candour.domain.journal;
 
 /** An event that concerns one step of a review. */
-public sealed interface StepEvent extends JournalEvent permits DecisionEvent, ProgressEvent {
+public sealed interface StepEvent extends JournalEvent
+    permits ContactEvent.ContactMade, DecisionEvent, ProgressEvent {
   String review();
 
   String step();

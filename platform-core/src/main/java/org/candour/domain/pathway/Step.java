@@ -39,6 +39,11 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
   /** Returns the conditions under which the step applies and can begin. */
   StepGuard guard();
 
+  /** Returns the lists that the step is repeated for or fills. */
+  default StepItems items() {
+    return guard().items();
+  }
+
   /** Returns the time limits, each with its own rule. */
   List<TimeLimit> limits();
 

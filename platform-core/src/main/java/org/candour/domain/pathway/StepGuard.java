@@ -30,6 +30,7 @@ import org.candour.domain.criteria.Criterion;
  *     steps; empty means all
  * @param neededUntil the decision that overtakes the step: once that is made, the step is no longer
  *     owed, although it may still be recorded
+ * @param items the lists that the step is repeated for or fills
  * @param newlyRequired whether clients of older API versions may take later steps without it
  */
 public record StepGuard(
@@ -41,6 +42,7 @@ public record StepGuard(
     List<ReasonRequirement> reasons,
     List<After> answered,
     Optional<String> neededUntil,
+    StepItems items,
     boolean newlyRequired) {
   public StepGuard {
     after = List.copyOf(after);
@@ -60,7 +62,17 @@ public record StepGuard(
       List<ReasonRequirement> reasons,
       List<After> answered,
       Optional<String> neededUntil) {
-    this(onlyWhen, after, evenWhenClosed, either, apart, reasons, answered, neededUntil, false);
+    this(
+        onlyWhen,
+        after,
+        evenWhenClosed,
+        either,
+        apart,
+        reasons,
+        answered,
+        neededUntil,
+        StepItems.NONE,
+        false);
   }
 
   /** Creates the guard of a step that no decision overtakes. */

@@ -22,6 +22,7 @@ import org.candour.engine.access.Parties.Party;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.LazyList;
+import org.candour.engine.contacts.Contacts;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.participants.CaseParticipants;
 import org.candour.engine.participants.CaseParticipants.Involvement;
@@ -156,6 +157,11 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
                 .flatMap(concern -> parties(concern, agencies)))
         .forEach(party -> all.putIfAbsent(party.code(), party));
     granted(record).forEach(party -> all.put(party.code(), party));
+    Contacts.lead(caseFile.journal())
+        .map(Parties::person)
+        .ifPresent(
+            code ->
+                all.put(code, new Party(code, "Lead contact for the family", Optional.empty())));
     return all.values();
   }
 

@@ -17,6 +17,11 @@ public enum Audience {
    * agency that is asked sees the current names, dates of birth and addresses, but not the entries.
    */
   FAMILY,
+  /**
+   * The business unit, the family contact and the reviewer. Other full readers, including the
+   * scrutineer, see the entry without its answers.
+   */
+  CONTACT,
   /** Full readers, and each agency that the entry names, which does not learn of the others. */
   AGENCY,
   /** Full readers and the step's owner; for a return, the agency that sent it. */

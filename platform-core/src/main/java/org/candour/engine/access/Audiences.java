@@ -11,6 +11,7 @@ import org.candour.domain.journal.AppointmentEvent;
 import org.candour.domain.journal.AttendanceEvent;
 import org.candour.domain.journal.CalendarEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.DutyEvent;
@@ -91,7 +92,20 @@ public final class Audiences {
                   ActionPlanEvent.ActionReported.class,
                   ActionPlanEvent.ActionChanged.class,
                   ActionPlanEvent.ActionAnswered.class,
-                  ActionPlanEvent.ActionsReminded.class)),
+                  ActionPlanEvent.ActionsReminded.class,
+                  ActionPlanEvent.RecommendationAnswered.class,
+                  ActionPlanEvent.MeasureSet.class,
+                  ActionPlanEvent.ImpactCheckBooked.class,
+                  ActionPlanEvent.ImpactChecked.class)),
+          Map.entry(
+              Audience.CONTACT,
+              List.of(
+                  ContactEvent.FamilyContactNamed.class,
+                  ContactEvent.ContactDetailsRecorded.class,
+                  ContactEvent.ContactMade.class,
+                  ContactEvent.ContactNoted.class,
+                  ContactEvent.PromiseMade.class,
+                  ContactEvent.PromiseClosed.class)),
           Map.entry(
               Audience.FAMILY,
               List.of(

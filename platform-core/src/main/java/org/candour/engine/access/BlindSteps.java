@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.domain.journal.ActionEvent;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
@@ -140,6 +141,9 @@ record BlindSteps(CaseReader reader, Assessment whole) {
       if (event instanceof ActionAgreed agreed) {
         return isHidden(agreed.review(), agreed.step())
             || agreed.recommendation().filter(recommendations::contains).isPresent();
+      }
+      if (event instanceof ActionPlanEvent.RecommendationAnswered answered) {
+        return recommendations.contains(answered.recommendation());
       }
       if (event instanceof ActionEvent update) {
         return actions.contains(update.action());

@@ -18,6 +18,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.AccessManagementRights;
 import org.candour.engine.participants.CaseParticipants;
+import org.candour.engine.participants.ContactHandlers;
 import org.candour.engine.validation.Authority;
 
 /** One person's roles in a case at present, which determine how much of it they may read. */
@@ -62,6 +63,14 @@ final class CaseReader {
         || (review.equals(ReviewType.OF_CASE) ? !reviews.isEmpty() : reviews.contains(review));
   }
 
+  boolean handlesContacts() {
+    return contactHandlers().includes(person);
+  }
+
+  private ContactHandlers contactHandlers() {
+    return new ContactHandlers(caseFile, assessment, authority);
+  }
+
   boolean managesAccess() {
     return manager().filter(AccessManagementRights::decidesRequests).isPresent();
   }
@@ -97,7 +106,9 @@ final class CaseReader {
         owner instanceof Owner.ByAgency
             ? step.agencies().stream().anyMatch(this::represents)
             : holds(owner, review);
-    return owes || mayExtend(review, step);
+    return owes
+        || mayExtend(review, step)
+        || (step.step().items().people().isPresent() && contactHandlers().isLead(person));
   }
 
   /** Whether an agency that they speak for has been asked for a return in any review. */

@@ -108,7 +108,7 @@ public record CaseVisibilityFilter(CaseFile caseFile, Assessment now, PersonId p
 
   /** An agency is given the present family only, so it cannot see a person added by mistake. */
   private Family family(CaseReader reader, Assessment assessment) {
-    if (reader.reads(ReviewType.OF_CASE)) {
+    if (reader.reads(ReviewType.OF_CASE) || reader.handlesContacts()) {
       return Family.of(caseFile.journal(), assessment.knownAt());
     }
     return reader.isAskedForReturn()
@@ -136,6 +136,11 @@ public record CaseVisibilityFilter(CaseFile caseFile, Assessment now, PersonId p
                 .flatMap(relative -> relative.name().stream()))
         .distinct()
         .toList();
+  }
+
+  /** Whether the person may see and record contact with the family and practitioners. */
+  public boolean handlesContacts() {
+    return new CaseReader(caseFile, now, person).handlesContacts();
   }
 
   /** Whether the person is a full reader of a review. They may still have to make declarations. */

@@ -12,6 +12,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent.TakesPart;
 import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
 import org.candour.domain.journal.ActionEvent;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
@@ -31,6 +32,7 @@ import org.candour.domain.journal.Verdict;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewJournalIndex;
@@ -110,6 +112,7 @@ final class EntryFilter {
       case TASK -> Disclosure.wholeIf(reads || isShared(event) || isOwnTask(event));
       case DELIBERATION -> Disclosure.wholeIf(reads || isShared(event) || wasPresent(event));
       case ACTION -> action(event);
+      case CONTACT -> reasonFor(reader.handlesContacts(), reads, event);
       case ATTACHMENT -> Disclosure.wholeIf(reads || seesFile((FileAttached) event));
       case AMENDED_ENTRY -> amendment(event);
       case CASE_STATUS -> reads ? Disclosure.WHOLE : Disclosure.REDACTED;
@@ -228,6 +231,15 @@ final class EntryFilter {
     }
     if (event instanceof Recommended recommended) {
       return Disclosure.wholeIf(seesActionPlan(recommended.review()));
+    }
+    if (event instanceof ActionPlanEvent.RecommendationAnswered answered) {
+      return Disclosure.wholeIf(
+          seesActionPlan(
+              assessment
+                  .plan()
+                  .recommendation(answered.recommendation())
+                  .map(ActionPlan.Recommendation::review)
+                  .orElse(ReviewType.OF_CASE)));
     }
     boolean seesPlan = event instanceof ActionAgreed agreed && seesActionPlan(agreed.review());
     return Disclosure.wholeIf(seesPlan || seesAction(((ActionEvent) event).action()));

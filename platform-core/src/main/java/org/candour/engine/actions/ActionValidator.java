@@ -4,22 +4,30 @@ import java.time.LocalDate;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.ActionEvent;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionAnswered;
 import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported;
 import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
+import org.candour.domain.journal.ActionPlanEvent.ImpactCheckBooked;
+import org.candour.domain.journal.ActionPlanEvent.ImpactChecked;
+import org.candour.domain.journal.ActionPlanEvent.MeasureSet;
+import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.StepItems;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.SpellingSuggester;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.validation.Authority;
@@ -38,6 +46,7 @@ public record ActionValidator(
     Proposal proposal,
     ValidationResult result) {
   private static final String REASON = "reason";
+  private static final String NO_MEASURE = "Enter how the action’s success will be measured.";
 
   public void validate(ActionPlanEvent event) {
     if (event instanceof ActionReported actionReported) {
@@ -60,9 +69,28 @@ public record ActionValidator(
       action(actionChanged.action()).ifPresent(action -> validateChange(actionChanged, action));
     } else if (event instanceof ActionAnswered actionAnswered) {
       action(actionAnswered.action()).ifPresent(action -> validateResponse(actionAnswered, action));
+    } else if (event instanceof RecommendationAnswered answered) {
+      new RecommendationValidator(now.plan(), result).validate(answered);
+      if (answered.response() != RecommendationAnswered.Response.ACCEPTED) {
+        requireText(answered, REASON, "Enter the reason.");
+      }
+    } else if (event instanceof MeasureSet measure) {
+      action(measure.action());
+      requireText(measure, ActionAgreed.MEASURE, NO_MEASURE);
+    } else if (event instanceof ImpactCheckBooked booked) {
+      impactOf(booked).ifPresent(validator -> validator.validate(booked));
+      requireText(booked, ImpactCheckBooked.METHOD, "Enter how the impact will be checked.");
+    } else if (event instanceof ImpactChecked checked) {
+      impactOf(checked).ifPresent(validator -> validator.validate(checked));
+      requireText(checked, ImpactChecked.EVIDENCE, "Enter what the check found.");
     } else {
       throw new IllegalArgumentException("No validation for " + event.getClass());
     }
+  }
+
+  private Optional<ImpactValidator> impactOf(ActionEvent event) {
+    return action(event.action())
+        .map(action -> new ImpactValidator(action, proposal.happened().day(), result));
   }
 
   private void validateReminder(ActionsReminded actionsReminded) {
@@ -90,6 +118,21 @@ public record ActionValidator(
       result.addViolation(
           Reason.integrity("recommendation", "That recommendation is not part of this case.")
               .withRemedy("Select one of this case’s recommendations, or add a new one."));
+    }
+    if (actionAgreed
+        .recommendation()
+        .flatMap(now.plan()::recommendation)
+        .filter(ActionPlan.Recommendation::needsNoAction)
+        .isPresent()) {
+      result.addViolation(
+          Reason.integrity(
+                  "recommendation", "That recommendation is recorded as needing no action.")
+              .withRemedy("Accept it first."));
+    }
+    if (now.review(actionAgreed.review()).filter(review -> needsMeasures(review.type())).isPresent()
+        && !hasText(actionAgreed, ActionAgreed.MEASURE)) {
+      result.addNewRequirement(
+          Reason.input(ActionAgreed.MEASURE, NO_MEASURE), PlanRequirements.MEASURE_GAP);
     }
     validateOwner(actionAgreed.agency(), actionAgreed.person(), actionAgreed.by());
   }
@@ -209,10 +252,17 @@ public record ActionValidator(
   }
 
   private void requireText(JournalEvent event, String answer, String asked) {
-    boolean hasText =
-        event.answers().get(answer) instanceof Value.Text text && !text.text().isBlank();
-    if (!hasText) {
+    if (!hasText(event, answer)) {
       result.addViolation(Reason.input(answer, asked));
     }
+  }
+
+  private static boolean hasText(JournalEvent event, String answer) {
+    return event.answers().get(answer) instanceof Value.Text text && !text.text().isBlank();
+  }
+
+  /** Whether a type of review agrees an action plan, in which case each action needs a measure. */
+  public static boolean needsMeasures(ReviewType type) {
+    return type.steps().stream().anyMatch(step -> step.items().fills(StepItems.Makes.ACTIONS));
   }
 }

@@ -6,10 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionEvent;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionAnswered;
 import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported;
+import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.engine.assessment.ActionStatus.State;
@@ -31,7 +33,25 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
    * @param place the sequence number of the entry that made it
    */
   public record Recommendation(
-      String recommendation, long place, String review, Optional<String> step, Value text) {}
+      String recommendation,
+      long place,
+      String review,
+      Optional<String> step,
+      Value text,
+      Optional<RecommendationAnswered> answer) {
+
+    /** Returns the reason given with the partnership's response. */
+    public Optional<Value> reason() {
+      return answer.map(answered -> answered.answers().get(RecommendationAnswered.REASON));
+    }
+
+    /** Whether the partnership has said why it needs no action. */
+    public boolean needsNoAction() {
+      return answer
+          .filter(answered -> answered.response() != RecommendationAnswered.Response.ACCEPTED)
+          .isPresent();
+    }
+  }
 
   /** Returns the empty plan. */
   public static ActionPlan none() {
@@ -44,7 +64,7 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
     Map<String, ActionStatus> actions = new LinkedHashMap<>();
     for (KnownEntry known : journal) {
       JournalEvent event = known.what();
-      if (!(event instanceof ActionEvent || event instanceof Recommended) || !known.isActive()) {
+      if (!(event instanceof ActionPlanEvent) || !known.isActive()) {
         continue;
       }
       if (event instanceof Recommended recommended) {
@@ -55,13 +75,26 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
                 known.place(),
                 recommended.review(),
                 recommended.step(),
-                recommended.answers().getOrDefault(Recommended.TEXT, new Value.NotKnown())));
+                recommended.answers().getOrDefault(Recommended.TEXT, new Value.NotKnown()),
+                Optional.empty()));
+      } else if (event instanceof RecommendationAnswered answered) {
+        recommendations.computeIfPresent(
+            answered.recommendation(),
+            (id, made) ->
+                new Recommendation(
+                    id,
+                    made.place(),
+                    made.review(),
+                    made.step(),
+                    made.text(),
+                    Optional.of(answered)));
       } else if (event instanceof ActionAgreed actionAgreed) {
         actions.put(
             actionAgreed.action(), ActionStatus.of(known.place(), known.happened(), actionAgreed));
-      } else {
+      } else if (event instanceof ActionEvent update) {
         actions.computeIfPresent(
-            ((ActionEvent) event).action(), (id, before) -> after(before, known, event));
+            update.action(),
+            (id, before) -> after(before, known, event).withImpact(before.impact().after(known)));
       }
     }
     // Actions survive the withdrawal of their recommendation.
@@ -74,6 +107,9 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
   private static ActionStatus after(ActionStatus before, KnownEntry known, JournalEvent event) {
     if (event instanceof ActionChanged actionChanged) {
       return before.changed(actionChanged);
+    }
+    if (!(event instanceof ActionReported || event instanceof ActionAnswered)) {
+      return before;
     }
     return before.withUpdate(
         new Update(
@@ -120,5 +156,46 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
 
   public boolean isEmpty() {
     return recommendations.isEmpty() && actions.isEmpty();
+  }
+
+  /** Returns the part of the plan that came from one review or answers its recommendations. */
+  public ActionPlan ofReview(String review) {
+    List<Recommendation> own =
+        recommendations.stream().filter(each -> each.review().equals(review)).toList();
+    return new ActionPlan(
+        own,
+        actions.stream()
+            .filter(
+                action ->
+                    action.review().equals(review)
+                        || action
+                            .recommendation()
+                            .flatMap(this::recommendation)
+                            .filter(own::contains)
+                            .isPresent())
+            .toList());
+  }
+
+  /** Returns the response to a recommendation. Agreeing an action for it accepts it. */
+  public Optional<RecommendationAnswered.Response> response(Recommendation recommendation) {
+    return recommendation
+        .answer()
+        .map(RecommendationAnswered::response)
+        .or(
+            () ->
+                actionsFor(Optional.of(recommendation.recommendation())).stream()
+                    .findAny()
+                    .map(action -> RecommendationAnswered.Response.ACCEPTED));
+  }
+
+  /** Returns the recommendations with no reason and no action, other than abandoned ones. */
+  public List<Recommendation> unanswered() {
+    return recommendations.stream()
+        .filter(each -> !each.needsNoAction())
+        .filter(
+            each ->
+                actionsFor(Optional.of(each.recommendation())).stream()
+                    .allMatch(action -> action.state() == State.GIVEN_UP))
+        .toList();
   }
 }

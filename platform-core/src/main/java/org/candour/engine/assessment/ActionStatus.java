@@ -8,6 +8,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 
@@ -31,7 +32,8 @@ public record ActionStatus(
     Value what,
     EventTime agreed,
     State state,
-    List<Update> said) {
+    List<Update> said,
+    ActionImpact impact) {
   public ActionStatus {
     said = List.copyOf(said);
   }
@@ -89,7 +91,8 @@ public record ActionStatus(
         actionAgreed.answers().getOrDefault(ActionAgreed.TEXT, new Value.NotKnown()),
         agreed,
         State.AGREED,
-        List.of());
+        List.of(),
+        ActionImpact.of(actionAgreed));
   }
 
   /** Returns a copy that is unlinked from its recommendation unless that is one of these. */
@@ -108,7 +111,8 @@ public record ActionStatus(
             what,
             agreed,
             state,
-            said);
+            said,
+            impact);
   }
 
   ActionStatus changed(ActionChanged actionChanged) {
@@ -124,7 +128,8 @@ public record ActionStatus(
         what,
         agreed,
         state,
-        said);
+        said,
+        impact);
   }
 
   ActionStatus withUpdate(Update update) {
@@ -142,7 +147,57 @@ public record ActionStatus(
         what,
         agreed,
         update.came(),
-        more);
+        more,
+        impact);
+  }
+
+  ActionStatus withImpact(ActionImpact changed) {
+    return new ActionStatus(
+        action,
+        place,
+        review,
+        step,
+        recommendation,
+        agency,
+        person,
+        by,
+        what,
+        agreed,
+        state,
+        said,
+        changed);
+  }
+
+  /** Returns the latest check since the action was signed off as completed. */
+  public Optional<ActionImpact.Check> latestCheck() {
+    return impact.checks().stream()
+        .filter(
+            check ->
+                state == State.ACCEPTED
+                    && said.stream().allMatch(update -> update.place() < check.place()))
+        .reduce((earlier, later) -> later);
+  }
+
+  /** Completing an action that has a measure books a check. So does the business unit. */
+  public boolean awaitsCheck() {
+    return state == State.ACCEPTED
+        && (impact.booking().isPresent()
+            || (impact.measure().isPresent() && latestCheck().isEmpty()));
+  }
+
+  /**
+   * Returns the date of the awaited check: the one booked, or else the one that the policy sets.
+   */
+  public Optional<LocalDate> checkDue(ReviewType type) {
+    Optional<Integer> months =
+        type.steps().stream().flatMap(each -> each.items().checkAfterMonths().stream()).findFirst();
+    return impact
+        .booking()
+        .map(ActionImpact.Booking::on)
+        .or(
+            () ->
+                months.flatMap(count -> outcome().map(done -> done.when().day().plusMonths(count))))
+        .filter(day -> awaitsCheck());
   }
 
   /** Returns whether the action is still open after its due date. */

@@ -35,7 +35,7 @@ record RecurringDeadlines(
     Recurrence.Occurrences rounds =
         again
             .recurrence()
-            .on(cutOff(again), first, review.done(status.step().id()), clock.calendar());
+            .on(cutOff(again, status), first, review.done(status.step().id()), clock.calendar());
     List<StepDeadline> all = new ArrayList<>();
     rounds
         .missed()
@@ -50,8 +50,12 @@ record RecurringDeadlines(
   }
 
   /** No occurrences are missed after the step that ends the recurrence. */
-  private EventTime cutOff(TimeLimitShape.Again again) {
-    return again.until().flatMap(id -> steps.apply(id).met()).orElse(new AtInstant(about));
+  private EventTime cutOff(TimeLimitShape.Again again, StepStatus status) {
+    return again
+        .until()
+        .flatMap(id -> steps.apply(id).met())
+        .or(() -> status.met().filter(last -> status.state() == State.MET))
+        .orElse(new AtInstant(about));
   }
 
   private StepDeadline.State state(StepDeadline due, DeadlineCalculation on) {

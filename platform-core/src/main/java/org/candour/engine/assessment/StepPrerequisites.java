@@ -98,7 +98,8 @@ public final class StepPrerequisites {
     if (step.state() == State.NOT_ASKED) {
       return after.outcomes().isEmpty() ? skipping(step) : new PrerequisiteState(true, List.of());
     }
-    if (step.state() != State.MET) {
+    boolean reported = step.step().items().reportsOnActions() && step.met().isPresent();
+    if (step.state() != State.MET && !reported) {
       return new PrerequisiteState(false, List.of(List.of(step)));
     }
     boolean other =

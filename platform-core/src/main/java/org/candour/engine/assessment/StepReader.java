@@ -35,6 +35,7 @@ public final class StepReader {
   private final DutyStatusReader duties;
   private final DecisionStatusReader decisions;
   private final CaseJournalIndex index;
+  private final StepItemsReader items;
   private final Prohibitions prohibitions;
 
   /** An ending imposed from outside; empty if only the review's own steps can end it. */
@@ -63,6 +64,7 @@ public final class StepReader {
     this.duties = new DutyStatusReader(review, framework.register(), index.facts());
     this.decisions = new DecisionStatusReader(type, review, framework.escalationPaths(), silent);
     this.index = index;
+    this.items = new StepItemsReader(type, review, index, about);
     this.closingSteps = type.steps().stream().filter(Step::mayClose).toList();
     this.prohibitions = new Prohibitions(type, index.facts());
     this.byId = type.byId();
@@ -98,7 +100,9 @@ public final class StepReader {
     boolean over =
         !type.isOfCase()
             && all.stream().anyMatch(s -> s.state() == State.MET)
-            && all.stream().allMatch(s -> s.isDone() || recursIndefinitely(s.step()));
+            && all.stream()
+                .allMatch(
+                    s -> s.isDone() || recursIndefinitely(s.step()) || items.lapses(s.step()));
     return over
         ? all.stream()
             .map(s -> s.isDone() ? s : StepStatus.bare(s.step(), State.NOT_ASKED, List.of()))
@@ -109,6 +113,7 @@ public final class StepReader {
   /** Returns whether the duty recurs and no remaining step can end it. */
   private boolean recursIndefinitely(Step step) {
     return step instanceof Step.Obligation duty
+        && !duty.items().reportsOnActions()
         && duty.again()
             .map(again -> again.until().map(id -> of(id).isDone()).orElse(true))
             .orElse(false);
@@ -120,7 +125,8 @@ public final class StepReader {
 
   /** Returns a step's deadlines. Call it only when every step they may count from can be read. */
   List<StepDeadline> dueOf(StepStatus status) {
-    List<StepDeadline> due = deadlines.of(status);
+    List<StepDeadline> ofItems = items.deadlines(status);
+    List<StepDeadline> due = ofItems.isEmpty() ? deadlines.of(status) : ofItems;
     return status.overtaken()
         ? overtakingDecision(status.step())
             .flatMap(StepStatus::met)
@@ -213,6 +219,9 @@ public final class StepReader {
   }
 
   private StepStatus whileOpen(Step step) {
+    if (StepItemsReader.handles(step)) {
+      return items.status(step, recorded(step), () -> guarded(step));
+    }
     if (step instanceof Step.Obligation duty && duty.again().isPresent()) {
       return recurringStatus(duty, duty.again().get());
     }

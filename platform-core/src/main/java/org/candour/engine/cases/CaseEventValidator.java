@@ -8,6 +8,7 @@ import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DecisionEvent;
@@ -99,6 +100,8 @@ public final class CaseEventValidator {
       ScrutinyValidator.validate(scrutinyEvent, context, caseFile, result);
     } else if (event instanceof FamilyEvent familyEvent) {
       FamilyValidator.validate(familyEvent, context, caseFile, result);
+    } else if (event instanceof ContactEvent contactEvent) {
+      ContactValidator.validate(contactEvent, context, caseFile, result);
     } else if (event instanceof ReportEvent reportEvent) {
       new ReportValidator(context, caseFile, readership, result).validate(reportEvent);
     } else if (event instanceof NoteEvent noteEvent) {

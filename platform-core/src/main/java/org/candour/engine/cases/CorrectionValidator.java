@@ -8,6 +8,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
@@ -108,6 +109,19 @@ final class CorrectionValidator {
       result.addViolation(
           Reason.integrity("place", "The family’s details cannot be corrected in the history.")
               .withRemedy("Change or remove the person in the family instead."));
+      return;
+    }
+    if (event instanceof ContactEvent.ContactDetailsRecorded
+        || event instanceof ContactEvent.FamilyContactNamed) {
+      result.addViolation(
+          Reason.integrity("place", "Contact details cannot be corrected in the history.")
+              .withRemedy("Change them on the family contact page instead."));
+      return;
+    }
+    if (event instanceof ContactEvent && !corrected.field().equals(Corrected.WITHDRAWN)) {
+      result.addViolation(
+          Reason.integrity("field", "A record of contact cannot be changed.")
+              .withRemedy("Withdraw it and record it again."));
       return;
     }
     if (event instanceof ReportEvent) {

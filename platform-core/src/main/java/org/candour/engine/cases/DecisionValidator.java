@@ -49,8 +49,10 @@ final class DecisionValidator {
     context.checkTiming(status, result);
     context.checkNotBlocked(decisionMade.review(), status, decisionMade.option(), result);
     validateOption(decisionMade.option(), step, context, result);
+    new StepItemsValidator(context, caseFile, result)
+        .validate(decisionMade.review(), step, decisionMade.option());
     ReferralValidator.AnswerSetValidator.validate(
-        step.asks(),
+        step.items().toValidate(step.asks(), decisionMade.answers()),
         decisionMade.option(),
         decisionMade.answers(),
         context.assessment().facts(),

@@ -40,8 +40,10 @@ final class ObligationValidator {
     context.checkTiming(isPerAgency(step) ? status.owedBy(stepDone.agency()) : status, result);
     context.checkNotBlocked(stepDone.review(), status, stepDone.answer().orElse(""), result);
     validateAnswer(stepDone, step, result);
+    new StepItemsValidator(context, caseFile, result)
+        .validate(stepDone.review(), step, stepDone.answer().orElse(""));
     ReferralValidator.AnswerSetValidator.validate(
-        step.asks(),
+        step.items().toValidate(step.asks(), stepDone.answers()),
         stepDone.answer().orElse(""),
         stepDone.answers(),
         context.assessment().facts(),
@@ -115,7 +117,7 @@ final class ObligationValidator {
         (stepDone.agency().isPresent() && isPerAgency(status.step()))
             ? status.byAgency().containsKey(stepDone.agency().get())
             : status.state() == StepStatus.State.MET && !isImplied(status, caseFile);
-    if (again) {
+    if (again && !status.step().items().anyNumberOfTimes()) {
       result.addViolation(
           Reason.integrity("step", "“" + status.step().name() + "” has already been recorded.")
               .withRemedy("If the record is wrong, correct that entry."));

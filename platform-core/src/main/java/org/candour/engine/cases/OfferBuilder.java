@@ -50,6 +50,9 @@ record OfferBuilder(
         && status.escalationPosition().isPresent()) {
       settle(status, decision, label(status), offers);
     } else if (status.state() == State.MET) {
+      if (step instanceof Step.Obligation duty && duty.items().anyNumberOfTimes()) {
+        offers.add(offer(Act.DO, status, duty.taskName(), plain(duty)));
+      }
       if (step instanceof Step.Endorsement endorsement && needsReconsidering(status)) {
         offers.add(
             offer(
@@ -212,6 +215,7 @@ record OfferBuilder(
 
   private List<PathwayQuestion> applicableQuestions(Step step) {
     return step.asks().stream()
+        .filter(step.items()::shows)
         .filter(a -> a.onlyWhen().map(c -> c.evaluate(facts).answer() == Answer.YES).orElse(true))
         .toList();
   }

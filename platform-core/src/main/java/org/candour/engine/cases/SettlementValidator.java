@@ -39,7 +39,11 @@ record SettlementValidator(
     context.checkNotBlocked(it.review(), status, it.option(), result);
     DecisionValidator.validateOption(it.option(), step, context, result);
     ReferralValidator.AnswerSetValidator.validate(
-        step.asks(), it.option(), it.answers(), context.assessment().facts(), result);
+        step.items().toValidate(step.asks(), it.answers()),
+        it.option(),
+        it.answers(),
+        context.assessment().facts(),
+        result);
     it.adopts()
         .ifPresent(
             place -> DecisionValidator.validateAdoption(place, it, it.option(), caseFile, result));

@@ -9,6 +9,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.validation.KnownEntry;
 
@@ -45,6 +46,10 @@ public final class Gaps {
             known ->
                 known.entry().verdict().marks().stream()
                     .filter(flag -> flag.kind() == EntryFlag.Kind.GAP)
+                    .filter(
+                        flag ->
+                            PlanRequirements.filledGaps(known.what(), assessment)
+                                .noneMatch(flag.says()::equals))
                     .filter(
                         flag -> supplied(known, assessment, entries).noneMatch(flag.says()::equals))
                     .map(

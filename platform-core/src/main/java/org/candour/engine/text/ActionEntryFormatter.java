@@ -3,6 +3,7 @@ package org.candour.engine.text;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,6 +52,33 @@ record ActionEntryFormatter(CaseNames names) {
           "Action "
               + number(actionAnswered.action())
               + (actionAnswered.accepted() ? " signed off" : " reopened"));
+    }
+    if (event instanceof ActionPlanEvent.RecommendationAnswered answered) {
+      return EntryText.of(
+          "Recommendation "
+              + number(answered.recommendation())
+              + " "
+              + answered.response().label().toLowerCase(Locale.UK),
+          answered
+              .supersededBy()
+              .map(id -> "Recommendation " + number(id) + " replaces it.")
+              .stream()
+              .toArray(String[]::new));
+    }
+    if (event instanceof ActionPlanEvent.MeasureSet measure) {
+      return EntryText.of("Measure set for action " + number(measure.action()));
+    }
+    if (event instanceof ActionPlanEvent.ImpactCheckBooked booked) {
+      return EntryText.of(
+          "Impact check booked for action " + number(booked.action()),
+          "Due " + LondonTime.format(booked.on()) + ".");
+    }
+    if (event instanceof ActionPlanEvent.ImpactChecked checked) {
+      return EntryText.of(
+          "Impact of action " + number(checked.action()) + " checked",
+          checked.result().label()
+              + checked.next().map(day -> ". Check again by " + LondonTime.format(day)).orElse("")
+              + ".");
     }
     return EntryText.GENERIC;
   }

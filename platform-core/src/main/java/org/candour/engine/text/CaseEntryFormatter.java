@@ -12,6 +12,7 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.ErasureEvent;
@@ -24,6 +25,7 @@ import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.contacts.ContactFields;
 
 /**
  * Describes a case's entries in its framework's terms.
@@ -62,6 +64,9 @@ public record CaseEntryFormatter(
   }
 
   private EntryText text(JournalEntry entry) {
+    if (entry.what() instanceof ContactEvent contact) {
+      return new ContactEntryFormatter(names(frameworkOf(entry)), history).text(contact);
+    }
     return entry.what() instanceof FamilyEvent event
         ? FamilyEntryFormatter.text(event, history)
         : CaseEventFormatter.text(entry.what(), names(frameworkOf(entry)));
@@ -119,6 +124,11 @@ public record CaseEntryFormatter(
     }
     Map<String, Value> values = entry.what().answers();
     List<Field> fields = new ArrayList<>();
+    if (entry.what() instanceof ContactEvent contact) {
+      ContactFields.of(contact).stream()
+          .filter(f -> values.containsKey(f.id()))
+          .forEach(fields::add);
+    }
     questions(entry).stream()
         .map(PathwayQuestion::field)
         .filter(f -> values.containsKey(f.id()))

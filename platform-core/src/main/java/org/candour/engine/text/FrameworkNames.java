@@ -42,6 +42,9 @@ public final class FrameworkNames {
       case AgencyEvent.AgenciesAsked.WORDS -> "Message from the business unit";
       case ActionPlanEvent.Recommended.TEXT -> "Recommendation";
       case ActionPlanEvent.ActionAgreed.TEXT -> "Action to be taken";
+      case ActionPlanEvent.ActionAgreed.MEASURE -> "Measure of success";
+      case ActionPlanEvent.ImpactCheckBooked.METHOD -> "How it will be checked";
+      case ActionPlanEvent.ImpactChecked.EVIDENCE -> "What the check found";
       case ActionPlanEvent.ActionReported.TEXT -> "Progress update";
       case "reason", "why" -> "Reason";
       case NoteEvent.CaseNoteAdded.TEXT -> "Note";

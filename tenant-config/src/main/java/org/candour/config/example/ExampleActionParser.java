@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.parser.KeywordSet;
 import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.body.AttendanceClass;
@@ -19,6 +20,7 @@ import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.vote.Ballot;
+import org.candour.engine.contacts.ContactFields;
 
 /** Parses one action in an example. The key that is present determines the kind of action. */
 record ExampleActionParser(ExampleParseContext readers, Optional<String> defaultReview) {
@@ -37,6 +39,24 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
                   Optional.of(AttendanceClass.IN_ATTENDANCE), MeetingMode.IN_ROOM),
           "presenting",
               new ExampleCommand.Part(Optional.of(AttendanceClass.PRESENTER), MeetingMode.IN_ROOM));
+
+  private static final KeywordSet<ExampleLists.Item> ITEMS = items();
+  private static final KeywordSet<Integer> POSITIONS =
+      new KeywordSet<>(1).and("first", 1).and("second", 2).and("third", 3);
+  private static final KeywordSet<String> OUTCOMES =
+      new KeywordSet<>(ContactFields.DONE)
+          .and("done", ContactFields.DONE)
+          .and("declined", "declined")
+          .and("could not be reached", "not-reached")
+          .and("decided not to", ContactFields.NOT_ATTEMPTED);
+
+  private static KeywordSet<ExampleLists.Item> items() {
+    KeywordSet<ExampleLists.Item> items = new KeywordSet<>(ExampleLists.Item.ACTION);
+    for (ExampleLists.Item item : ExampleLists.Item.values()) {
+      items = items.and(item.keyword(), item);
+    }
+    return items;
+  }
 
   ExampleAction parse(YamlSection section) {
     Optional<String> review =
@@ -117,6 +137,19 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
           id(step(section, "escalate", review)),
           section.optionalText("rung").map(YamlNode.Text::text),
           optionalMeeting(section));
+    }
+    if (section.has("add")) {
+      return new ExampleCommand.Add(
+          section.texts("add").stream()
+              .map(text -> ITEMS.of(Optional.of(text), readers.frameworkErrors()))
+              .toList());
+    }
+    if (section.has("contact")) {
+      return new ExampleCommand.ContactOne(
+          id(step(section, "contact", review)),
+          POSITIONS.of(section.optionalText("with"), readers.frameworkErrors()),
+          OUTCOMES.of(section.optionalText("result"), readers.frameworkErrors()),
+          section.optionalText("note").map(YamlNode.Text::text));
     }
     if (section.has("disagree")) {
       return new ExampleCommand.Disagree(id(step(section, "disagree", review)));

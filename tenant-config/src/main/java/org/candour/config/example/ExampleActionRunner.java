@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
@@ -18,9 +19,11 @@ import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.contacts.Contact;
 import org.candour.engine.validation.Ruling;
 
 /** Runs an example's actions one at a time, each by default as a person who owns it. */
@@ -67,7 +70,32 @@ record ExampleActionRunner(ExampleRun run, Example example) {
     return command instanceof ExampleCommand.Look ? EngineReply.empty() : onStep(action, command);
   }
 
+  private EngineReply contact(ExampleAction action, ExampleCommand.ContactOne contact) {
+    Step step = step(action, contact.step());
+    List<Contact> people =
+        step.items().people().map(new ExampleLists(this, action)::people).orElse(List.of());
+    if (contact.person() > people.size()) {
+      throw new InvalidExampleException("The step’s list does not have that many people.");
+    }
+    return submit(
+        action,
+        run.holderOf(step.owner()),
+        ExampleLists.contact(
+            review(action, step),
+            step.id(),
+            people.get(contact.person() - 1).id(),
+            contact.outcome(),
+            contact.note()));
+  }
+
   private EngineReply onStep(ExampleAction action, ExampleCommand command) {
+    if (command instanceof ExampleCommand.Add add) {
+      add.items().forEach(new ExampleLists(this, action)::add);
+      return EngineReply.empty();
+    }
+    if (command instanceof ExampleCommand.ContactOne contact) {
+      return contact(action, contact);
+    }
     if (command instanceof ExampleCommand.Do otherDo) {
       return completeDuty(action, otherDo);
     }
@@ -215,6 +243,20 @@ record ExampleActionRunner(ExampleRun run, Example example) {
         each && otherDo.agency().isEmpty() ? action.by().flatMap(run::agencyOf) : otherDo.agency();
     Optional<String> answer = otherDo.answer().or(() -> firstAnswer(step));
     supplyDocuments(action, step, answer.orElse(""), agency, otherDo.answers());
+    ExampleLists lists = new ExampleLists(this, action);
+    lists.supplyPlan(step, answer.orElse(""), otherDo.answers());
+    if (step.items().people().isPresent() && answer.equals(firstAnswer(step))) {
+      return submit(
+          action,
+          run.holderOf(step.owner()),
+          lists.contactAll(review(action, step), step, step.items().people().get()));
+    }
+    if (step.items().fills(StepItems.Makes.FAMILY_CONTACT)) {
+      return submit(
+          action,
+          run.businessUnitMember(),
+          new ContactEvent.FamilyContactNamed(ExamplePeople.person(run.businessUnitMember())));
+    }
     return submit(
         action,
         agency.orElseGet(() -> run.holderOf(step.owner())),
@@ -243,6 +285,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
   private EngineReply decide(ExampleAction action, ExampleCommand.Decide decide) {
     Step step = step(action, decide.step());
     supplyDocuments(action, step, decide.option(), Optional.empty(), decide.answers());
+    new ExampleLists(this, action).supplyPlan(step, decide.option(), decide.answers());
     Map<String, Value> answers = withDefaultAnswers(step, decide.option(), decide.answers());
     return atMeeting(
         action,

@@ -92,6 +92,13 @@ sealed interface ExampleCommand {
   record Do(String step, Optional<String> answer, Optional<String> agency, Answers answers)
       implements ExampleCommand {}
 
+  /** Adds items to the case's lists. */
+  record Add(List<ExampleLists.Item> items) implements ExampleCommand {}
+
+  /** Records a step for one person, who is counted from 1 in the step's list. */
+  record ContactOne(String step, int person, String outcome, Optional<String> note)
+      implements ExampleCommand {}
+
   /** Schedules a step, such as the meeting for a decision. */
   record Plan(String step, LocalDate on) implements ExampleCommand {}
 

@@ -25,6 +25,7 @@ public final class SemanticChecks {
           new MeetingModeReasonCheck(),
           new OnlyWhoAnsweredCheck(),
           new RequestStepCheck(),
+          new StepItemsCheck(),
           new DeadlineAnchorCheck(),
           new InvalidRecurrenceCheck(),
           new UnreachableQuorumCheck(),

@@ -108,6 +108,7 @@ final class UnreachableStepCheck implements SemanticChecks.Check {
       }
       if (before instanceof Step.Obligation
           && before.again().isPresent()
+          && !before.items().reportsOnActions()
           && !ends(step, before, all)) {
         return;
       }

@@ -39,6 +39,7 @@ final class GuardParser {
             .flatMap(node -> after(node, section).stream())
             .toList(),
         neededUntil,
+        new StepItemsParser(context).items(section),
         section.flag("newly required", false));
   }
 

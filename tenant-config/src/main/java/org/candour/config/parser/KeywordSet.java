@@ -172,7 +172,7 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
           .and("scotland", "scotland")
           .and("northern-ireland", "northern-ireland");
 
-  private KeywordSet(T otherwise) {
+  public KeywordSet(T otherwise) {
     this(Map.of(), otherwise);
   }
 
@@ -200,7 +200,7 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
     return all;
   }
 
-  private KeywordSet<T> and(String word, T meaning) {
+  public KeywordSet<T> and(String word, T meaning) {
     Map<String, T> more = new LinkedHashMap<>(meanings);
     more.put(word, meaning);
     return new KeywordSet<>(more, otherwise);

@@ -54,6 +54,7 @@ final class StepChapterBuilder {
     specialConditions();
     PublicationRules.of(step)
         .ifPresent(new PublicationDescriber(type, step, clauses.forKey("publishes"))::describe);
+    new StepItemsDescriber(step, clauses).addStatements();
     new StepLimitDescriber(displayNames, step, this::stepName).addTo(clauses);
     type.mails(step.id())
         .reminders()

@@ -4,6 +4,7 @@ import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.request.Caller;
 import org.candour.domain.journal.CaseMigrationEvent;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.ErasureEvent;
@@ -47,6 +48,8 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
     boolean own = entry.metadata().by().person().equals(caller.who().person());
     return !NOTHING_TO_CORRECT.contains(entry.what().getClass())
         && !(entry.what() instanceof FamilyEvent)
+        && !(entry.what() instanceof ContactEvent.ContactDetailsRecorded)
+        && !(entry.what() instanceof ContactEvent.FamilyContactNamed)
         && !corrected().withdrawn()
         && view.erased().isEmpty()
         && (entry.what() instanceof ScrutinyEvent.ScrutinyNoted

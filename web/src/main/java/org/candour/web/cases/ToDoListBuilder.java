@@ -110,7 +110,9 @@ public record ToDoListBuilder(ReviewStatus review, CaseView view, String here, I
   }
 
   private boolean isOptional(Offer offer) {
-    return offer.act() == Act.EXTEND
+    return (offer.act() == Act.DO
+            && review.step(offer.step()).filter(StepStatus::isDone).isPresent())
+        || offer.act() == Act.EXTEND
         || offer.act() == Act.RAISE_DISAGREEMENT
         || offer.act() == Act.PLAN_DAY
         || offer.act() == Act.ESCALATE_DISAGREEMENT;

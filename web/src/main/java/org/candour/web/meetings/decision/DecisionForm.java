@@ -215,6 +215,7 @@ record DecisionForm(
 
   private List<PathwayQuestion> asks() {
     return step.asks().stream()
+        .filter(step.items()::shows)
         .filter(a -> a.applies(formData.text("option"), view.assessment().facts()))
         .map(a -> a.in(view.assessment().facts()))
         .toList();

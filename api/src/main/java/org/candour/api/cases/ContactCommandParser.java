@@ -1,0 +1,68 @@
+package org.candour.api.cases;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.candour.api.json.JsonAnswerParser;
+import org.candour.api.json.JsonRequest;
+import org.candour.application.command.CaseCommand;
+import org.candour.application.command.ContactCommand;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.contacts.Contacts;
+
+/** Parses commands on contact with the family and practitioners. */
+final class ContactCommandParser {
+  private static final String MEMBER = "member";
+  private static final String NOTE = "note";
+
+  private ContactCommandParser() {}
+
+  static CaseCommand nameLead(JsonRequest json) {
+    return new ContactCommand.NameFamilyContact(json.person("person"));
+  }
+
+  static CaseCommand addPractitioner(JsonRequest json) {
+    return new ContactCommand.AddPractitioner(details(json, ContactFields.OF_PRACTITIONER));
+  }
+
+  static CaseCommand changeDetails(JsonRequest json) {
+    String member = json.text(MEMBER);
+    return new ContactCommand.ChangeContactDetails(
+        member,
+        details(
+            json,
+            Contacts.isPractitioner(member)
+                ? ContactFields.OF_PRACTITIONER
+                : ContactFields.OF_FAMILY_MEMBER));
+  }
+
+  static CaseCommand contact(JsonRequest json) {
+    return new ContactCommand.RecordContact(
+        json.optionalText("review").orElse(ReviewType.OF_CASE),
+        json.text("step"),
+        json.text(MEMBER),
+        json.text("outcome"),
+        json.optionalNarrative(NOTE));
+  }
+
+  static CaseCommand note(JsonRequest json) {
+    return new ContactCommand.NoteContact(json.text(MEMBER), json.narrative(NOTE));
+  }
+
+  static CaseCommand promise(JsonRequest json) {
+    return new ContactCommand.MakePromise(
+        json.text(MEMBER), json.narrative("text"), json.day("due"));
+  }
+
+  static CaseCommand closePromise(JsonRequest json) {
+    return new ContactCommand.ClosePromise(json.text("promise"), json.narrative(NOTE));
+  }
+
+  private static Map<String, Value> details(JsonRequest json, List<Field> fields) {
+    return new JsonAnswerParser(fields.stream().collect(Collectors.groupingBy(Field::id)))
+        .parseAll(json, "details");
+  }
+}

@@ -1,0 +1,121 @@
+package org.candour.domain.journal;
+
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.storage.Stored;
+import org.candour.domain.tenancy.PersonId;
+
+/**
+ * An event about contact with a case's family or practitioners. Every answer is stored as personal
+ * data, whatever its type.
+ */
+public sealed interface ContactEvent extends JournalEvent {
+
+  /** Returns the id of the family member or practitioner concerned, if there is one. */
+  default Optional<String> about() {
+    return Optional.empty();
+  }
+
+  /** The person who leads contact with the family, in every review of the case, was named. */
+  @Stored("family-contact-named")
+  record FamilyContactNamed(PersonId person) implements ContactEvent {}
+
+  /**
+   * Contact details were recorded. The first such event for a practitioner adds them to the case.
+   *
+   * @param answers only the changed details; "not known" clears one
+   */
+  @Stored("contact-details-recorded")
+  record ContactDetailsRecorded(String member, Map<String, Value> answers) implements ContactEvent {
+    public ContactDetailsRecorded {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public Optional<String> about() {
+      return Optional.of(member);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new ContactDetailsRecorded(member, other);
+    }
+  }
+
+  /** A step that is repeated for each person was recorded for one of them. */
+  @Stored("contact-made")
+  record ContactMade(String review, String step, String member, Map<String, Value> answers)
+      implements ContactEvent, StepEvent {
+    public ContactMade {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public Optional<String> about() {
+      return Optional.of(member);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new ContactMade(review, step, member, other);
+    }
+  }
+
+  /** A call, visit or letter that belongs to no step was noted. */
+  @Stored("contact-noted")
+  record ContactNoted(String member, Map<String, Value> answers) implements ContactEvent {
+    public ContactNoted {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public Optional<String> about() {
+      return Optional.of(member);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new ContactNoted(member, other);
+    }
+  }
+
+  /** Something was promised to a member of the family by a date. */
+  @Stored("promise-made")
+  record PromiseMade(String promise, String member, LocalDate by, Map<String, Value> answers)
+      implements ContactEvent {
+    public PromiseMade {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public Optional<String> about() {
+      return Optional.of(member);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new PromiseMade(promise, member, by, other);
+    }
+  }
+
+  /** A promise was kept, or the family was told why it could not be. */
+  @Stored("promise-closed")
+  record PromiseClosed(String promise, String member, Map<String, Value> answers)
+      implements ContactEvent {
+    public PromiseClosed {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public Optional<String> about() {
+      return Optional.of(member);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new PromiseClosed(promise, member, other);
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package org.candour.domain.pathway;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.PathwayQuestion;
+
+/**
+ * How a step relates to the lists of a case: the one it is repeated for, and the one it fills.
+ *
+ * @param anyNumberOfTimes whether a duty can be recorded again after it has been completed
+ * @param reportsOnActions whether a duty stays open until it is done after the last action closes
+ * @param checkAfterMonths how long after an action is done its impact check is due
+ * @param replaced the ids of the questions that the list replaces. Forms omit them, but an
+ *     integration may still answer them
+ */
+public record StepItems(
+    Optional<ForEach> forEach,
+    boolean anyNumberOfTimes,
+    boolean reportsOnActions,
+    Optional<Integer> checkAfterMonths,
+    Optional<Makes> makes,
+    Set<String> replaced) {
+
+  public static final StepItems NONE =
+      new StepItems(Optional.empty(), false, false, Optional.empty(), Optional.empty(), Set.of());
+
+  public StepItems {
+    replaced = Set.copyOf(replaced);
+  }
+
+  /** A list that a step is repeated for. */
+  public enum ForEach {
+    FAMILY_MEMBER,
+    PRACTITIONER,
+    PROMISE,
+    COMPLETED_ACTION,
+    UNCHANGED_RESULT;
+
+    public boolean isPeople() {
+      return this == FAMILY_MEMBER || this == PRACTITIONER;
+    }
+  }
+
+  /** What has to be in the case before a step is complete. */
+  public enum Makes {
+    RECOMMENDATIONS,
+    ACTIONS,
+    FAMILY_CONTACT
+  }
+
+  /** Returns the list of people that the step is repeated for, if any. */
+  public Optional<ForEach> people() {
+    return forEach.filter(ForEach::isPeople);
+  }
+
+  public boolean isFor(ForEach list) {
+    return forEach.equals(Optional.of(list));
+  }
+
+  public boolean fills(Makes list) {
+    return makes.equals(Optional.of(list));
+  }
+
+  /** Whether the step agrees recommendations or actions. */
+  public boolean makesPlan() {
+    return fills(Makes.RECOMMENDATIONS) || fills(Makes.ACTIONS);
+  }
+
+  /** Whether the step is carried out by contacting people. */
+  public boolean concernsContacts() {
+    return people().isPresent() || isFor(ForEach.PROMISE) || fills(Makes.FAMILY_CONTACT);
+  }
+
+  /** Whether a form asks this question. */
+  public boolean shows(PathwayQuestion question) {
+    return !replaced.contains(question.field().id());
+  }
+
+  /** Returns the questions to validate: those on the form, and any others that were answered. */
+  public List<PathwayQuestion> toValidate(List<PathwayQuestion> asks, Map<String, Value> answers) {
+    return asks.stream()
+        .filter(ask -> shows(ask) || answers.containsKey(ask.field().id()))
+        .toList();
+  }
+}

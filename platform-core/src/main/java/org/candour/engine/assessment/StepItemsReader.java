@@ -1,0 +1,236 @@
+package org.candour.engine.assessment;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.candour.domain.journal.ActionPlanEvent.ImpactChecked;
+import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepItems;
+import org.candour.domain.pathway.StepItems.ForEach;
+import org.candour.domain.pathway.StepItems.Makes;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.contacts.Contacts;
+import org.candour.engine.contacts.Promise;
+import org.candour.engine.contacts.StepContacts;
+import org.candour.engine.validation.KnownEntry;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the status and deadlines of the steps that follow a list in the case. */
+final class StepItemsReader {
+  private final ReviewType type;
+  private final ReviewJournalIndex review;
+  private final CaseJournalIndex index;
+  private final Instant about;
+  private @Nullable Contacts contacts;
+  private @Nullable List<ActionStatus> actions;
+
+  StepItemsReader(
+      ReviewType type, ReviewJournalIndex review, CaseJournalIndex index, Instant about) {
+    this.type = type;
+    this.review = review;
+    this.index = index;
+    this.about = about;
+  }
+
+  static boolean handles(Step step) {
+    StepItems items = step.items();
+    return items.forEach().isPresent()
+        || items.reportsOnActions()
+        || items.fills(Makes.FAMILY_CONTACT);
+  }
+
+  /**
+   * Returns a step's status.
+   *
+   * @param recorded its status if it has been recorded as a whole
+   * @param guarded its status while it is outstanding
+   */
+  StepStatus status(Step step, Optional<StepStatus> recorded, Supplier<StepStatus> guarded) {
+    if (step.items().forEach().isEmpty()) {
+      return step.items().reportsOnActions()
+          ? recorded.map(this::progressReports).orElseGet(guarded)
+          : familyContact(step, guarded.get());
+    }
+    ForEach list = step.items().forEach().get();
+    return switch (list) {
+      case FAMILY_MEMBER, PRACTITIONER -> people(step, list, recorded, guarded);
+      case PROMISE ->
+          contacts().promises().stream().anyMatch(Promise::isOpen)
+              ? guarded.get()
+              : finished(
+                  step,
+                  contacts().promises().stream()
+                      .flatMap(promise -> promise.closed().stream())
+                      .map(KnownEntry::place));
+      case COMPLETED_ACTION ->
+          actions().stream().anyMatch(ActionStatus::awaitsCheck)
+              ? guarded.get()
+              : finished(step, checks().map(ActionImpact.Check::place));
+      case UNCHANGED_RESULT ->
+          checks()
+              .filter(check -> check.result() == ImpactChecked.Result.UNCHANGED)
+              .map(ActionImpact.Check::place)
+              .max(Comparator.naturalOrder())
+              .map(
+                  since ->
+                      recorded
+                          .filter(decided -> decided.place().orElse(Long.MAX_VALUE) > since)
+                          .orElseGet(guarded))
+              .orElseGet(() -> notAsked(step));
+    };
+  }
+
+  private StepStatus people(
+      Step step, ForEach list, Optional<StepStatus> recorded, Supplier<StepStatus> guarded) {
+    StepContacts progress = new StepContacts(contacts().in(list), review.of(step.id()));
+    if (!progress.outstanding().isEmpty()) {
+      return guarded.get();
+    }
+    return recorded
+        .or(() -> progress.lastContact().map(last -> met(step, last)))
+        .orElseGet(
+            () ->
+                progress.people().isEmpty()
+                    ? guarded.get()
+                    : StepStatus.bare(
+                        step,
+                        State.NOT_ASKED,
+                        List.of(
+                            Reason.of(
+                                step.rule(),
+                                "step",
+                                "Everyone on the list has been left out, with a reason."))));
+  }
+
+  /** The first report lets later steps start. The duty ends with a report on the finished plan. */
+  private StepStatus progressReports(StepStatus reported) {
+    long place = reported.place().orElse(0L);
+    boolean finished =
+        actions().stream()
+            .allMatch(
+                action ->
+                    !action.state().isOpen()
+                        && !action.state().waits()
+                        && action.said().stream().allMatch(update -> update.place() < place));
+    return finished ? reported : reported.withState(State.OPEN);
+  }
+
+  private StepStatus familyContact(Step step, StepStatus guarded) {
+    return index.all().stream()
+        .filter(
+            known ->
+                guarded.state() == State.OPEN
+                    && known.what() instanceof ContactEvent.FamilyContactNamed
+                    && known.isActive())
+        .findFirst()
+        .map(named -> met(step, named))
+        .orElse(guarded);
+  }
+
+  /** Nothing is outstanding, so the last of these entries completed the step, if there is one. */
+  private StepStatus finished(Step step, Stream<Long> places) {
+    return places
+        .max(Comparator.naturalOrder())
+        .flatMap(last -> index.all().stream().filter(known -> known.place() == last).findFirst())
+        .map(known -> met(step, known))
+        .orElseGet(() -> notAsked(step));
+  }
+
+  private static StepStatus met(Step step, KnownEntry by) {
+    String outcome =
+        step instanceof Step.Obligation duty && !duty.answers().isEmpty()
+            ? duty.answers().get(0).id()
+            : "done";
+    return StepStatus.met(step, by, outcome, "Done");
+  }
+
+  private static StepStatus notAsked(Step step) {
+    return StepStatus.bare(step, State.NOT_ASKED, List.of());
+  }
+
+  /** Whether a step has nothing to work on, and so does not keep a finished review open. */
+  boolean lapses(Step step) {
+    return step.items().anyNumberOfTimes()
+        || step.items().fills(Makes.FAMILY_CONTACT)
+        || step.items().people().filter(list -> contacts().in(list).isEmpty()).isPresent();
+  }
+
+  /** Returns a deadline for each outstanding promise or impact check that the step covers. */
+  List<StepDeadline> deadlines(StepStatus status) {
+    Step step = status.step();
+    if (status.state() == State.OPEN && step.items().isFor(ForEach.PROMISE)) {
+      return contacts().promises().stream()
+          .filter(Promise::isOpen)
+          .map(
+              promise ->
+                  deadline(step, promise.by(), promise.place(), "Promised to the family by "))
+          .toList();
+    }
+    if (status.state() == State.OPEN && step.items().isFor(ForEach.COMPLETED_ACTION)) {
+      return actions().stream()
+          .flatMap(
+              action ->
+                  action
+                      .checkDue(type)
+                      .map(
+                          day ->
+                              deadline(
+                                  step,
+                                  day,
+                                  action.place(),
+                                  "The impact of a completed action is to be checked by "))
+                      .stream())
+          .toList();
+    }
+    return List.of();
+  }
+
+  private StepDeadline deadline(Step step, LocalDate day, long place, String introduction) {
+    Instant end = LondonTime.endOf(day);
+    return new StepDeadline(
+        review.id(),
+        step.id(),
+        step.taskName(),
+        step.rule(),
+        step.owner().code(),
+        step.owner().name(),
+        false,
+        about.isBefore(end) ? StepDeadline.State.OPEN : StepDeadline.State.OVERDUE,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(end),
+        introduction + LondonTime.format(day) + ".",
+        place,
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private Stream<ActionImpact.Check> checks() {
+    return actions().stream().flatMap(action -> action.impact().checks().stream());
+  }
+
+  private Contacts contacts() {
+    if (contacts == null) {
+      contacts = Contacts.of(index.all());
+    }
+    return contacts;
+  }
+
+  private List<ActionStatus> actions() {
+    if (actions == null) {
+      actions =
+          ActionPlan.of(index.all()).actions().stream()
+              .filter(action -> type.isOfCase() || action.review().equals(review.id()))
+              .toList();
+    }
+    return actions;
+  }
+}

@@ -1,0 +1,56 @@
+package org.candour.engine.cases;
+
+import java.time.Instant;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepItems;
+import org.candour.domain.pathway.StepItems.ForEach;
+import org.candour.domain.pathway.StepItems.Makes;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.PlanRequirements;
+import org.candour.engine.contacts.Contacts;
+import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.ValidationResult;
+
+/** Checks the lists that a step depends on, when the step as a whole is recorded. */
+record StepItemsValidator(CaseContext context, CaseFile caseFile, ValidationResult result) {
+
+  void validate(String review, Step step, String option) {
+    StepItems items = step.items();
+    if (items.isFor(ForEach.PROMISE)
+        || items.isFor(ForEach.COMPLETED_ACTION)
+        || items.fills(Makes.FAMILY_CONTACT)) {
+      String where =
+          items.concernsContacts() ? "on the family contact page" : "on each action’s page";
+      result.addViolation(
+          Reason.integrity("step", "“" + step.name() + "” cannot be recorded as a whole.")
+              .withRemedy("Record it " + where + "."));
+    }
+    items.people().ifPresent(list -> validatePeople(step, option, list));
+    if (items.makesPlan()) {
+      PlanRequirements.of(step, option, context.assessment().plan().ofReview(review))
+          .forEach(reason -> result.addNewRequirement(reason, PlanRequirements.GAP));
+    }
+  }
+
+  /** A step can be closed without a record for each person only with a reason. */
+  private void validatePeople(Step step, String option, ForEach list) {
+    boolean empty =
+        Contacts.of(KnownEntry.upTo(Instant.MAX, caseFile.journal())).in(list).isEmpty();
+    boolean explained =
+        step instanceof Step.Obligation duty
+            && duty.answers().stream().skip(1).anyMatch(answer -> answer.id().equals(option));
+    if (!(empty && explained)) {
+      String who = list == ForEach.PRACTITIONER ? "practitioner" : "family member";
+      result.addNewRequirement(
+          Reason.of(
+                  step.rule().at(Enforcement.REFUSE_UNLESS_REASON),
+                  empty
+                      ? "No " + who + " has been listed."
+                      : "This has not been recorded for every " + who + ".")
+              .withRemedy("Record it for each person on the family contact page."),
+          "Recorded without the contact made with each " + who + ".");
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package org.candour.engine.contacts;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.Option;
+import org.candour.domain.journal.ContactEvent;
+
+/** The questions about contact with families and practitioners, the same in every framework. */
+public final class ContactFields {
+  public static final String NAME = "name";
+  public static final String ROLE = "role";
+  public static final String ORGANISATION = "organisation";
+  public static final String TELEPHONE = "telephone";
+  public static final String EMAIL = "email";
+  public static final String POSTAL_ADDRESS = "postal-address";
+  public static final String ADVOCATE = "advocate";
+  public static final String LANGUAGE = "language";
+  public static final String SAFETY_WARNING = "safety-warning";
+  public static final String DATE_TO_AVOID = "date-to-avoid";
+  public static final String LEFT_OUT = "left-out";
+  public static final String OUTCOME = "outcome";
+  public static final String NOTE = "note";
+  public static final String PROMISE = "promise";
+
+  /** The outcome of a contact that took place. */
+  public static final String DONE = "done";
+
+  /** The outcome that needs a reason. */
+  public static final String NOT_ATTEMPTED = "not-attempted";
+
+  private static final Field TELEPHONE_FIELD = text(TELEPHONE, "Telephone number", "");
+  private static final Field EMAIL_FIELD =
+      text(EMAIL, "Email address", "Candour never sends email to this address");
+  private static final Field LEFT_OUT_FIELD =
+      narrative(
+          LEFT_OUT,
+          "Reason for leaving them out of all contact",
+          "If you give a reason, no further contact with them is owed");
+
+  public static final List<Field> OF_FAMILY_MEMBER =
+      List.of(
+          TELEPHONE_FIELD,
+          EMAIL_FIELD,
+          text(
+              POSTAL_ADDRESS,
+              "Address for letters",
+              "Separate the lines with commas. Agencies do not see this address"),
+          text("preferences", "How and when they prefer to be contacted", ""),
+          text(ADVOCATE, "Advocate", "Their name, organisation and telephone number"),
+          text(
+              LANGUAGE,
+              "Language and communication needs",
+              "For example, a Polish interpreter or Easy Read"),
+          narrative(
+              SAFETY_WARNING,
+              "Safety warning",
+              "Any risk to them, or to the person who contacts them"),
+          new Field(
+              DATE_TO_AVOID,
+              "Another date to avoid each year",
+              Optional.of(
+                  "For example, the date of the funeral. Birthdays and dates of death are already avoided"),
+              FieldKind.DAY,
+              List.of(),
+              true),
+          LEFT_OUT_FIELD);
+
+  public static final List<Field> OF_PRACTITIONER =
+      List.of(
+          text(NAME, "Full name", ""),
+          text(ROLE, "Role", "For example, health visitor"),
+          text(ORGANISATION, "Organisation", ""),
+          TELEPHONE_FIELD,
+          EMAIL_FIELD,
+          LEFT_OUT_FIELD);
+
+  public static final Field OUTCOME_FIELD =
+      new Field(
+          OUTCOME,
+          "What happened?",
+          Optional.empty(),
+          FieldKind.CHOICE,
+          List.of(
+              new Option(DONE, "Done"),
+              new Option("declined", "Declined"),
+              new Option("not-reached", "Could not be reached"),
+              new Option(NOT_ATTEMPTED, "Decided not to")),
+          true);
+
+  public static final Field NOTE_FIELD = narrative(NOTE, "What was said or done", "");
+  public static final Field PROMISE_FIELD = narrative(PROMISE, "What was promised", "");
+
+  private ContactFields() {}
+
+  /** Returns the questions that an event can answer. */
+  public static List<Field> of(ContactEvent event) {
+    if (event instanceof ContactEvent.ContactDetailsRecorded details) {
+      return Contacts.isPractitioner(details.member()) ? OF_PRACTITIONER : OF_FAMILY_MEMBER;
+    }
+    if (event instanceof ContactEvent.ContactMade) {
+      return List.of(OUTCOME_FIELD, NOTE_FIELD);
+    }
+    return List.of(event instanceof ContactEvent.PromiseMade ? PROMISE_FIELD : NOTE_FIELD);
+  }
+
+  private static Field text(String id, String label, String hint) {
+    return field(id, label, hint, FieldKind.TEXT);
+  }
+
+  private static Field narrative(String id, String label, String hint) {
+    return field(id, label, hint, FieldKind.NARRATIVE);
+  }
+
+  private static Field field(String id, String label, String hint, FieldKind kind) {
+    return new Field(
+        id, label, Optional.of(hint).filter(text -> !text.isEmpty()), kind, List.of(), true);
+  }
+}

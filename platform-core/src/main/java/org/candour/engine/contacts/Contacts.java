@@ -1,0 +1,149 @@
+package org.candour.engine.contacts;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ContactEvent.ContactDetailsRecorded;
+import org.candour.domain.journal.ContactEvent.FamilyContactNamed;
+import org.candour.domain.journal.ContactEvent.PromiseClosed;
+import org.candour.domain.journal.ContactEvent.PromiseMade;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.StepItems;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.family.Family;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * The people whom the reviews of a case contact, and what the family has been promised.
+ *
+ * @param people every living relative, the subject once they have contact details, and the
+ *     practitioners
+ */
+public record Contacts(List<Contact> people, List<Promise> promises) {
+  /** The most practitioners in one case. */
+  public static final int MAX_PRACTITIONERS = 100;
+
+  private static final String PRACTITIONER = "practitioner-";
+
+  public Contacts {
+    people = List.copyOf(people);
+    promises = List.copyOf(promises);
+  }
+
+  /** Builds the lists from a case's entries, which must be in order. */
+  public static Contacts of(List<KnownEntry> journal) {
+    Map<String, Long> listedAt = new LinkedHashMap<>();
+    Map<String, Map<String, Value>> details = new HashMap<>();
+    Map<String, Promise> promises = new LinkedHashMap<>();
+    for (KnownEntry known : journal) {
+      JournalEvent event = known.what();
+      if (!known.isActive()) {
+        continue;
+      }
+      if (event instanceof FamilyEvent.RelativeAdded added) {
+        listedAt.put(added.member(), known.place());
+      } else if (event instanceof ContactDetailsRecorded recorded) {
+        listedAt.putIfAbsent(recorded.member(), known.place());
+        Map<String, Value> own = details.computeIfAbsent(recorded.member(), id -> new HashMap<>());
+        recorded.answers().forEach((id, value) -> own.put(id, value.open()));
+        own.values().removeIf(value -> value instanceof Value.NotKnown || value.words().isBlank());
+      } else if (event instanceof PromiseMade made) {
+        Value text = made.answers().getOrDefault(ContactFields.PROMISE, new Value.NotKnown());
+        promises.put(
+            made.promise(),
+            new Promise(
+                made.promise(), known.place(), made.member(), made.by(), text, Optional.empty()));
+      } else if (event instanceof PromiseClosed closed) {
+        promises.computeIfPresent(
+            closed.promise(),
+            (id, open) ->
+                new Promise(
+                    id, open.place(), open.member(), open.by(), open.text(), Optional.of(known)));
+      }
+    }
+    Family family = Family.of(journal.stream().map(KnownEntry::entry).toList(), Instant.MAX);
+    List<Contact> people = new ArrayList<>();
+    listedAt.forEach(
+        (id, place) ->
+            contact(id, place, details.getOrDefault(id, Map.of()), family).ifPresent(people::add));
+    return new Contacts(people, List.copyOf(promises.values()));
+  }
+
+  private static Optional<Contact> contact(
+      String id, long place, Map<String, Value> details, Family family) {
+    if (isPractitioner(id)) {
+      Contact unnamed = new Contact(id, "", "", place, false, details);
+      String role =
+          Stream.of(ContactFields.ROLE, ContactFields.ORGANISATION)
+              .flatMap(field -> unnamed.detail(field).stream())
+              .collect(Collectors.joining(", "));
+      return unnamed
+          .detail(ContactFields.NAME)
+          .map(name -> new Contact(id, name, role, place, false, details));
+    }
+    return family
+        .member(id)
+        .filter(member -> !member.hasDied() && !member.isUnborn())
+        .map(
+            member ->
+                new Contact(
+                    id,
+                    member.displayName(),
+                    family.relationshipOf(member),
+                    place,
+                    member.doNotContact(),
+                    details));
+  }
+
+  /** Returns who leads contact with the family. */
+  public static Optional<PersonId> lead(List<JournalEntry> journal) {
+    for (int index = journal.size() - 1; index >= 0; index--) {
+      JournalEntry entry = journal.get(index);
+      if (entry.what() instanceof FamilyContactNamed named && entry.effective()) {
+        return Optional.of(named.person());
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the id of the next practitioner to be added to a case. */
+  public static String nextPractitioner(List<JournalEntry> journal) {
+    long added =
+        journal.stream()
+            .map(JournalEntry::what)
+            .filter(ContactDetailsRecorded.class::isInstance)
+            .map(event -> ((ContactDetailsRecorded) event).member())
+            .filter(Contacts::isPractitioner)
+            .distinct()
+            .count();
+    return PRACTITIONER + (added + 1);
+  }
+
+  public static boolean isPractitioner(String id) {
+    return id.startsWith(PRACTITIONER);
+  }
+
+  /** Returns the family or the practitioners, including any who are left out. */
+  public List<Contact> in(StepItems.ForEach list) {
+    return people.stream()
+        .filter(person -> person.isPractitioner() == (list == StepItems.ForEach.PRACTITIONER))
+        .toList();
+  }
+
+  public Optional<Contact> person(String id) {
+    return people.stream().filter(person -> person.id().equals(id)).findFirst();
+  }
+
+  public Optional<Promise> promise(String id) {
+    return promises.stream().filter(promise -> promise.id().equals(id)).findFirst();
+  }
+}

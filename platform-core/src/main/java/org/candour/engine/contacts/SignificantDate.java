@@ -1,0 +1,83 @@
+package org.candour.engine.contacts;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyMember;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * One year's occurrence of a birthday or anniversary, which a publication should avoid.
+ *
+ * @param description such as "Birthday of Ann Reed (mother)". It is personal data, so it must not
+ *     be put in a flag, log or email
+ */
+public record SignificantDate(LocalDate day, String description) {
+  /** How close to a significant date is too close, unless the caller has its own rule. */
+  public static final int NEAR_DAYS = 7;
+
+  private static final List<String> INCIDENT_FACTS = List.of("incident-on", "incident-at");
+
+  /**
+   * Returns the dates within some days either side of a day, in order. A partial date gives none,
+   * and 29 February falls on 28 February in other years.
+   *
+   * @param family the family as the reader sees it, with the case's facts applied
+   * @param journal the entries that the reader sees, for the dates that relatives asked to avoid
+   */
+  public static List<SignificantDate> near(
+      LocalDate day, int days, Family family, Facts facts, List<JournalEntry> journal) {
+    return between(day.minusDays(days), day.plusDays(days), family, facts, journal);
+  }
+
+  /** Returns the dates from one day to another, inclusive, in order. */
+  public static List<SignificantDate> between(
+      LocalDate first, LocalDate last, Family family, Facts facts, List<JournalEntry> journal) {
+    return originals(family, facts, journal).stream()
+        .flatMap(
+            date ->
+                IntStream.rangeClosed(Math.max(first.getYear(), date.day.getYear()), last.getYear())
+                    .mapToObj(
+                        year -> new SignificantDate(date.day.withYear(year), date.description)))
+        .filter(date -> !date.day.isBefore(first) && !date.day.isAfter(last))
+        .distinct()
+        .sorted(Comparator.comparing(SignificantDate::day))
+        .toList();
+  }
+
+  private static List<SignificantDate> originals(
+      Family family, Facts facts, List<JournalEntry> journal) {
+    List<SignificantDate> dates = new ArrayList<>();
+    Contacts contacts = Contacts.of(KnownEntry.upTo(Instant.MAX, journal));
+    for (FamilyMember member : family.members()) {
+      String name =
+          member.isSubject()
+              ? member.name().orElse("the subject")
+              : family.nameWithRelationship(member);
+      add(dates, member.born(), (member.isUnborn() ? "Due date of " : "Birthday of ") + name);
+      add(dates, member.diedOn(), "Anniversary of the death of " + name);
+      add(
+          dates,
+          contacts
+              .person(member.id())
+              .map(person -> person.details().get(ContactFields.DATE_TO_AVOID)),
+          "Date to avoid for " + name);
+    }
+    INCIDENT_FACTS.forEach(
+        fact -> add(dates, Optional.of(facts.of(fact)), "Anniversary of the incident"));
+    return dates;
+  }
+
+  private static void add(List<SignificantDate> dates, Optional<Value> date, String description) {
+    date.flatMap(Value::moment)
+        .ifPresent(when -> dates.add(new SignificantDate(when.day(), description)));
+  }
+}

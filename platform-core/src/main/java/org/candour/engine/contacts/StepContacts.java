@@ -1,0 +1,50 @@
+package org.candour.engine.contacts;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * How far one step has got with each person on its list.
+ *
+ * @param entries the step's entries that still count, in order
+ */
+public record StepContacts(List<Contact> people, List<KnownEntry> entries) {
+
+  /** Returns the latest record of the step for a person. */
+  public Optional<KnownEntry> latest(String member) {
+    return entries.stream()
+        .filter(
+            known ->
+                known.what() instanceof ContactEvent.ContactMade made
+                    && made.member().equals(member))
+        .reduce((earlier, later) -> later);
+  }
+
+  /** Closing the whole step covers the people listed by then, but not anyone added later. */
+  public boolean isOwed(Contact person) {
+    return !person.isLeftOut()
+        && latest(person.id()).isEmpty()
+        && entries.stream()
+            .noneMatch(
+                known ->
+                    known.what() instanceof ProgressEvent.StepDone
+                        && known.place() > person.listedAt());
+  }
+
+  public List<Contact> outstanding() {
+    return people.stream().filter(this::isOwed).toList();
+  }
+
+  /** Returns the contact that happened last. They can be recorded in any order. */
+  public Optional<KnownEntry> lastContact() {
+    return people.stream()
+        .flatMap(person -> latest(person.id()).stream())
+        .max(
+            Comparator.comparing((KnownEntry known) -> known.happened().start())
+                .thenComparing(KnownEntry::place));
+  }
+}

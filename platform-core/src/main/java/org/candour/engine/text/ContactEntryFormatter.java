@@ -1,0 +1,55 @@
+package org.candour.engine.text;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.contacts.Contact;
+import org.candour.engine.contacts.Contacts;
+import org.candour.engine.family.Family;
+import org.candour.engine.validation.KnownEntry;
+
+/** Describes contact with the family and practitioners. A title never includes a name. */
+record ContactEntryFormatter(CaseNames names, List<JournalEntry> history) {
+
+  EntryText text(ContactEvent event) {
+    if (event instanceof ContactEvent.FamilyContactNamed named) {
+      return EntryText.of("Family contact named", names.people().apply(named.person()) + ".");
+    }
+    // A reader who is not shown the answers is not told whom they are about.
+    return EntryText.of(
+        title(event),
+        event
+            .about()
+            .filter(member -> !event.answers().isEmpty())
+            .flatMap(this::name)
+            .map(name -> name + ".")
+            .stream()
+            .toArray(String[]::new));
+  }
+
+  private String title(ContactEvent event) {
+    if (event instanceof ContactEvent.ContactMade made) {
+      return "Contact recorded: " + names.step(made.review(), made.step());
+    }
+    if (event instanceof ContactEvent.PromiseMade promise) {
+      return "Promise made to the family, due " + LondonTime.format(promise.by());
+    }
+    if (event instanceof ContactEvent.PromiseClosed) {
+      return "Promise to the family closed";
+    }
+    return event instanceof ContactEvent.ContactNoted
+        ? "Contact noted"
+        : "Contact details recorded";
+  }
+
+  private Optional<String> name(String member) {
+    if (Contacts.isPractitioner(member)) {
+      return Contacts.of(KnownEntry.upTo(Instant.MAX, history)).person(member).map(Contact::name);
+    }
+    Family family = Family.includingRemoved(history);
+    return family.member(member).map(family::nameWithRelationship);
+  }
+}

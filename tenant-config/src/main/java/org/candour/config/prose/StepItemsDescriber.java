@@ -1,0 +1,70 @@
+package org.candour.config.prose;
+
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepItems;
+
+/** Describes how a step is repeated, and the list that it fills. */
+record StepItemsDescriber(Step step, ClauseCollector clauses) {
+
+  void addStatements() {
+    StepItems items = step.items();
+    items.forEach().ifPresent(list -> add("for each", "When", repeated(list)));
+    if (items.anyNumberOfTimes()) {
+      add("any number of times", "When", "This can be recorded any number of times.");
+    }
+    if (items.reportsOnActions()) {
+      add(
+          "reports on actions",
+          "When",
+          "This continues until it has been done after the last action is closed. Later steps can start after the first time.");
+    }
+    items
+        .checkAfterMonths()
+        .ifPresent(
+            months ->
+                add(
+                    "check after",
+                    "When",
+                    "Each check is due "
+                        + months
+                        + (months == 1 ? " month" : " months")
+                        + " after the action was done, unless another date is booked."));
+    items.makes().ifPresent(list -> add("makes", "Responsibility", made(list)));
+    step.asks().stream()
+        .filter(question -> !items.shows(question))
+        .forEach(
+            question ->
+                add(
+                    "in place of",
+                    "Responsibility",
+                    "The list answers "
+                        + FrameworkDisplayNames.quoted(question.field().label())
+                        + ", so the form does not ask it."));
+  }
+
+  private static String repeated(StepItems.ForEach list) {
+    return switch (list) {
+      case FAMILY_MEMBER ->
+          "This is recorded for each member of the family, or the reason why not.";
+      case PRACTITIONER -> "This is recorded for each practitioner, or the reason why not.";
+      case PROMISE -> "This is needed for each promise to the family, by the date promised.";
+      case COMPLETED_ACTION ->
+          "This is needed for each completed action that has a measure of success.";
+      case UNCHANGED_RESULT ->
+          "This is needed whenever an impact check finds that practice is unchanged.";
+    };
+  }
+
+  private static String made(StepItems.Makes list) {
+    return switch (list) {
+      case RECOMMENDATIONS -> "The review's recommendations must be listed first.";
+      case ACTIONS ->
+          "Each recommendation must first have an action or a reason for having none, and each action a measure of success.";
+      case FAMILY_CONTACT -> "Naming the family contact completes this task.";
+    };
+  }
+
+  private void add(String key, String topic, String statement) {
+    clauses.forKey(key).addStatement(step.rule(), topic, statement);
+  }
+}

@@ -1,0 +1,117 @@
+package org.candour.config.paths;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.config.FrameworkReadResult;
+import org.candour.config.FrameworkReader;
+import org.candour.config.error.FrameworkError;
+import org.candour.domain.body.Actor;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.engine.Engine;
+import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.Ruling;
+
+/** A small framework with every list key, and a case under it that has been decided. */
+final class ListsCase {
+  static final String FRAMEWORK =
+      """
+      partnership: northshire
+      name: Northshire
+      version: 1
+      in force from: 2026-01-01
+      changes: First version.
+      documents: { Handbook: Northshire Handbook }
+      calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
+      tags: { business-unit: the business unit, scrutineer: the scrutineer }
+      agencies:
+        council: { name: Northshire Council }
+        force: { name: Northshire Constabulary }
+      posts:
+        manager: { name: Manager, agency: council, is: business-unit }
+        director: { name: Director, agency: council }
+        inspector: { name: Scrutineer, is: scrutineer }
+      case duties:
+        promises: { duty: Promises kept, who: manager, rule: NS-G-01, for each: promise }
+      reviews:
+        appraisal:
+          name: Appraisal
+          concept: rapid review
+          rule: NS-G-01
+          says: Cases are appraised.
+          cites: Handbook
+          level: refuse
+          referral: { rule: NS-G-01 }
+          steps:
+            decide: { decision: Decision, who: director, rule: NS-G-01, options: { review: A review, none: No review }, if they disagree: not set }
+            lead: { duty: Lead named, who: manager, after: [decide], rule: NS-G-01, makes: family contact }
+            shown: { duty: Report shown, who: manager, after: [{ decide: review }], rule: NS-G-01, for each: family member }
+            heard: { duty: Staff heard, who: manager, after: [{ decide: review }], rule: NS-G-01, for each: practitioner }
+            visits: { duty: Visit made, who: manager, after: [decide], rule: NS-G-01, any number of times: yes }
+            plan:
+              decision: Action plan
+              who: director
+              after: [{ decide: review }]
+              rule: NS-G-01
+              makes: actions
+              in place of: [smart]
+              options: { agreed: Agreed, none: None needed }
+              if they disagree: not set
+              asks:
+                smart: { name: Is it SMART?, takes: yes or no, for: agreed, must be: yes, rule: NS-N-01, says: Plans are SMART., cites: Handbook, level: refuse }
+            progress: { duty: Progress reported, who: manager, after: [{ plan: agreed }], rule: NS-G-01, reports on actions: yes, every: 3 months, of: plan }
+            board: { duty: Board told, who: manager, after: [progress], rule: NS-G-01 }
+            impact: { duty: Impact checked, who: manager, rule: NS-G-01, for each: completed action, check after: 6 months }
+            again: { decision: Further work, who: director, rule: NS-G-01, for each: unchanged result, options: { more: More actions }, if they disagree: not set }
+      """;
+
+  private static final Framework PARSED = parse();
+
+  private ListsCase() {}
+
+  private static Framework parse() {
+    FrameworkReadResult result = read(FRAMEWORK);
+    return result
+        .framework()
+        .orElseThrow(
+            () ->
+                new AssertionError(
+                    result.frameworkErrors().stream().map(FrameworkError::describe).toList()));
+  }
+
+  static FrameworkReadResult read(String yaml) {
+    return new FrameworkReader().read(yaml.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Decided on Monday 2 March 2026. The manager acts next. */
+  static CaseDriver decided(String option) {
+    CaseDriver c =
+        CaseDriver.of(PARSED).post("manager", "director", "inspector").worksFor("officer", "force");
+    c.by("manager").refers("appraisal", "council", Map.of(), Map.of());
+    return c.by("director").does(c.decides("decide", option, Map.of())).by("manager");
+  }
+
+  /** Submits an event as a client of an older API version would, and returns its flags. */
+  static List<EntryFlag.Kind> fromOlderClient(CaseDriver c, String by, JournalEvent event) {
+    Proposal proposal =
+        new Proposal(
+            List.of(event),
+            new AtInstant(c.now()),
+            c.now(),
+            new Actor(new PersonId(by), by),
+            EntryBasis.ACT,
+            Optional.empty(),
+            true);
+    JournalEntry entry =
+        ((Ruling.Admitted) Engine.validate(c.caseFile(), proposal)).entries().get(0);
+    c.journal().add(entry);
+    return entry.verdict().marks().stream().map(EntryFlag::kind).toList();
+  }
+}
