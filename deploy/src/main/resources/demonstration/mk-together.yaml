@@ -197,9 +197,9 @@
       basis: report
       happened: T-6 11:00
       actions:
-        - { what: See each of the other children alone., agency: mkcc, person: ruth-kessler, by: T-4 }
-        - { what: Send the call log to everyone who attended the strategy meeting., agency: tvp, person: tom-ferris, by: T-2 }
-        - { what: Offer each of the other children an appointment., agency: cnwl, person: colin-west, by: T+5 }
+        - { what: See each of the other children alone., measure: Each child knows who to ring., agency: mkcc, person: ruth-kessler, by: T-4 }
+        - { what: Send the call log to everyone who attended the strategy meeting., agency: tvp, measure: Everyone confirms that they have it., person: tom-ferris, by: T-2 }
+        - { what: Offer each of the other children an appointment., measure: Each child is seen within a month., agency: cnwl, person: colin-west, by: T+5 }
     - by: ruth-kessler
       attach: Visits.docx
       review: review-1
@@ -289,8 +289,8 @@
       basis: report
       happened: T-8 11:30
       actions:
-        - { what: Add the lead professional's name to the template for multi-agency minutes., agency: mkcc, by: T+15 }
-        - { what: "Brief care co-ordinators on the lead role, and on how to hand it over.", agency: cnwl, by: T-2 }
+        - { what: Add the lead professional's name to the template for multi-agency minutes., measure: 9 in 10 sampled minutes name the lead., agency: mkcc, by: T+15 }
+        - { what: "Brief care co-ordinators on the lead role, and on how to hand it over.", measure: Every team has been briefed., agency: cnwl, by: T-2 }
     - { by: grace-adeyemi, minutes: panel, part: other-business, text: The panel thanked the fire service for raising its concerns three times. }
     - { by: grace-adeyemi, minutes: panel }
 

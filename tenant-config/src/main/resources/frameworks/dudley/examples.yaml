@@ -1145,6 +1145,29 @@ examples:
     given: [{ involve: [housing] }]
     then: { drafts: [practice-review-report], sees: { practice-review-report: [rapid-review-meeting/police, business-manager, not housing, not sar-reviewer] }, drawn: { practice-review-report: [practice-report] } }
 
+  two-of-three-have-seen-it:
+    name: The report is not published while one of three relatives has not seen it
+    rules: [DU-P-06, DU-S-02]
+    from: signed-off
+    given:
+      - { add: [family member, family member, family member] }
+      - { contact: shared-with-family, with: first }
+      - { contact: shared-with-family, with: second }
+      - { decide: publication-agreed, option: agreed, present: [dspp-executive/members] }
+    rows:
+      - { then: { steps: { shared-with-family: open, family-told-date: open, publication: waits } } }
+      - { when: { contact: shared-with-family, with: third, result: declined }, then: { steps: { shared-with-family: met } } }
+
+  impact-is-checked:
+    name: A completed action is checked, and goes back to the group if practice is unchanged
+    rules: [DU-O-11, DU-Q-02]
+    from: signed-off
+    rows:
+      - { when: { add: action }, then: { steps: { impact-checked: not asked } } }
+      - { when: { add: completed action }, then: { steps: { impact-checked: open, recommendation-reconsidered: not asked } } }
+      - { when: { add: improved result }, then: { steps: { impact-checked: met, recommendation-reconsidered: not asked } } }
+      - { when: { add: unchanged result }, then: { steps: { impact-checked: met, recommendation-reconsidered: open } } }
+
   open-once-published:
     name: Afterwards the agencies may read it
     rules: [DU-M-05]

@@ -231,6 +231,15 @@ duties:
 
 # Duties that apply to every case, however it was referred.
 case duties:
+  family-promises:
+    duty: Promises to the family kept
+    task: Keep a promise to the family
+    done: Promises to the family kept
+    who: business-manager
+    for each: promise
+    rule: DU-S-02
+    even when closed: yes
+    set by case: The date is agreed with the family.
   care-death-notice:
     duty: Notice of the death of a looked-after child
     task: Notify the Secretary of State and Ofsted of the death
@@ -621,6 +630,11 @@ reviews:
         cites: Framework, Child Safeguarding Practice Reviews
         level: refuse
         set by case: The framework does not set a deadline.
+      family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: business-manager, after: [reviewer-commissioned], rule: DU-S-02, for each: family member }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: business-manager, after: [reviewer-commissioned], rule: DU-S-02, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [family-invited], rule: DU-S-02, for each: family member }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: business-manager, after: [reviewer-commissioned], rule: DU-S-01, for each: practitioner }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: business-manager, after: [practitioners-invited], rule: DU-S-01, for each: practitioner }
       practice-report:
         duty: Practice review report completed
         task: Complete the practice review report
@@ -638,6 +652,12 @@ reviews:
           on-template: { name: Does the report use the standard template?, takes: yes or no, personal: no, must be: yes, rule: DU-M-06 }
           report-says: { name: What are the report's findings?, hint: Enter them here or attach the report., takes: text }
         set by case: The framework does not set a deadline.
+      family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: business-manager, after: [practice-report], rule: DU-S-02, for each: family member }
+      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: business-manager, after: [family-shown-report], rule: DU-S-02, for each: family member }
+      action-plan: { duty: Action plan agreed, task: Agree the action plan, done: Action plan agreed, who: business-manager, after: [practice-report], rule: DU-Q-02, makes: actions, answers: { agreed: Agreed, none-needed: No actions are needed } }
+      progress-reported: { duty: Progress on actions reported, task: Report progress on the actions, done: Progress on actions reported, who: business-manager, after: [{ action-plan: agreed }], rule: DU-Q-02, reports on actions: yes, tells: learning-group, limits: [{ every: 3 months, of: action-plan }] }
+      impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: business-manager, rule: DU-O-11, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
+      recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: learning-group, rule: DU-O-11, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: DU-O-11 } } }
       practice-published:
         duty: Practice review report published
         task: Publish the practice review report
@@ -984,6 +1004,7 @@ reviews:
         task: Notify the family of the review
         done: Family notified of the review
         who: partnership-chair
+        for each: family member
         after: [{ sar-decision: [sar, discretionary-sar] }]
         rule: DU-H-11
         also carries: [DU-K-06]
@@ -992,6 +1013,8 @@ reviews:
         level: remind
         tells: the family
         set by case: Once the review is agreed. The framework does not set a deadline.
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: business-manager, after: [{ sar-decision: [sar, discretionary-sar] }], rule: DU-S-02, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [family-invited], rule: DU-S-02, for each: family member }
       terms-of-reference:
         duty: Terms of reference drafted
         task: Draft the terms of reference
@@ -1061,10 +1084,11 @@ reviews:
         task: Send written notice of the delay
         done: Written notice of the delay sent
         who: business-manager
+        for each: family member
         when: { fact: sar-delayed }
         after: [{ sar-decision: [sar, discretionary-sar] }]
         rule: DU-H-07
-        also carries: [DU-K-07]
+        also carries: [DU-S-03, DU-K-07]
         tells: [the adult or their advocate, others who are concerned]
         set by case: The framework does not set a deadline.
       imrs-asked:
@@ -1087,6 +1111,8 @@ reviews:
         task: Interview the key people involved
         done: Interviews held
         who: sar-reviewer
+        for each: practitioner
+        also carries: [DU-S-04]
         stage: Review
         after: [first-meeting]
         rule: DU-H-14
@@ -1211,6 +1237,8 @@ reviews:
         done: Actions agreed
         event: the Board agreed the actions
         who: adults-board
+        makes: actions
+        in place of: [actions]
         stage: Review
         after: [{ committee-considers: supports }]
         rule: DU-G-09
@@ -1279,20 +1307,25 @@ reviews:
         task: Report progress on actions to the Board
         done: Progress reported to the Board
         who: sar-panel
+        also carries: [DU-Q-02]
         stage: Actions
         after: [actions-agreed]
         rule: DU-N-01
         says: The Board monitors the actions with the help of the SAR Panel.
         cites: Framework, Process
         level: remind
-        assumed: The SAR Panel reports progress on the actions to the Board.
+        assumed: The SAR Panel reports progress on the actions to the Board. Progress is reported every three months until the plan is finished.
         tells: adults-board
-        set by case: The framework does not set a deadline.
+        reports on actions: yes
+        limits: [{ every: 3 months, of: actions-agreed }]
+      impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: business-manager, rule: DU-O-11, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
+      recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: learning-group, rule: DU-O-11, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: DU-O-11 } } }
       shared-with-family:
         duty: Report shared with the family
         task: Share the report with the family
         done: Report sharing recorded
         who: business-manager
+        for each: family member
         stage: Publication
         after: [sab-sign-off]
         rule: DU-G-02
@@ -1332,6 +1365,7 @@ reviews:
           not-agreed: { name: Not agreed, counts as: not-published }
         if they disagree: not set
         set by case: The framework does not set a deadline.
+      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: business-manager, after: [{ publication-agreed: agreed }], rule: DU-S-02, for each: family member }
       publication:
         duty: Report published
         task: Publish the report
@@ -1529,6 +1563,7 @@ reviews:
         done: Action plan agreed
         event: the sub group agreed the action plan
         who: quality-assurance-group
+        makes: actions
         stage: Actions
         after: [audit-report]
         rule: DU-I-11
@@ -1560,9 +1595,12 @@ reviews:
         says: Sub group leads implement the action plan and report to the chair of the Quality Assurance and Performance Sub Group.
         cites: Framework, Feedback and Reporting
         level: remind
-        assumed: The Business Unit records the leads' updates.
+        assumed: The Business Unit records the leads' updates. Progress is reported every three months until the plan is finished.
         tells: [quality-assurance-chair, the group or board that ratified the findings]
-        set by case: The framework does not set a deadline.
+        reports on actions: yes
+        limits: [{ every: 3 months, of: plan-begun }]
+      impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: business-manager, rule: DU-O-11, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
+      recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: quality-assurance-group, rule: DU-O-11, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: DU-O-11 } } }
       on-website:
         duty: Learning added to the partnership's website
         task: Add the learning to the website
@@ -1652,6 +1690,33 @@ rules:
     says: The local authority notifies the national Panel.
     cites: Framework, Referral
     level: remind
+  - rule: DU-S-01
+    says: Practitioners are fully involved, and contribute without fear of being blamed for what they did in good faith.
+    cites: Framework, Child Safeguarding Practice Reviews
+    level: remind
+  - rule: DU-S-02
+    says: Families, including surviving children, are invited to contribute, and their expectations are managed sensitively.
+    cites: Framework, Child Safeguarding Practice Reviews
+    level: remind
+    assumed: The same applies to an adult's review. The family is also shown the report and told the publication date.
+  - rule: DU-S-03
+    says: The adult or their advocate is kept updated if a review is delayed.
+    cites: Framework, Timescales
+    level: remind
+  - rule: DU-S-04
+    says: A Safeguarding Adult Review includes interviews or meetings with key people.
+    cites: Framework, Timescales
+    level: remind
+  - rule: DU-O-11
+    says: The partnership evaluates whether the lessons from reviews and audits have changed practice.
+    cites: Framework, Measuring Impact
+    level: remind
+    assumed: The impact of an action is checked six months after it is done. If practice is unchanged, the sub group that receives the report reconsiders the recommendation.
+  - rule: DU-Q-02
+    says: Learning is monitored and followed up regularly.
+    cites: "Framework, Children's legislation"
+    level: remind
+    assumed: A practice review has an action plan, and progress is reported every three months until it is finished.
   - rule: DU-K-02
     says: The Secretary of State and Ofsted must be notified of the death of a looked-after child.
     cites: Framework, Referral

@@ -870,6 +870,43 @@ examples:
       - { when: { do: action-plans, answers: { every-recommendation: no } }, then: { refused: [KE-N-03] } }
       - { when: { do: action-plans, without: every-recommendation }, then: { refused: [KE-N-03] } }
 
+  each-relative-is-invited:
+    name: Each relative is invited, or the reason for not inviting them is recorded
+    rules: [KE-S-01, KE-S-02, KE-S-05]
+    from: report-finished
+    given: [{ add: [family member, family member] }, { contact: family-invited, with: first }]
+    rows:
+      - { then: { steps: { family-told: open, family-invited: open, family-contributed: waits } } }
+      - { when: { do: family-contributed }, then: { refused: [KE-S-02] } }
+      - { when: { contact: family-invited, with: second, result: decided not to, note: A suspect. }, then: { steps: { family-invited: met, family-contributed: open } } }
+      - { when: { by: hospitals, contact: family-invited, with: second }, then: { refused: [KE-S-01] } }
+      - { when: { add: promise }, then: { steps: { family-promises: open } } }
+
+  practitioners-are-invited:
+    name: Each practitioner is invited and then heard
+    rules: [KE-S-03]
+    from: report-finished
+    when: { do: practitioners-invited }
+    then: { steps: { practitioners-invited: met, practitioners-contributed: open } }
+
+  unanswered-recommendation:
+    name: There is no action plan while a recommendation has neither an action nor a reason
+    rules: [KE-N-03]
+    from: report-finished
+    given: [{ do: recommendations-made }, { add: [action, recommendation] }]
+    when: { do: action-plans }
+    then: { refused: [KE-N-03], says: Recommendation 2 needs an action }
+
+  impact-is-checked:
+    name: A completed action is checked, and goes back to the group if practice is unchanged
+    rules: [KE-N-05, KE-O-03]
+    from: report-finished
+    rows:
+      - { when: { add: action }, then: { steps: { impact-checked: not asked } } }
+      - { when: { add: completed action }, then: { steps: { impact-checked: open, recommendation-reconsidered: not asked } } }
+      - { when: { add: improved result }, then: { steps: { impact-checked: met, recommendation-reconsidered: not asked } } }
+      - { when: { add: unchanged result }, then: { steps: { impact-checked: met, recommendation-reconsidered: open } } }
+
   practice-review-published-unless:
     name: The report is published, or it is said why not and what is published of the improvements
     rules: [KE-P-01, KE-P-02, KE-P-05]

@@ -168,6 +168,15 @@ ladders:
 
 # Duties that apply to every case, whichever group considers it.
 case duties:
+  family-promises:
+    duty: Promises to the family kept
+    task: Keep a promise to the family
+    done: Promises to the family kept
+    who: partnership-manager
+    for each: promise
+    rule: KE-S-02
+    even when closed: yes
+    set by case: The date is agreed with the family.
   care-death-notice:
     duty: Notice of the death of a looked-after child
     task: Notify the Secretary of State and Ofsted of the death
@@ -633,6 +642,11 @@ reviews:
             cites: Framework, Local Child Safeguarding Practice Reviews
             level: refuse
         set by case: The framework does not set a deadline.
+      family-told: { duty: Family told about the review and the sharing of their information, task: Tell the family about the review, done: Family told about the review, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-02, for each: family member, also carries: [KE-S-05] }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-01, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [family-invited], rule: KE-S-02, for each: family member }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-03, for each: practitioner }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: partnership-manager, after: [practitioners-invited], rule: KE-S-03, for each: practitioner }
       final-report:
         duty: Final report completed
         task: Complete the final report
@@ -648,12 +662,15 @@ reviews:
         asks:
           improvements-summary: { name: What improvements does the report recommend?, takes: text, rule: KE-G-12 }
           underlying-reasons: { name: What systemic or underlying reasons does the report identify?, takes: text, rule: KE-G-12 }
+          childs-perspective: { name: "What was daily life like for the child, and how does the report reflect it?", takes: text, rule: KE-S-04, newly required: yes }
         set by case: The framework does not set a deadline.
       recommendations-made:
         duty: Recommendations agreed
         task: Agree the recommendations
         done: Recommendations agreed
         who: rapid-review-group
+        makes: recommendations
+        in place of: [recommended, recommended-to, recommended-by, recommended-outcome]
         stage: Actions
         after: [final-report]
         rule: KE-H-09
@@ -672,6 +689,8 @@ reviews:
         task: Produce the action plans
         done: Action plans produced
         who: partnership-manager
+        makes: actions
+        in place of: [every-recommendation]
         stage: Actions
         after: [recommendations-made]
         rule: KE-N-03
@@ -693,8 +712,10 @@ reviews:
         says: The safeguarding partners receive regular reports on agencies' progress against their actions.
         cites: Framework, Recommendations
         level: remind
+        assumed: Progress is reported every three months until the plan is finished.
         tells: safeguarding-partner
-        set by case: The framework asks for regular reports but does not say how often.
+        reports on actions: yes
+        limits: [{ every: 3 months, of: action-plans }]
       staff-briefed:
         duty: Staff briefed on the learning
         task: Brief your staff on the learning
@@ -716,6 +737,10 @@ reviews:
             cites: Framework, Embedding learning
             level: warn
         set by case: The framework does not set a deadline.
+      impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: partnership-manager, rule: KE-N-05, also carries: [KE-O-03], for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
+      recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: rapid-review-group, rule: KE-N-05, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: KE-N-05 } } }
+      family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: partnership-manager, after: [final-report], rule: KE-S-02, for each: family member }
+      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: partnership-manager, after: [publication], rule: KE-S-02, for each: family member }
       publication:
         decision: Publication decision
         task: Record the decision on publication
@@ -1012,6 +1037,11 @@ reviews:
             must be: yes
             rule: KE-L-12
         set by case: The framework does not set a deadline.
+      family-told: { duty: Family told about the review and the sharing of their information, task: Tell the family about the review, done: Family told about the review, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-02, for each: family member, also carries: [KE-S-05] }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-01, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [family-invited], rule: KE-S-02, for each: family member }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-03, for each: practitioner }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: partnership-manager, after: [practitioners-invited], rule: KE-S-03, for each: practitioner }
       final-report:
         duty: Final report completed
         task: Complete the final report
@@ -1024,12 +1054,15 @@ reviews:
         asks:
           improvements-summary: { name: What improvements does the report recommend?, takes: text, rule: KE-G-12 }
           underlying-reasons: { name: What systemic or underlying reasons does the report identify?, takes: text, rule: KE-G-12 }
+          childs-perspective: { name: "What was daily life like for the child, and how does the report reflect it?", takes: text, rule: KE-S-04, newly required: yes }
         set by case: The framework does not set a deadline.
       recommendations-made:
         duty: Recommendations agreed
         task: Agree the recommendations
         done: Recommendations agreed
         who: practice-review-group
+        makes: recommendations
+        in place of: [recommended, recommended-to, recommended-by, recommended-outcome]
         stage: Actions
         after: [final-report]
         rule: KE-H-09
@@ -1045,6 +1078,8 @@ reviews:
         task: Produce the action plans
         done: Action plans produced
         who: partnership-manager
+        makes: actions
+        in place of: [every-recommendation]
         stage: Actions
         after: [recommendations-made]
         rule: KE-N-03
@@ -1061,7 +1096,8 @@ reviews:
         rule: KE-N-04
         also carries: [KE-N-02]
         tells: safeguarding-partner
-        set by case: The framework asks for regular reports but does not say how often.
+        reports on actions: yes
+        limits: [{ every: 3 months, of: action-plans }]
       staff-briefed:
         duty: Staff briefed on the learning
         task: Brief your staff on the learning
@@ -1077,6 +1113,10 @@ reviews:
             for: briefed
             rule: KE-O-03
         set by case: The framework does not set a deadline.
+      impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: partnership-manager, rule: KE-N-05, also carries: [KE-O-03], for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
+      recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: rapid-review-group, rule: KE-N-05, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: KE-N-05 } } }
+      family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: partnership-manager, after: [final-report], rule: KE-S-02, for each: family member }
+      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: partnership-manager, after: [publication], rule: KE-S-02, for each: family member }
       publication:
         decision: Publication decision
         task: Record the decision on publication
@@ -1182,6 +1222,32 @@ rules:
     says: The national Panel is notified of all decisions on commissioning and publishing practice reviews.
     cites: "Framework, Strategic leadership and governance"
     level: remind
+  - rule: KE-S-01
+    says: Families, including surviving children, are invited to contribute unless there is a strong reason not to.
+    cites: Framework, Approach
+    level: refuse
+  - rule: KE-S-02
+    says: Families understand how they will be involved, and their expectations are managed sensitively.
+    cites: Framework, Approach
+    level: remind
+    assumed: The family is also shown the report and told the publication date.
+  - rule: KE-S-03
+    says: Practitioners are fully involved, and contribute without fear of being blamed for what they did in good faith.
+    cites: Framework, Approach
+    level: remind
+  - rule: KE-S-04
+    says: Every review reflects the child's perspective and the family context.
+    cites: Framework, Local Child Safeguarding Practice Reviews
+    level: warn
+  - rule: KE-S-05
+    says: Where it is safe to do so, people are told that their information has been shared.
+    cites: Framework, Information sharing
+    level: remind
+  - rule: KE-N-05
+    says: The Rapid Review Group oversees how recommendations are put into practice.
+    cites: Framework, Governance
+    level: remind
+    assumed: The impact of an action is checked six months after it is done. If practice is unchanged, the group reconsiders the recommendation.
   - rule: KE-K-06
     says: The Secretary of State and Ofsted must be notified of the death of a looked-after child.
     cites: Framework, Duty to notify

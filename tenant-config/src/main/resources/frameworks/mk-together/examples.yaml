@@ -2116,6 +2116,26 @@ examples:
       - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], answers: { actions-with-dasp: no } }, then: { steps: { dasp-reports: not asked } } }
       - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], without: actions-with-dasp }, then: { marked: { note: [MK-C-10, MK-N-06] } } }
 
+  family-is-engaged:
+    name: A review names one family contact, and shows each relative the report
+    rules: [MK-B-10, MK-S-01]
+    from: report-signed-off
+    given: [{ add: [family member, family member] }, { contact: family-shown-report, with: first }]
+    rows:
+      - { then: { steps: { family-contact-named: open, family-shown-report: open, family-told-date: waits } } }
+      - { when: { do: family-contact-named }, then: { steps: { family-contact-named: met } } }
+      - { when: { contact: family-shown-report, with: second, result: could not be reached }, then: { steps: { family-shown-report: met } } }
+
+  impact-is-checked:
+    name: A completed action is checked, and goes back to the group if practice is unchanged
+    rules: [MK-I-12]
+    from: report-signed-off
+    rows:
+      - { when: { add: action }, then: { steps: { impact-checked: not asked } } }
+      - { when: { add: completed action }, then: { steps: { impact-checked: open, recommendation-reconsidered: not asked } } }
+      - { when: { add: improved result }, then: { steps: { impact-checked: met, recommendation-reconsidered: not asked } } }
+      - { when: { add: unchanged result }, then: { steps: { impact-checked: met, recommendation-reconsidered: open } } }
+
   exercise-plan-followed:
     name: The plan after an exercise is reported on too, and none where none was needed
     rules: [MK-N-04, MK-I-12]

@@ -585,6 +585,15 @@ ladders:
 
 # The council's duties in every case, whichever review follows.
 case duties:
+  family-promises:
+    duty: Promises to the family kept
+    task: Keep a promise to the family
+    done: Promises to the family kept
+    who: mk-together-team
+    for each: promise
+    rule: MK-S-01
+    even when closed: yes
+    set by case: The date is agreed with the family.
   serious-incident-notification:
     duty: Serious incident notification
     task: Submit the serious incident notification
@@ -1094,6 +1103,12 @@ reviews:
         stage: Review
         after: [{ terms-of-reference: agreed }, reviewer]
         rule: MK-G-13
+      family-contact-named: { duty: Family contact named, task: Name the lead contact for the family, done: Family contact named, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], rule: MK-B-10, makes: family contact }
+      family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], rule: MK-S-01, for each: family member }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], rule: MK-S-01, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: mk-together-team, after: [family-invited], rule: MK-S-01, for each: family member }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], rule: MK-S-01, for each: practitioner }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: mk-together-team, after: [practitioners-invited], rule: MK-S-01, for each: practitioner }
       final-report:
         decision: Final report
         task: Sign off the final report
@@ -1125,6 +1140,8 @@ reviews:
         done: Action plan decision recorded
         event: the Review Group signed off the action plan
         who: review-group
+        makes: actions
+        in place of: [smart]
         stage: Actions
         after: [final-report]
         rule: MK-I-10
@@ -1175,9 +1192,11 @@ reviews:
         says: The Delivery Group reports progress on the actions to the Assurance Group.
         cites: Thresholds, Appendix 1
         level: remind
+        assumed: Progress is reported every three months until the plan is finished.
         also carries: [MK-N-05]
         tells: assurance
-        set by case: The policy does not set a deadline.
+        reports on actions: yes
+        limits: [{ every: 3 months, of: learning }]
       practice-tested:
         decision: Testing whether practice has improved
         task: Decide how to test whether practice has improved
@@ -1190,11 +1209,16 @@ reviews:
         says: The Assurance Group decides what to test, and how, to check that practice has improved.
         cites: Thresholds, Assurance Group
         level: remind
+        assumed: The impact of an action is checked six months after it is done. If practice is unchanged, the group reconsiders the recommendation.
         options: { decided: Decided }
         if they disagree: not set
         set by case: The policy does not set a deadline.
         asks:
           what-is-tested: { name: "What will be tested, and how?", takes: text, rule: MK-I-12 }
+      impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: mk-together-team, rule: MK-I-12, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
+      recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: assurance, rule: MK-I-12, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: MK-I-12 } } }
+      family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: mk-together-team, after: [final-report], rule: MK-S-01, for each: family member }
+      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: mk-together-team, after: [partnership-considers], rule: MK-S-01, for each: family member }
       partnership-considers:
         decision: Partnership's consideration of the report
         task: Consider the final report
@@ -1502,6 +1526,12 @@ reviews:
         stage: Review
         after: [{ terms-of-reference: agreed }, reviewer]
         rule: MK-G-13
+      family-contact-named: { duty: Family contact named, task: Name the lead contact for the family, done: Family contact named, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], rule: MK-B-10, makes: family contact }
+      family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], rule: MK-S-01, for each: family member }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], rule: MK-S-01, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: mk-together-team, after: [family-invited], rule: MK-S-01, for each: family member }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], rule: MK-S-01, for each: practitioner }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: mk-together-team, after: [practitioners-invited], rule: MK-S-01, for each: practitioner }
       final-report:
         decision: Final report
         task: Sign off the final report
@@ -1526,6 +1556,8 @@ reviews:
         done: Action plan decision recorded
         event: the Review Group signed off the action plan
         who: review-group
+        makes: actions
+        in place of: [smart]
         stage: Actions
         after: [final-report]
         rule: MK-I-10
@@ -1562,7 +1594,8 @@ reviews:
         rule: MK-N-04
         also carries: [MK-N-05]
         tells: assurance
-        set by case: The policy does not set a deadline.
+        reports on actions: yes
+        limits: [{ every: 3 months, of: learning }]
       practice-tested:
         decision: Testing whether practice has improved
         task: Decide how to test whether practice has improved
@@ -1577,6 +1610,10 @@ reviews:
         set by case: The policy does not set a deadline.
         asks:
           what-is-tested: { name: "What will be tested, and how?", takes: text, rule: MK-I-12 }
+      impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: mk-together-team, rule: MK-I-12, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
+      recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: assurance, rule: MK-I-12, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: MK-I-12 } } }
+      family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: mk-together-team, after: [final-report], rule: MK-S-01, for each: family member }
+      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: mk-together-team, after: [partnership-considers], rule: MK-S-01, for each: family member }
       partnership-considers:
         decision: Partnership's consideration of the report
         task: Consider the final report
@@ -1817,6 +1854,12 @@ reviews:
         stage: Review
         after: [{ terms-of-reference: agreed }, reviewer, review-panel]
         rule: MK-G-13
+      family-contact-named: { duty: Family contact named, task: Name the lead contact for the family, done: Family contact named, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], rule: MK-B-10, makes: family contact }
+      family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], rule: MK-S-01, for each: family member }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], rule: MK-S-01, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: mk-together-team, after: [family-invited], rule: MK-S-01, for each: family member }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], rule: MK-S-01, for each: practitioner }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: mk-together-team, after: [practitioners-invited], rule: MK-S-01, for each: practitioner }
       final-report:
         decision: Final report
         task: Sign off the final report
@@ -1841,6 +1884,8 @@ reviews:
         done: Action plan decision recorded
         event: the Review Group signed off the action plan
         who: review-group
+        makes: actions
+        in place of: [smart]
         stage: Actions
         after: [final-report]
         rule: MK-I-10
@@ -1878,7 +1923,8 @@ reviews:
         rule: MK-N-04
         also carries: [MK-N-05]
         tells: assurance
-        set by case: The policy does not set a deadline.
+        reports on actions: yes
+        limits: [{ every: 3 months, of: learning }]
       dasp-reports:
         duty: Progress on the domestic abuse board's actions reported to the Delivery Group
         task: Report progress on the board's actions to the Delivery Group
@@ -1890,8 +1936,10 @@ reviews:
         says: Where actions sit with the Domestic Abuse Strategic Partnership Board, it reports on them to the Delivery Group.
         cites: Thresholds, Domestic Abuse Strategic Partnership Board
         level: remind
+        assumed: Progress is reported every three months until the plan is finished.
         tells: delivery
-        set by case: The policy does not set a deadline.
+        reports on actions: yes
+        limits: [{ every: 3 months, of: action-plan }]
       practice-tested:
         decision: Testing whether practice has improved
         task: Decide how to test whether practice has improved
@@ -1906,6 +1954,10 @@ reviews:
         set by case: The policy does not set a deadline.
         asks:
           what-is-tested: { name: "What will be tested, and how?", takes: text, rule: MK-I-12 }
+      impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: mk-together-team, rule: MK-I-12, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
+      recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: assurance, rule: MK-I-12, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: MK-I-12 } } }
+      family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: mk-together-team, after: [final-report], rule: MK-S-01, for each: family member }
+      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: mk-together-team, after: [partnership-considers], rule: MK-S-01, for each: family member }
       partnership-considers:
         decision: Partnership's consideration of the report
         task: Consider the final report
@@ -2043,6 +2095,7 @@ reviews:
         done: Action plan handover recorded
         event: the action plan was handed to the Delivery Group
         who: mk-together-team
+        makes: actions
         stage: Actions
         after: [desktop-exercise]
         rule: MK-N-09
@@ -2062,7 +2115,8 @@ reviews:
         rule: MK-N-04
         also carries: [MK-N-05]
         tells: assurance
-        set by case: The policy does not set a deadline.
+        reports on actions: yes
+        limits: [{ every: 3 months, of: learning }]
       practice-tested:
         decision: Testing whether practice has improved
         task: Decide how to test whether practice has improved
@@ -2077,6 +2131,8 @@ reviews:
         set by case: The policy does not set a deadline.
         asks:
           what-is-tested: { name: "What will be tested, and how?", takes: text, rule: MK-I-12 }
+      impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: mk-together-team, rule: MK-I-12, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
+      recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: assurance, rule: MK-I-12, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: MK-I-12 } } }
 
   death-in-care:
     name: Notice of a death in care
@@ -2241,6 +2297,16 @@ rules:
     says: The serious incident notification goes to Ofsted and to the MK Together Team.
     cites: Thresholds, Appendix 1
     level: remind
+  - rule: MK-S-01
+    says: Wherever possible, reviews engage children, families and adults at risk.
+    cites: Handbook, Review
+    level: remind
+    assumed: The family is also shown the report and told the publication date. Practitioners are invited in the same way.
+  - rule: MK-B-10
+    says: When reviews run together, their chairs or reviewers agree one lead for contact with the family.
+    cites: Thresholds, Single agency learning
+    level: remind
+    assumed: Every statutory review names the lead, who is the same for all the reviews in a case.
   - rule: MK-K-02
     says: The panel is notified when a rapid review starts.
     cites: Thresholds, Appendix 1

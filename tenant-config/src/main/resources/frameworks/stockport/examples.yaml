@@ -529,6 +529,33 @@ examples:
     when: { do: action-plan-circulated }
     then: { steps: { plan-monitored: open, board-told-of-progress: waits, learning-taken-forward: waits }, tells: { plan-monitored: [Quality Assurance and Performance Sub Group], board-told-of-progress: [Stockport Safeguarding Children Board] } }
 
+  no-family-in-a-learning-review:
+    name: Practitioners have a voice in a learning review, but the family is not invited
+    rules: [ST-S-01, ST-S-02]
+    from: plan-circulated
+    rows:
+      - { when: { do: family-invited }, then: { refused: [ST-S-01] } }
+      - { when: { do: family-invited, why: They asked. }, then: { refused: [ST-S-01] } }
+      - { when: { do: practitioners-invited }, then: { steps: { practitioners-contributed: open } } }
+
+  family-in-a-serious-case-review:
+    name: The family is invited to a Serious Case Review, and the interviews follow the panel's agreement
+    rules: [ST-S-01, ST-S-03]
+    from: recommended
+    given: [{ decide: chair-decision, option: scr }]
+    when: { do: family-invited }
+    then: { steps: { family-invited: met, scr-interviews-held: waits } }
+
+  impact-is-checked:
+    name: A completed action is checked, and goes back to the group if practice is unchanged
+    rules: [ST-N-02]
+    from: plan-circulated
+    rows:
+      - { when: { add: action }, then: { steps: { impact-checked: not asked } } }
+      - { when: { add: completed action }, then: { steps: { impact-checked: open, recommendation-reconsidered: not asked } } }
+      - { when: { add: improved result }, then: { steps: { impact-checked: met, recommendation-reconsidered: not asked } } }
+      - { when: { add: unchanged result }, then: { steps: { impact-checked: met, recommendation-reconsidered: open } } }
+
   plan-followed:
     name: The sub groups follow the plan one after the other, up to the Board
     rules: [ST-K-05, ST-N-02, ST-N-03]

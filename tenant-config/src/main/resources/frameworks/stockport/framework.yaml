@@ -164,6 +164,17 @@ bodies:
     quorum: not set
     decides by: not set
 
+case duties:
+  family-promises:
+    duty: Promises to the family kept
+    task: Keep a promise to the family
+    done: Promises to the family kept
+    who: head-of-safeguarding
+    for each: promise
+    rule: ST-S-01
+    even when closed: yes
+    set by case: The date is agreed with the family.
+
 reviews:
   case-referral:
     name: Case referred to the panel
@@ -512,6 +523,12 @@ reviews:
         rule: ST-G-02
         set by case: The review panel sets the deadline.
         day set by: [board-chair, board-administrator]
+      family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: head-of-safeguarding, after: [{ chair-decision: scr }], rule: ST-S-01, for each: family member }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: head-of-safeguarding, after: [{ chair-decision: scr }], rule: ST-S-01, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: head-of-safeguarding, after: [family-invited], rule: ST-S-01, for each: family member }
+      scr-interviews-held: { duty: Practitioners interviewed, task: Interview the practitioners, done: Practitioners interviewed, who: head-of-safeguarding, after: [scr-scope-agreed], rule: ST-S-03, for each: practitioner }
+      family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: head-of-safeguarding, after: [{ scr-sign-off: signed-off }], rule: ST-S-01, for each: family member }
+      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: head-of-safeguarding, after: [scr-publication], rule: ST-S-01, for each: family member }
       scr-sign-off:
         decision: Sign-off of the Serious Case Review
         task: Decide whether to sign off the Serious Case Review
@@ -685,6 +702,8 @@ reviews:
         level: refuse
         assumed: The chronologies can be combined while some are outstanding.
         set by case: The policy does not set a deadline.
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: head-of-safeguarding, after: [dates-circulated], rule: ST-S-02, for each: practitioner }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: head-of-safeguarding, after: [practitioners-invited], rule: ST-S-02, for each: practitioner }
       discussion:
         duty: Open discussion held
         task: Hold the case discussion
@@ -705,6 +724,8 @@ reviews:
         done: Findings and recommendations agreed
         event: the findings were agreed
         who: head-of-safeguarding
+        makes: recommendations
+        in place of: [what-must-change]
         stage: Review
         after: [discussion]
         rule: ST-I-07
@@ -748,6 +769,7 @@ reviews:
         task: Circulate the action plan
         done: Action plan circulated
         who: performance-manager
+        makes: actions
         stage: Actions
         after: [findings]
         rule: ST-N-01
@@ -769,8 +791,10 @@ reviews:
         says: The Audit and Monitoring Sub Group monitors agencies' progress with their actions.
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
+        assumed: Progress is reported every three months until the plan is finished. The impact of an action is checked six months after it is done. If practice is unchanged, the sub group reconsiders the recommendation.
         tells: quality-assurance
-        set by case: The policy does not set a deadline.
+        reports on actions: yes
+        limits: [{ every: 3 months, of: action-plan-circulated }]
       board-told-of-progress:
         duty: Board updated on the action plan
         task: Update the Board on the action plan
@@ -784,6 +808,8 @@ reviews:
         level: remind
         tells: safeguarding-board
         set by case: The policy does not set a deadline.
+      impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: head-of-safeguarding, rule: ST-N-02, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
+      recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: audit-and-monitoring, rule: ST-N-02, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: ST-N-02 } } }
       learning-taken-forward:
         duty: Learning taken forward
         task: Take forward the learning in your agency
@@ -886,6 +912,14 @@ rules:
     says: The details of a referral are circulated to the panel.
     cites: Policy, Learning and Improvement Panel
     level: remind
+  - rule: ST-S-02
+    says: Practitioners who were involved have a voice in a Multi-Agency Learning Review.
+    cites: Policy, Multi-Agency Learning Reviews
+    level: remind
+  - rule: ST-S-03
+    says: The Serious Case Review panel agrees who is to be interviewed.
+    cites: Policy, Serious Case Reviews
+    level: remind
   - rule: ST-N-03
     says: Progress is reported to the Quality Assurance and Performance Sub Group, which updates the Board.
     cites: Policy, Process for Multi-Agency Learning Review
@@ -925,8 +959,8 @@ rules:
   - rule: ST-S-01
     says: Families are not invited to take part in a Multi-Agency Learning Review.
     cites: Policy, Process for Multi-Agency Learning Review
-    level: inform
-    assumed: This applies only to Multi-Agency Learning Reviews.
+    level: refuse
+    assumed: This applies only to Multi-Agency Learning Reviews. In a Serious Case Review, the family is told, invited, shown the report and told of any publication.
   - rule: ST-D-02
     says: A Multi-Agency Learning Review generally takes one or two meetings.
     cites: Policy, Process for Multi-Agency Learning Review

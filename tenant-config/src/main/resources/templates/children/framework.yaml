@@ -108,6 +108,15 @@ duties:
     from the last time: yes
 
 case duties:
+  family-promises:
+    duty: Promises to the family kept
+    task: Keep a promise to the family
+    done: Promises to the family kept
+    who: business-manager
+    for each: promise
+    rule: NA-C-22
+    even when closed: yes
+    set by case: The date is agreed with the family.
   care-death-notice:
     duty: Death of a looked-after child notified
     task: Notify the national Panel of the looked-after child's death
@@ -280,14 +289,19 @@ reviews:
         task: Invite the family to take part
         done: Family invited to take part
         who: business-manager
+        for each: family member
         stage: Review
         after: [{ decision: local-review }]
         rule: NA-C-22
-        says: Families, including surviving children, are invited to contribute to the review.
+        says: Families, including surviving children, and practitioners are invited to contribute to the review.
         cites: Working Together, chapter 5
         level: warn
-        assumed: This comes from an earlier edition of the guidance, as quoted in partnerships' own policies.
+        assumed: This comes from an earlier edition of the guidance, as quoted in partnerships' own policies. The family is also shown the report and told the publication date.
         set by case: Guidance does not set a deadline.
+      family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [family-invited], rule: NA-C-22, for each: family member }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: practitioner }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: business-manager, after: [practitioners-invited], rule: NA-C-22, for each: practitioner }
       report:
         duty: Report completed
         task: Complete the report
@@ -328,6 +342,12 @@ reviews:
             at least: 7 working days
             closed office days count: yes
             before: publication
+      family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: business-manager, after: [report], rule: NA-C-22, for each: family member }
+      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: business-manager, after: [family-shown-report], rule: NA-C-22, for each: family member }
+      action-plan: { duty: Action plan agreed, task: Agree the action plan, done: Action plan agreed, who: business-manager, after: [report], rule: NA-C-31, makes: actions, answers: { agreed: Agreed, none-needed: No actions are needed } }
+      progress-reported: { duty: Progress on actions reported, task: Report progress on the actions, done: Progress on actions reported, who: business-manager, after: [{ action-plan: agreed }], rule: NA-C-31, reports on actions: yes, tells: safeguarding-partners, limits: [{ every: 3 months, of: action-plan }] }
+      impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: business-manager, rule: NA-C-31, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
+      recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: safeguarding-partners, rule: NA-C-31, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: NA-C-31 } } }
       publication:
         duty: Report published
         task: Publish the report
@@ -444,6 +464,11 @@ rules:
     says: The national Panel shares notifications with the Department for Education and Ofsted, so they do not need to be notified separately.
     cites: Reporting
     level: inform
+  - rule: NA-C-31
+    says: The safeguarding partners show what difference their work, including reviews, has made to children and families.
+    cites: Working Together
+    level: remind
+    assumed: Each review has an action plan, with a progress report every three months. The impact of an action is checked six months after it is done. If practice is unchanged, the partners reconsider the recommendation.
   - rule: NA-C-17
     says: Meeting the criteria does not automatically mean that a review must be held. The safeguarding partners make the decision locally and give their reasons.
     cites: Working Together, chapter 5

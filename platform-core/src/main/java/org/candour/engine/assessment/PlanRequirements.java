@@ -12,6 +12,7 @@ import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
+import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 
@@ -30,7 +31,7 @@ public final class PlanRequirements {
 
   /**
    * Returns the reasons against an outcome of the step. They come under the rule of the first
-   * question that the list replaces, or else under the step's.
+   * question that the list replaces, or else under the step's, and refuse whatever its level.
    *
    * @param plan the review's own recommendations and actions
    */
@@ -38,7 +39,11 @@ public final class PlanRequirements {
     if (!step.effect(option).reopens().isEmpty()) {
       return List.of();
     }
-    Rule rule = replacedQuestion(step).flatMap(PathwayQuestion::rule).orElse(step.rule());
+    Rule rule =
+        replacedQuestion(step)
+            .flatMap(PathwayQuestion::rule)
+            .orElse(step.rule())
+            .at(Enforcement.REFUSE);
     return missing(step, option, plan).stream()
         .map(message -> Reason.of(rule, message).withRemedy(REMEDY))
         .toList();
