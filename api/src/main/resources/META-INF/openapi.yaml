@@ -2709,6 +2709,113 @@ paths:
         "404": { $ref: "#/components/responses/NotFound" }
         "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/documents:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+    get:
+      operationId: listReviewDocuments
+      tags: [cases]
+      summary: List a review's documents, with their versions and comments
+      description: >
+        To add a version, attach a file to the case with `review`, `step` and `document`. Download one by its `file`.
+      responses:
+        "200":
+          description: The documents that the caller may see.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ReviewDocuments" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/documents/{document}/entries:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+      - { name: document, in: path, required: true, description: "The document's id.", schema: { type: string, maxLength: 80 } }
+    post:
+      operationId: recordOnReviewDocument
+      tags: [cases]
+      summary: Send a draft for comment, comment on it or answer a comment
+      description: >
+        `do` selects the operation. A late comment, or one on a replaced version, is kept and marked. Maximum body
+        size: 128 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ReviewDocumentEntry" }
+            example: { do: comment-on-draft, version: 1, where: Paragraph 4.2, text: The visit was on 3 March. }
+      responses:
+        "200":
+          description: The review's documents.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ReviewDocuments" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "412": { $ref: "#/components/responses/DraftChanged" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/comment-tasks:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listCommentTasks
+      tags: [cases]
+      summary: List the drafts that the caller has to comment on, or answer comments on
+      responses:
+        "200":
+          description: The tasks, oldest case first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CommentTasks" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/document-templates:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listDocumentTemplates
+      tags: [cases]
+      summary: List the blank forms that the policy supplies
+      responses:
+        "200":
+          description: The templates, by type of review.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/DocumentTemplates" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/document-templates/{type}/{form}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: type, in: path, required: true, description: "The id of the type of review.", schema: { type: string, maxLength: 80 } }
+      - { name: form, in: path, required: true, description: "The template's `form`, from the list.", schema: { type: string, maxLength: 100 } }
+    get:
+      operationId: getDocumentTemplate
+      tags: [cases]
+      summary: Download a blank form as a Word document
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/report-tasks:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -8569,6 +8676,9 @@ components:
             - report-section-saved
             - report-submitted
             - report-signed-off
+            - draft-circulated
+            - draft-commented
+            - comment-answered
             - report-returned
             - challenge-answered
             - agreed
@@ -8939,6 +9049,113 @@ components:
       properties:
         person: { type: string }
         name: { type: string }
+    ReviewDocuments:
+      type: object
+      required: [documents]
+      additionalProperties: false
+      properties:
+        documents: { type: array, items: { $ref: "#/components/schemas/ReviewDocument" } }
+    ReviewDocument:
+      type: object
+      required: [document, name, step, commentsFrom, versions, circulations, comments]
+      additionalProperties: false
+      properties:
+        document: { type: string }
+        name: { type: string }
+        step: { type: string }
+        approved: { type: integer, description: "The number of the version that is signed off." }
+        commentsFrom: { type: array, items: { type: string }, description: "The bodies to which a draft may be sent." }
+        versions: { type: array, items: { $ref: "#/components/schemas/DocumentVersion" } }
+        circulations: { type: array, items: { $ref: "#/components/schemas/DraftCirculation" } }
+        comments: { type: array, items: { $ref: "#/components/schemas/DraftComment" } }
+    DocumentVersion:
+      type: object
+      required: [version, status, file, place, by, attached]
+      additionalProperties: false
+      properties:
+        version: { type: integer }
+        agency: { type: string }
+        status: { type: string, enum: [draft, signed-off, not-signed-off, replaced, current] }
+        file: { type: string }
+        place: { type: integer, format: int64 }
+        name: { type: string }
+        sha256: { type: string }
+        by: { type: string }
+        attached: { type: string, format: date-time }
+    DraftCirculation:
+      type: object
+      required: [version, bodies, closes, awaited]
+      additionalProperties: false
+      properties:
+        version: { type: integer }
+        bodies: { type: array, items: { type: string } }
+        closes: { type: string, format: date }
+        message: { type: string }
+        awaited: { type: array, items: { type: string }, description: "The members who have yet to reply. Only for the author and the business unit." }
+    DraftComment:
+      type: object
+      required: [comment, version, replaced, by, recorded, nothing]
+      additionalProperties: false
+      properties:
+        comment: { type: integer, format: int64 }
+        version: { type: integer }
+        replaced: { type: boolean, description: "Whether a later version has replaced the one commented on." }
+        by: { type: string }
+        agency: { type: string }
+        recorded: { type: string, format: date-time }
+        nothing: { type: boolean, description: "Whether the reply is “no comments”." }
+        where: { type: string }
+        text: { type: string }
+        accepted: { type: boolean, description: "Absent until the comment is answered." }
+        reply: { type: string }
+    ReviewDocumentEntry:
+      type: object
+      required: [do]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [circulate-draft, comment-on-draft, no-comments, answer-comment] }
+        version: { type: integer, description: "Required except for `answer-comment`." }
+        bodies: { type: array, items: { type: string }, description: "For `circulate-draft`." }
+        closes: { type: string, format: date, description: "For `circulate-draft`: the last day for comments." }
+        message: { type: string, maxLength: 20000 }
+        agency: { type: string, description: "The agency for which the business unit records a reply." }
+        where: { type: string, maxLength: 200, description: "The page or paragraph." }
+        text: { type: string, maxLength: 20000, description: "Required for `comment-on-draft`." }
+        comment: { type: integer, format: int64, description: "For `answer-comment`." }
+        accepted: { type: boolean }
+        reply: { type: string, maxLength: 20000, description: "Required if the comment is not accepted." }
+    CommentTasks:
+      type: object
+      required: [tasks]
+      additionalProperties: false
+      properties:
+        tasks: { type: array, items: { $ref: "#/components/schemas/CommentTask" } }
+    CommentTask:
+      type: object
+      required: [reference, review, document, name, kind]
+      additionalProperties: false
+      properties:
+        reference: { type: string }
+        review: { type: string }
+        document: { type: string }
+        name: { type: string }
+        kind: { type: string, enum: [comment, answer-comments] }
+        closes: { type: string, format: date }
+    DocumentTemplates:
+      type: object
+      required: [templates]
+      additionalProperties: false
+      properties:
+        templates: { type: array, items: { $ref: "#/components/schemas/DocumentTemplate" } }
+    DocumentTemplate:
+      type: object
+      required: [type, form, name, headings]
+      additionalProperties: false
+      properties:
+        type: { type: string }
+        form: { type: string }
+        name: { type: string }
+        headings: { type: array, items: { type: string } }
     ReportTasks:
       type: object
       required: [tasks]

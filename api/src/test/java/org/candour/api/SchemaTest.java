@@ -40,6 +40,9 @@ import org.candour.api.cases.ReviewProgressResponse;
 import org.candour.api.cases.ReviewResponse;
 import org.candour.api.cases.StepResponse;
 import org.candour.api.cases.WorkListResponse;
+import org.candour.api.documents.CommentTasksResponse;
+import org.candour.api.documents.DocumentTemplatesResponse;
+import org.candour.api.documents.ReviewDocumentsResponse;
 import org.candour.api.files.AttachmentListResponse;
 import org.candour.api.files.AttachmentResponse;
 import org.candour.api.frameworks.CallerResource;
@@ -100,6 +103,7 @@ import org.candour.api.view.JournalEntryResponse;
 import org.candour.api.view.MeetingRowResponse;
 import org.candour.api.webhooks.WebhooksResponse;
 import org.candour.application.command.SealedTypes;
+import org.candour.application.documents.DocumentView;
 import org.candour.application.files.FileView;
 import org.candour.application.home.BusinessUnitContact;
 import org.candour.application.home.HomeView;
@@ -132,6 +136,7 @@ import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.calendar.Closure;
 import org.candour.engine.calendar.MovedDate;
+import org.candour.engine.documents.CommentTask;
 import org.candour.engine.people.Vacancy;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.ReportTask;
@@ -306,6 +311,15 @@ class SchemaTest {
           Map.entry("ReviewReportTable", ReportResponse.TableResponse.class),
           Map.entry("ReviewReportAct", ReportResponse.ActResponse.class),
           Map.entry("ReviewReportSigner", ReportResponse.SignerResponse.class),
+          Map.entry("ReviewDocuments", ReviewDocumentsResponse.class),
+          Map.entry("ReviewDocument", ReviewDocumentsResponse.DocumentResponse.class),
+          Map.entry("DocumentVersion", ReviewDocumentsResponse.VersionResponse.class),
+          Map.entry("DraftCirculation", ReviewDocumentsResponse.CirculationResponse.class),
+          Map.entry("DraftComment", ReviewDocumentsResponse.CommentResponse.class),
+          Map.entry("CommentTasks", CommentTasksResponse.class),
+          Map.entry("CommentTask", CommentTasksResponse.TaskResponse.class),
+          Map.entry("DocumentTemplates", DocumentTemplatesResponse.class),
+          Map.entry("DocumentTemplate", DocumentTemplatesResponse.TemplateResponse.class),
           Map.entry("ReportTasks", ReportTasksResponse.class),
           Map.entry("ReportTask", ReportTasksResponse.TaskResponse.class),
           Map.entry("Letterhead", LetterheadResponse.class),
@@ -411,6 +425,8 @@ class SchemaTest {
     assertCodes("/ReadingRow/properties/what", codes(ReadKind.class));
     assertCodes("/Minutes/properties/state", codes(MinutesView.State.class));
     assertCodes("/ReviewReport/properties/state", codes(ReportStatus.State.class));
+    assertCodes("/CommentTask/properties/kind", codes(CommentTask.Kind.class));
+    assertCodes("/DocumentVersion/properties/status", codes(DocumentView.Status.class));
     assertCodes("/ReportTask/properties/kind", codes(ReportTask.Kind.class));
     assertCodes("/AttachedFile/properties/state", codes(FileView.State.class));
     assertCodes("/Closure/properties/state", codes(Closure.State.class));

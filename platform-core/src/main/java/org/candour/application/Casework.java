@@ -15,6 +15,7 @@ import org.candour.application.casemigration.CaseMigrationService;
 import org.candour.application.casemigration.DryRunService;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cdi.SingletonBean;
+import org.candour.application.documents.DocumentService;
 import org.candour.application.erasure.ErasureService;
 import org.candour.application.files.AttachmentSearch;
 import org.candour.application.files.FileKeys;
@@ -176,6 +177,10 @@ public class Casework {
   /** Subject access requests. */
   public SubjectAccessService subjectAccess() {
     return new SubjectAccessService(queries, attachments);
+  }
+
+  public DocumentService documents() {
+    return new DocumentService(runner, queries);
   }
 
   public ReportService reports() {

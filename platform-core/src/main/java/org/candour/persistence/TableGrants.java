@@ -82,6 +82,7 @@ final class TableGrants {
     rights.put("own_note", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("minutes_text", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
     rights.put("minutes_turn", Set.of("SELECT", "INSERT", "DELETE"));
+    rights.put("comment_task", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("report_task", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("letterhead", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("case_action", Set.of("SELECT", "INSERT", "DELETE"));

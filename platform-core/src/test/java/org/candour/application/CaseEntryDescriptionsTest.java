@@ -28,6 +28,7 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.CaseMigrationEvent;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
@@ -233,6 +234,10 @@ class CaseEntryDescriptionsTest {
             "relative-1", Map.of("household", new Value.YesNo(true))),
         new FamilyEvent.RelativeRemoved("relative-1"),
         new NoteEvent.CaseNoteAdded(Map.of()),
+        new CommentEvent.DraftCirculated(
+            "r1", "report", 2, Set.of("panel"), LocalDate.of(2026, 3, 20), Map.of()),
+        new CommentEvent.DraftCommented("r1", "report", 2, Optional.of("police"), false, Map.of()),
+        new CommentEvent.CommentAnswered("r1", "report", 7, true, Map.of()),
         new ReportEvent.ReportSectionSaved("r1", "analysis", Map.of()),
         new ReportEvent.ReportSubmitted("r1", MO),
         new ReportEvent.ReportReturned("r1", 56, REASON),

@@ -35,6 +35,7 @@ class RetentionCoverageTest {
       ConflictDeclared ConflictEnded DecisionMade DisagreementEscalated DisagreementRaised
       DisagreementSettled EndorsementGiven Extended FactsRecorded FileAttached Recommended
       FamilyMemberChanged RelativeAdded CaseNoteAdded ReportSectionSaved ReportReturned
+      DraftCirculated DraftCommented CommentAnswered
       RecordAnswered ReviewOpened ScrutinyNoted SittingPlanned StepDone""";
 
   /** These go with the record that they, or the entry they refer to, belong to. */

@@ -11,6 +11,7 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.CalendarEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
@@ -158,6 +159,15 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   ReportEvent.ReportReturned.class,
                   new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
               Map.entry(FieldKind.WEB_ADDRESS, new Fallback(DECEMBER_26, FieldKind.TEXT)),
+              Map.entry(
+                  CommentEvent.DraftCirculated.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  CommentEvent.DraftCommented.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  CommentEvent.CommentAnswered.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
               Map.entry(ReadKind.ACTIONS, fallbackTo(ReadKind.CASE)),
               Map.entry(ReadKind.SEARCH, new Fallback(DECEMBER_26, ReadKind.CASE)),
               Map.entry(ReadKind.SUBJECT_ACCESS, new Fallback(DECEMBER_26, ReadKind.EXPORT)),

@@ -119,7 +119,8 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
         new AttachmentTarget.InCase(
             reference,
             json.optionalText("step").map(step -> new ReviewStepKey(json.text("review"), step)),
-            json.optionalText("agency"));
+            json.optionalText("agency"),
+            json.optionalText("document"));
     String name = json.text("attach");
     json.validate();
     files.attach(user, target, name, rows);

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.api.cases.AccessCommandParser;
 import org.candour.api.cases.CaseCommandParser;
+import org.candour.api.documents.CommentCommandParser;
 import org.candour.api.filter.CommandOptionsParser;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.meetings.MeetingCommandParser;
@@ -16,11 +17,13 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.command.AccessCommand;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.CommentCommand;
 import org.candour.application.command.MeetingCommand;
 import org.candour.application.command.NewMeetingCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
+import org.candour.application.documents.DocumentView;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.packs.PackTarget;
 import org.candour.domain.framework.Framework;
@@ -89,6 +92,8 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
       refer(user, JsonRequest.of(line));
     } else if (DemoScriptActions.handles(line)) {
       actions.run(user, line, this);
+    } else if (CommentCommandParser.names().contains(line.path("do").asText())) {
+      onDraft(user, line);
     } else if (AccessCommandParser.names().contains(line.path("do").asText())) {
       onAccess(user, JsonRequest.of(line));
     } else {
@@ -109,6 +114,25 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     CommandOptions options = CommandOptionsParser.of(json);
     json.validate();
     requireSuccess(casework.cases().execute(user, reference(), command, options));
+  }
+
+  /** An answer names its comment by number, counting from 1 within the document. */
+  private void onDraft(TenantUser user, ObjectNode line) {
+    String review = take(line, "review");
+    String document = take(line, "document");
+    if (line.has("comment")) {
+      DocumentView view =
+          casework
+              .documents()
+              .view(user, reference())
+              .flatMap(all -> all.find(review, document))
+              .orElseThrow();
+      line.put("comment", view.comments().get(line.path("comment").asInt() - 1).entry().place());
+    }
+    JsonRequest json = JsonRequest.of(line);
+    CommentCommand command = CommentCommandParser.read(json, review, document);
+    json.validate();
+    requireSuccess(casework.documents().execute(user, reference(), command, CommandOptions.now()));
   }
 
   private void onAccess(TenantUser user, JsonRequest json) {

@@ -16,6 +16,7 @@ final class CaseListeners {
           new ConfirmationProjector(),
           new ActionProjector(),
           new ReportTaskProjector(),
+          new CommentTaskProjector(),
           CaseListeners::enqueueMail,
           (context, update) ->
               ReportNotifier.enqueue(context, update.caseId(), update.appended(), update.journal()),

@@ -16,6 +16,7 @@ public sealed interface Command
         CalendarCommand,
         CaseCommand,
         CaseMigrationCommand,
+        CommentCommand,
         DutyCommand,
         ErasureCommand,
         FileCommand,

@@ -35,6 +35,7 @@ import org.candour.application.store.files.FileRow;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.documents.ReviewDocuments;
 
 /**
  * Attaches, lists, opens and erases the files of a case, step or meeting. A file is visible to the
@@ -226,16 +227,44 @@ public class AttachmentService {
     Optional<FileRow> row =
         store.inTransactionWithRetry(
             tx -> tx.repository(FileRepository.class).find(user.partnership(), file.id()));
-    if (target instanceof AttachmentTarget.InCase) {
-      queries.ofCase(
-          user,
-          ReadKind.FILE,
-          target.subject(),
-          (request, opened) -> Optional.of(file.place()),
-          (request, caseRow, place) ->
-              request.accessLog().logFile(request.caller(), place, caseRow.id()));
-    }
-    return row.flatMap(fileRow -> fileRow.key().map(key -> opened(user, file, fileRow)));
+    FileView named =
+        target instanceof AttachmentTarget.InCase
+            ? queries
+                .<FileView>ofCase(
+                    user,
+                    ReadKind.FILE,
+                    target.subject(),
+                    (request, opened) -> Optional.of(markedIfDraft(file, opened)),
+                    (request, caseRow, shown) ->
+                        request.accessLog().logFile(request.caller(), shown.place(), caseRow.id()))
+                .orElse(file)
+            : file;
+    return row.flatMap(fileRow -> fileRow.key().map(key -> opened(user, named, fileRow)));
+  }
+
+  /**
+   * The mark goes in the name of the download, because changing the content would change its hash.
+   */
+  private static FileView markedIfDraft(FileView file, RequestContext.OpenedCase opened) {
+    return file.of()
+        .flatMap(key -> opened.assessment().review(key.review()))
+        .map(review -> ReviewDocuments.of(review, opened.journal().entries()))
+        .flatMap(
+            documents ->
+                documents.versions().stream()
+                    .filter(version -> version.place() == file.place())
+                    .filter(
+                        version ->
+                            documents.isDraft(
+                                version,
+                                opened
+                                    .caseFile()
+                                    .frameworks()
+                                    .version(documents.review().version())
+                                    .orElseThrow()))
+                    .findFirst())
+        .map(version -> file.named("UNPUBLISHED DRAFT v" + version.number() + " - " + file.name()))
+        .orElse(file);
   }
 
   private OpenedFile opened(TenantUser user, FileView file, FileRow row) {

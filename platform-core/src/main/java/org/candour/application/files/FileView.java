@@ -53,6 +53,10 @@ public record FileView(
     return file.id();
   }
 
+  FileView named(String other) {
+    return new FileView(place, file, of, agency, other, hash, by, attached, state, earlier);
+  }
+
   /** Returns the formatted size. */
   public String size() {
     return FileSize.format(file.length());

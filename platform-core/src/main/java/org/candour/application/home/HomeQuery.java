@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.candour.application.actions.ActionAccessPolicy;
+import org.candour.application.documents.DocumentService;
 import org.candour.application.policy.PolicyApprovers;
 import org.candour.application.reports.ReportService;
 import org.candour.application.request.ListRows;
@@ -101,7 +102,8 @@ record HomeQuery(RequestContext request, WorkListQueries lists, AccessScope to) 
         lists.recordsToConfirm(),
         new PolicyApprovers(request).toApprove(),
         withApprovals ? new OpenTaskQuery(request, to).approvals(MAX_APPROVALS) : List.of(),
-        ReportService.tasks(request));
+        ReportService.tasks(request),
+        DocumentService.tasks(request));
   }
 
   private List<HomeView.AgencyCount> overdueActions() {

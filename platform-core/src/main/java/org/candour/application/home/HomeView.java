@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.request.Caller;
 import org.candour.application.request.ListRows;
+import org.candour.engine.documents.CommentTask;
 import org.candour.engine.reports.ReportTask;
 
 /**
@@ -42,13 +43,15 @@ public record HomeView(
    * @param policyVersion the policy version that they are asked to approve
    * @param approvals a chair's endorsements and individual decisions
    * @param reports the reports that they have to sign off or change
+   * @param drafts the drafts that they have to comment on, or whose comments they have to answer
    */
   public record Pending(
       List<ListRows.RequestRow> accessRequests,
       List<ListRows.ToConfirm> records,
       Optional<Integer> policyVersion,
       List<ListRows.OpenTask> approvals,
-      List<ReportTask> reports) {}
+      List<ReportTask> reports,
+      List<CommentTask> drafts) {}
 
   /**
    * The user's next meeting.

@@ -68,6 +68,9 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
     if (!Engine.checkAccess(caseFile, assessment, person).open()) {
       return Optional.empty();
     }
+    if (CommentNotifier.handles(row.about())) {
+      return CommentNotifier.render(row, loaded);
+    }
     if (ReportNotifier.handles(row.about())) {
       return ReportNotifier.render(row, caseRow.reference(), loaded);
     }

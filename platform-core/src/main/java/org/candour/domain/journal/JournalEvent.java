@@ -22,6 +22,7 @@ public sealed interface JournalEvent
         CalendarEvent,
         CaseMigrationEvent,
         ContactEvent,
+        CommentEvent,
         CorrectionEvent,
         DutyEvent,
         ErasureEvent,

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
@@ -19,6 +20,7 @@ import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Verdict;
 import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
@@ -178,7 +180,9 @@ final class AnswerRedactor {
       boolean corrects = ReviewJournalIndex.targetEntry(event).map(places::contains).orElse(false);
       boolean forOthers =
           isHidden(event) || isIneffectiveReferral(entry) || takenBack.contains(entry.place());
-      if (corrects || (forOthers && !isOwn(entry)) || isUnsentAttachment(entry)) {
+      if (corrects
+          || (forOthers && !isOwn(entry) && !reader.isSharedWith(entry))
+          || isUnsentAttachment(entry)) {
         places.add(entry.place());
       }
     }
@@ -239,6 +243,15 @@ final class AnswerRedactor {
   }
 
   private boolean isHidden(JournalEvent event) {
+    if (event instanceof CommentEvent comment) { // a comment may quote the draft
+      return assessment
+          .review(comment.review())
+          .flatMap(review -> ReviewDocument.find(review.type(), comment.document()))
+          .filter(
+              document ->
+                  hidden.contains(new ReviewStepKey(comment.review(), document.step().id())))
+          .isPresent();
+    }
     if (event instanceof ReportEvent report) {
       return assessment
           .review(report.review())

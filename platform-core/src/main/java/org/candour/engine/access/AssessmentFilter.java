@@ -11,6 +11,7 @@ import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
@@ -84,6 +85,10 @@ record AssessmentFilter(
     String id = shown.review();
     return !shown.steps().isEmpty()
         || reader.referred(id)
+        || visible.stream()
+            .anyMatch(
+                entry ->
+                    entry.what() instanceof CommentEvent comment && comment.review().equals(id))
         || shared.stream().anyMatch(step -> step.review().equals(id))
         || visible.stream()
             .anyMatch(

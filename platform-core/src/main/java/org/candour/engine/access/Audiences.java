@@ -11,6 +11,7 @@ import org.candour.domain.journal.AppointmentEvent;
 import org.candour.domain.journal.AttendanceEvent;
 import org.candour.domain.journal.CalendarEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
@@ -49,6 +50,9 @@ public final class Audiences {
                   CaseMigrationEvent.GoesByVersion.class,
                   AccessEvent.DeclarationsMade.class,
                   NoteEvent.CaseNoteAdded.class,
+                  CommentEvent.DraftCirculated.class,
+                  CommentEvent.DraftCommented.class,
+                  CommentEvent.CommentAnswered.class,
                   ReportEvent.ReportSectionSaved.class,
                   ReportEvent.ReportSubmitted.class,
                   ReportEvent.ReportSignedOff.class,

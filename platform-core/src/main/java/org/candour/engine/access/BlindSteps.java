@@ -12,6 +12,7 @@ import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -169,6 +170,7 @@ record BlindSteps(CaseReader reader, Assessment whole) {
           event instanceof ScrutinyNoted
               || event instanceof NoteEvent
               || event instanceof ReportEvent
+              || event instanceof CommentEvent
               || (event instanceof Recommended recommended && recommended.step().isEmpty())
               || (event instanceof ActionAgreed agreed && agreed.step().isEmpty())
               || (event instanceof FileAttached file && file.of().isEmpty());

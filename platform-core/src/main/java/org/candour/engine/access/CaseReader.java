@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.domain.journal.CommentEvent;
+import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
@@ -20,6 +22,7 @@ import org.candour.engine.participants.AccessManagementRights;
 import org.candour.engine.participants.CaseParticipants;
 import org.candour.engine.participants.ContactHandlers;
 import org.candour.engine.validation.Authority;
+import org.jspecify.annotations.Nullable;
 
 /** One person's roles in a case at present, which determine how much of it they may read. */
 final class CaseReader {
@@ -29,6 +32,7 @@ final class CaseReader {
   private final Authority authority;
   private final boolean audits;
   private final Set<String> reviews;
+  private @Nullable Set<Long> sharedDocuments;
 
   CaseReader(CaseFile caseFile, Assessment assessment, PersonId person) {
     this.caseFile = caseFile;
@@ -87,6 +91,17 @@ final class CaseReader {
 
   boolean wrote(JournalEntry entry) {
     return entry.metadata().by().person().equals(person);
+  }
+
+  /** Whether an entry is one of the {@link SharedDocuments}. */
+  boolean isSharedWith(JournalEntry entry) {
+    if (audits || !(entry.what() instanceof FileEvent || entry.what() instanceof CommentEvent)) {
+      return false;
+    }
+    if (sharedDocuments == null) {
+      sharedDocuments = new SharedDocuments(caseFile, assessment, this).places();
+    }
+    return sharedDocuments.contains(entry.place());
   }
 
   boolean referred(String review) {

@@ -18,6 +18,7 @@ import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
@@ -71,7 +72,10 @@ final class EntryFilter {
     this.shared = shared;
     for (int index = 0; index < journal.size(); index++) {
       JournalEntry entry = journal.get(index);
-      Disclosure disclosure = reader.wrote(entry) ? Disclosure.WHOLE : disclosure(journal, index);
+      Disclosure disclosure =
+          reader.wrote(entry) || reader.isSharedWith(entry)
+              ? Disclosure.WHOLE
+              : disclosure(journal, index);
       disclosed.put(entry.place(), disclosure);
       if (disclosure != Disclosure.HIDDEN) {
         visible.add(disclosure == Disclosure.WHOLE ? entry : redacted(entry));
@@ -139,6 +143,9 @@ final class EntryFilter {
   private static String reviewOf(JournalEvent event) {
     if (event instanceof ReviewOpened opened) {
       return opened.review();
+    }
+    if (event instanceof CommentEvent comment) {
+      return comment.review();
     }
     if (event instanceof ReportEvent report) {
       return report.review();

@@ -8,6 +8,7 @@ import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
@@ -104,6 +105,8 @@ public final class CaseEventValidator {
       ContactValidator.validate(contactEvent, context, caseFile, result);
     } else if (event instanceof ReportEvent reportEvent) {
       new ReportValidator(context, caseFile, readership, result).validate(reportEvent);
+    } else if (event instanceof CommentEvent commentEvent) {
+      new CommentValidator(context, caseFile, result).validate(commentEvent);
     } else if (event instanceof NoteEvent noteEvent) {
       NoteValidator.validate(noteEvent, context, caseFile, readership, result);
     } else if (event instanceof AccessEvent accessEvent) {

@@ -1,17 +1,23 @@
 package org.candour.engine.documents;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.StepEvent;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
+import org.jspecify.annotations.Nullable;
 
 /** Validates the documents of an event that {@link DocumentBinder} has completed. */
 public record DocumentValidator(
@@ -44,11 +50,14 @@ public record DocumentValidator(
     Step step = DocumentBinder.stepOf(event, assessment).orElseThrow();
     boolean approves =
         ReviewDocuments.approves(step, DocumentBinder.outcomeOf(event).orElseThrow());
+    if (approves && !question.isUpload()) {
+      requireCommentsAnswered((StepEvent) event, step, question);
+    }
     Value value = event.answers().get(id);
     if (value == null) {
       question
           .rule()
-          .filter(rule -> approves && !question.isExcusedBy(event.answers()))
+          .filter(rule -> approves && isNeeded(question, event.answers()))
           .ifPresent(
               rule ->
                   result.addNewRequirement(
@@ -58,6 +67,36 @@ public record DocumentValidator(
           Reason.input(
                   id, "“" + question.field().label() + "” has no version " + named.version() + ".")
               .withRemedy("Select one of its versions."));
+    }
+  }
+
+  /** A document that covers other questions is needed only if one of them is left to it. */
+  private static boolean isNeeded(PathwayQuestion question, Map<String, Value> answers) {
+    List<String> covered = question.document().covers();
+    return !question.isExcusedBy(answers)
+        && (covered.isEmpty()
+            || !covered.stream().map(answers::get).allMatch(DocumentValidator::isWrittenOut));
+  }
+
+  private static boolean isWrittenOut(@Nullable Value answer) {
+    return answer != null && !(answer.open() instanceof Value.Nil) && !answer.words().isBlank();
+  }
+
+  private void requireCommentsAnswered(StepEvent event, Step step, PathwayQuestion question) {
+    long open =
+        new Comments(event.review(), question.field().id(), KnownEntry.upTo(Instant.MAX, journal))
+            .unanswered();
+    if (open > 0) {
+      String says =
+          (open == 1 ? "1 comment" : open + " comments")
+              + " on “"
+              + question.field().label()
+              + (open == 1 ? "” has" : "” have")
+              + " not been answered.";
+      result.addNewRequirement(
+          Reason.of(step.rule().at(Enforcement.REFUSE_UNLESS_REASON), says)
+              .withRemedy("Ask the author to answer first."),
+          says);
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.EndorsementOutcome;
@@ -97,6 +98,26 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
         .step(document.step().id())
         .filter(step -> step.state() == StepStatus.State.MET)
         .flatMap(step -> latest(document.id(), Optional.empty()));
+  }
+
+  /**
+   * Whether a version is a draft: it needs sign-off and lacks it, or its paper is still a draft.
+   */
+  public boolean isDraft(DocumentVersion version, Framework framework) {
+    boolean unsigned =
+        needsSignOff(version.document())
+            && !approved(version.document()).equals(Optional.of(version));
+    return unsigned
+        || ReviewDocument.find(review.type(), version.document()).stream()
+            .flatMap(
+                document ->
+                    framework.papers().values().stream()
+                        .filter(
+                            paper ->
+                                paper.review().equals(review.type().id())
+                                    && paper.drawnFrom().contains(document.step().id())))
+            .flatMap(paper -> paper.draftUntil().stream())
+            .anyMatch(step -> review.step(step).flatMap(StepStatus::met).isEmpty());
   }
 
   /** Whether any step that applies to this review signs the document off. */

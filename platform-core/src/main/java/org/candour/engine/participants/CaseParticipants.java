@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.SittingPlanned;
 import org.candour.domain.journal.ReviewStepKey;
@@ -27,6 +28,7 @@ import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.documents.CommentTask;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -127,7 +129,13 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
                         InvolvementKind.AGENDA,
                         review,
                         framework));
-    return Stream.of(referred, named, sits, owners(review, framework), keepers(review, framework))
+    return Stream.of(
+            referred,
+            named,
+            sits,
+            commenters(review, framework),
+            owners(review, framework),
+            keepers(review, framework))
         .flatMap(Function.identity());
   }
 
@@ -154,6 +162,28 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
                     owner,
                     "a part in “" + type.name() + "”",
                     InvolvementKind.REVIEWING,
+                    review,
+                    framework));
+  }
+
+  private Stream<Involvement> commenters(ReviewStatus review, Framework framework) {
+    if (!CommentTask.isAnyCirculated(caseFile.journal())) {
+      return Stream.empty();
+    }
+    return KnownEntry.upTo(whole.knownAt(), caseFile.journal()).stream()
+        .filter(KnownEntry::isActive)
+        .flatMap(
+            known ->
+                known.what() instanceof CommentEvent.DraftCirculated round
+                        && round.review().equals(review.review())
+                    ? round.bodies().stream()
+                    : Stream.empty())
+        .map(
+            body ->
+                new Involvement(
+                    new Owner.OfBody(body, body),
+                    "a draft to comment on",
+                    InvolvementKind.STEP,
                     review,
                     framework));
   }

@@ -4,6 +4,7 @@ import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.ErasureEvent;
@@ -41,6 +42,9 @@ final class CaseEventFormatter {
     }
     if (event instanceof ReportEvent reportEvent) {
       return new ReportEntryFormatter(names).text(reportEvent);
+    }
+    if (event instanceof CommentEvent commentEvent) {
+      return new CommentEntryFormatter(names).text(commentEvent);
     }
     if (event instanceof NoteEvent) {
       return EntryText.of("Case note added");

@@ -13,6 +13,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.rule.Sentence;
@@ -48,6 +49,10 @@ public final class FrameworkNames {
       case ActionPlanEvent.ActionReported.TEXT -> "Progress update";
       case "reason", "why" -> "Reason";
       case NoteEvent.CaseNoteAdded.TEXT -> "Note";
+      case CommentEvent.DraftCirculated.MESSAGE -> "Message";
+      case CommentEvent.DraftCommented.WHERE -> "Page or paragraph";
+      case CommentEvent.DraftCommented.TEXT -> "Comment";
+      case CommentEvent.CommentAnswered.REPLY -> "Answer";
       case ReportEvent.ReportSectionSaved.TEXT -> "Text";
       case AttachedFile.NAME -> "File";
       case AttachedFile.HASH -> "SHA-256 of the file";

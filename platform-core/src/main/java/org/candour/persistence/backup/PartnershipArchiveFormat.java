@@ -38,6 +38,7 @@ final class PartnershipArchiveFormat {
                            pack, pack_copy: which papers were put together, and the files made of them
                            minutes_text, minutes_turn: minutes that are not sent, and for whom they wait
                            own_note: what people noted for themselves
+                           comment_task: who has a draft to comment on, or comments to answer
                            report_task, letterhead: who has to act on a report; the letterhead
       manifest.txt       every other file with its hash, as sha256sum writes it
 

@@ -62,6 +62,7 @@ import org.candour.domain.journal.CalendarEvent.DaysAnswered;
 import org.candour.domain.journal.CalendarEvent.DaysClosed;
 import org.candour.domain.journal.CalendarEvent.DaysOpened;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.DecisionEvent.Agreed;
@@ -197,6 +198,11 @@ class JournalFormatTest {
         new ScrutinyNoted(ScrutinyNoted.Note.CHALLENGE, ANSWERS),
         new ChallengeAnswered(4, ANSWERS),
         new NoteEvent.CaseNoteAdded(ANSWERS),
+        new CommentEvent.DraftCirculated(
+            "review-1", "report", 2, Set.of("panel"), LocalDate.of(2026, 3, 20), ANSWERS),
+        new CommentEvent.DraftCommented(
+            "review-1", "report", 2, Optional.of("police"), false, ANSWERS),
+        new CommentEvent.CommentAnswered("review-1", "report", 7, true, ANSWERS),
         new ReportEvent.ReportSectionSaved("review-1", "analysis", ANSWERS),
         new ReportEvent.ReportSubmitted("review-1", MO),
         new ReportEvent.ReportSignedOff("review-1", 7),

@@ -69,6 +69,9 @@ final class DocumentCheck implements SemanticChecks.Check {
     if (!rules.template().isEmpty()) {
       return "template";
     }
+    if (!rules.covers().isEmpty()) {
+      return "covers";
+    }
     if (!rules.linkedFrom().isEmpty()) {
       return "linked from";
     }

@@ -65,18 +65,21 @@ final class QuestionListParser {
         alternative.map(YamlNode.Text::text),
         prefill(section, field),
         section.flag("newly required", false),
-        document(section));
+        document(section, references));
   }
 
   /** {@code DocumentCheck} verifies the steps, and that the question takes a document. */
-  private DocumentRules document(YamlSection section) {
+  private DocumentRules document(YamlSection section, List<Reference> references) {
+    List<YamlNode.Text> covered = section.texts("covers");
+    covered.forEach(id -> references.add(new Reference(section.id(), id)));
     return new DocumentRules(
         section.optionalText("signs off").map(YamlNode.Text::text),
         section.texts("template").stream().map(YamlNode.Text::text).toList(),
         section.texts("linked from").stream().map(YamlNode.Text::text).toList(),
         section.texts("comments from").stream()
             .map(body -> context.names().check(SymbolKind.BODY, body))
-            .toList());
+            .toList(),
+        covered.stream().map(YamlNode.Text::text).toList());
   }
 
   private Optional<Prefill> prefill(YamlSection section, Field field) {

@@ -90,6 +90,12 @@ record QuestionDescriber(
             "; this signs off one version of what is attached at ",
             rules.signsOff().stream().map(stepNames))
         + listed("; its template has the headings ", rules.template().stream())
+        + listed(
+            "; it is needed only if it stands in for an answer to ",
+            asks.stream()
+                .map(PathwayQuestion::field)
+                .filter(field -> rules.covers().contains(field.id()))
+                .map(Field::label))
         + listed("; it is linked from ", rules.linkedFrom().stream().map(stepNames))
         + listed(
             "; drafts can be sent for comment to ",

@@ -6,6 +6,7 @@ import java.util.Map;
 import org.candour.application.cases.CaseView;
 import org.candour.application.returns.Respondents;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.documents.Gaps;
 import org.candour.web.common.Link;
 
 /** Finds the matters other than tasks that need attention in a case. */
@@ -36,6 +37,12 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
         .forEach(text -> notices.add(Link.to(text, base + "/steps#nobody")));
     if (!pages.withheldReasons().isEmpty()) {
       notices.add(Link.to("Some information is hidden from you for now", base + "/steps#unseen"));
+    }
+    for (Gaps.Gap gap : Gaps.in(view.assessment(), view.history())) {
+      notices.add(
+          Link.to(
+              view.words().title(gap.entry()) + ". " + gap.description(),
+              base + "/history#entry-" + gap.entry().place()));
     }
     int requests = view.accessManagement().waiting();
     if (requests > 0) {

@@ -4,7 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.ScrutinyEvent;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.web.common.Link;
 
 /** The tabs of a case, in order. A tab is omitted for a reader who cannot use it. */
@@ -17,6 +19,7 @@ enum CaseTab {
 
   MEETINGS("Meetings", "/meetings", view -> !view.isLimited()),
 
+  REPORT("Report", "/report", CaseTab::hasDocuments),
   DOCUMENTS("Documents", "/documents", view -> true, "/files", "/papers", "/letters"),
 
   ACTIONS("Actions", "/actions", view -> true),
@@ -60,6 +63,24 @@ enum CaseTab {
                     base + tab.path,
                     tab.path.equals(page) || tab.subpages.contains(page)))
         .toList();
+  }
+
+  /**
+   * Whether the reader can see a version of a document, or a step that has begun and requires one.
+   */
+  private static boolean hasDocuments(CaseView view) {
+    return view.history().stream()
+            .anyMatch(
+                entry ->
+                    entry.what() instanceof FileEvent.FileAttached file
+                        && file.document().isPresent())
+        || view.assessment().reviews().stream()
+            .flatMap(review -> review.steps().stream())
+            .filter(
+                step ->
+                    step.state() == StepStatus.State.OPEN || step.state() == StepStatus.State.MET)
+            .flatMap(step -> step.step().asks().stream())
+            .anyMatch(question -> question.isUpload() && question.rule().isPresent());
   }
 
   private static boolean isScrutinised(CaseView view) {

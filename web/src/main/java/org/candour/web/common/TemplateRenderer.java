@@ -61,6 +61,7 @@ public class TemplateRenderer {
             ROOT + "common/parts.vm",
             ROOT + "cases/parts.vm",
             ROOT + "form/fields.vm",
+            ROOT + "documents/parts.vm",
             ROOT + "family/parts.vm",
             ROOT + "subjectaccess/parts.vm",
             ROOT + "actions/parts.vm",

@@ -12,6 +12,7 @@ import org.candour.application.files.FileView;
 import org.candour.application.files.FilesView;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
@@ -19,7 +20,8 @@ import org.candour.engine.text.FrameworkNames;
 
 /**
  * Lists and encodes what a case's file can be attached to. The form value is empty for the whole
- * case; otherwise it is the review, the step and optionally the agency, separated by slashes.
+ * case; otherwise it is the review, the step and optionally the agency and a document, separated by
+ * slashes.
  *
  * @param picked the selected value
  */
@@ -35,7 +37,27 @@ record AttachmentTargetOptions(FilesView view, String picked) {
         : new AttachmentTarget.InCase(
             reference,
             Optional.of(new ReviewStepKey(parts[0], parts[1])),
-            parts.length > 2 ? Optional.of(parts[2]) : Optional.empty());
+            part(parts, 2),
+            part(parts, 3));
+  }
+
+  private static Optional<String> part(String[] parts, int index) {
+    return parts.length > index && !parts[index].isEmpty()
+        ? Optional.of(parts[index])
+        : Optional.empty();
+  }
+
+  /** A document is offered only when its upload has to be repeated. */
+  private Optional<FilesPage.Target> pickedDocument(CaseView caseView) {
+    String[] parts = picked.split("/", -1);
+    return part(parts, 3)
+        .flatMap(
+            id ->
+                caseView
+                    .assessment()
+                    .review(parts[0])
+                    .flatMap(review -> ReviewDocument.find(review.type(), id)))
+        .map(document -> option(picked, document.name()));
   }
 
   /** Encodes a file's target as a form value. */
@@ -51,6 +73,7 @@ record AttachmentTargetOptions(FilesView view, String picked) {
     view.inCase()
         .ifPresent(
             caseView -> {
+              pickedDocument(caseView).ifPresent(places::add);
               if (view.canAttach()) {
                 places.add(option("", "The whole case"));
               }

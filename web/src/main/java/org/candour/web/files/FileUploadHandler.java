@@ -215,6 +215,10 @@ public class FileUploadHandler {
     }
     FilesView view = attachments.list(user, target).orElseThrow(NotFoundException::new);
     FilesPageLayout layout = FilesPageLayout.of(view);
+    if (result.errors().isEmpty() && result.field("then").matches("/reviews(/[a-z0-9-]+)+")) {
+      return PageResponses.redirectTo(
+          layout.parentUrl() + result.field("then"), FlashMessage.VERSION_ATTACHED);
+    }
     if (result.errors().isEmpty()) {
       return PageResponses.redirectTo(redirectUrl(view, layout, target), FlashMessage.ATTACHED);
     }

@@ -37,7 +37,7 @@ record ReturnForm(ReturnView view, FormData formData) {
   List<Field> fields() {
     return view.questions().stream()
         .map(PathwayQuestion::field)
-        .filter(field -> field.kind() != FieldKind.CHRONOLOGY)
+        .filter(field -> field.kind() != FieldKind.CHRONOLOGY && field.kind() != FieldKind.DOCUMENT)
         .toList();
   }
 
@@ -159,7 +159,7 @@ record ReturnForm(ReturnView view, FormData formData) {
     List<PathwayQuestion> unanswered =
         view.questions().stream()
             .filter(ask -> ask.onlyFor().isEmpty() || ask.onlyFor().contains(chosen))
-            .filter(ask -> ask.rule().isPresent() && !ask.isExcusedBy(answers))
+            .filter(ask -> ask.rule().isPresent() && !ask.isExcusedBy(answers) && !ask.isDocument())
             .filter(ask -> blank(answers.getOrDefault(ask.field().id(), new Value.Text(""))))
             .toList();
     boolean refused =

@@ -22,6 +22,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
+import org.candour.web.documents.StepDocuments;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormAnswers;
@@ -70,6 +71,7 @@ public record ReturnPage(
     String shown,
     String saved,
     List<FileLine> files,
+    StepDocuments documents,
     String sent,
     boolean withdrawable,
     String key,
@@ -150,6 +152,13 @@ public record ReturnPage(
                         file.by(),
                         withdrawUrl(view, file, address)))
             .toList(),
+        StepDocuments.of(
+            view.inCase(),
+            view.at().review(),
+            view.at().step(),
+            List.of(view.at().agency()),
+            url(view),
+            wrong),
         view.sent().map(ReturnPage::sent).orElse(""),
         view.sent().filter(sent -> sent.read().isEmpty()).isPresent(),
         UUID.randomUUID().toString(),

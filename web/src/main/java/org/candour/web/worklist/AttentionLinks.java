@@ -16,6 +16,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
+import org.candour.web.documents.DocumentUrls;
 import org.candour.web.policy.ApprovalResponseFormatter;
 import org.candour.web.policy.tasks.OpenQuestions;
 
@@ -46,6 +47,7 @@ public class AttentionLinks {
   List<Link> approvals(Caller caller, HomeView.Pending pending) {
     return Stream.of(
             reports(caller, pending),
+            drafts(caller, pending),
             policyVersion(caller, pending),
             minutes(caller),
             meetingRecords(caller, pending),
@@ -65,6 +67,19 @@ public class AttentionLinks {
                         + task.dueDate().map(day -> ", due " + LondonTime.format(day)).orElse(""),
                     CaseHeader.url(caller, task.reference())
                         + Urls.of("reviews", task.review(), "report")))
+        .toList();
+  }
+
+  private static List<Link> drafts(Caller caller, HomeView.Pending pending) {
+    return pending.drafts().stream()
+        .map(
+            task ->
+                Link.to(
+                    task.name()
+                        + ", case "
+                        + task.reference()
+                        + task.closes().map(day -> ", due " + LondonTime.format(day)).orElse(""),
+                    DocumentUrls.page(caller, task.reference(), task.review(), task.document())))
         .toList();
   }
 

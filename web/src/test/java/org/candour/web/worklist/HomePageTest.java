@@ -81,7 +81,8 @@ class HomePageTest {
         true,
         new HomeView.Tasks(
             List.of(), List.of(new ListRows.OpenTask("T-9", "", undated, "")), 1, false),
-        new HomeView.Pending(List.of(), List.of(), Optional.empty(), List.of(), List.of()),
+        new HomeView.Pending(
+            List.of(), List.of(), Optional.empty(), List.of(), List.of(), List.of()),
         reviews,
         List.of(MEETING),
         Optional.of(new HomeView.NextMeeting(MEETING, true, List.of("T-2"))),

@@ -23,6 +23,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
+import org.candour.web.documents.StepDocuments;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
@@ -123,7 +124,23 @@ final class StepForm {
         ErrorSummary.of(wrong),
         notice,
         ReportSummary.sentAt(view, place.review(), place.step()).stream().toList(),
-        answeredByReport());
+        answeredByReport(),
+        documents(wrong));
+  }
+
+  private StepDocuments documents(List<FieldError> wrong) {
+    String url =
+        CaseHeader.stepsUrl(CaseHeader.url(caller, view.reference()), place.review())
+            + Urls.of(place.step(), place.act());
+    return offer.asks().isEmpty() && offer.act() != Act.DO
+        ? StepDocuments.NONE
+        : StepDocuments.of(
+            view,
+            place.review(),
+            place.step(),
+            agencies().stream().map(Question.Pick::value).toList(),
+            url,
+            wrong);
   }
 
   private boolean answeredByReport() {
@@ -143,7 +160,7 @@ final class StepForm {
   }
 
   private Question question(PathwayQuestion question, List<FieldError> wrong) {
-    return Question.of(question, formData, wrong);
+    return StepDocuments.question(view, place.review(), question, formData, wrong);
   }
 
   private String legend() {

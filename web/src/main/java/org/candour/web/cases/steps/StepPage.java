@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.web.common.ReasonView;
+import org.candour.web.documents.StepDocuments;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.OptionView;
@@ -50,7 +51,8 @@ public record StepPage(
     ErrorSummary errors,
     NoticePanel notice,
     List<ReportSummary> reports,
-    boolean answeredByReport) {
+    boolean answeredByReport,
+    StepDocuments documents) {
   private static final Pattern STEP = Pattern.compile("(.*)/reviews/([^/]+)/steps/([^/]+).*");
 
   /** Returns the URL for attaching files to this step, or empty for a duty of the case itself. */

@@ -32,6 +32,7 @@ import org.candour.web.cases.steps.EarlierDecision;
 import org.candour.web.cases.steps.OutstandingReturnsWarning;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
+import org.candour.web.documents.StepDocuments;
 import org.candour.web.form.AnswerLine;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
@@ -114,6 +115,7 @@ record DecisionForm(
             ChallengeView.mayAnswer(view)),
         OutstandingReturnsWarning.of(view, item.review()),
         EarlierDecision.answeredBy(view, review, step.id()),
+        StepDocuments.atMeeting(view, review, step.id()),
         offer.map(o -> ReasonView.of(o.refused())).orElse(List.of()),
         options(),
         step.option(formData.text("option")).map(o -> o.label()).orElse(""),
@@ -222,7 +224,7 @@ record DecisionForm(
   }
 
   private Question question(PathwayQuestion question, List<FieldError> wrong) {
-    return Question.of(question, formData, wrong);
+    return StepDocuments.question(view, review.review(), question, formData, wrong);
   }
 
   private List<Question.Pick> adoptable() {

@@ -3,6 +3,7 @@ package org.candour.web.meetings.decision;
 import java.util.List;
 import org.candour.web.cases.steps.EarlierDecision;
 import org.candour.web.common.ReasonView;
+import org.candour.web.documents.StepDocuments;
 import org.candour.web.form.AnswerLine;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
@@ -35,6 +36,7 @@ public record DecisionPage(
     List<ChallengeView> challenges,
     List<String> notAnswered,
     List<EarlierDecision> earlier,
+    StepDocuments documents,
     List<ReasonView> refused,
     List<OptionView> options,
     String chosen,

@@ -1,0 +1,98 @@
+package org.candour.domain.journal;
+
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.storage.Stored;
+
+/** An event in the round of comments on a draft of one of a review's documents. */
+public sealed interface CommentEvent extends JournalEvent {
+  String review();
+
+  String document();
+
+  /**
+   * A version was sent to the members of these bodies.
+   *
+   * @param closes the last day for comments
+   */
+  @Stored("draft-circulated")
+  record DraftCirculated(
+      String review,
+      String document,
+      int version,
+      Set<String> bodies,
+      LocalDate closes,
+      Map<String, Value> answers)
+      implements CommentEvent {
+    /** The answer key for the covering message. */
+    public static final String MESSAGE = "draft-message";
+
+    public DraftCirculated {
+      bodies = Collections.unmodifiableSet(new TreeSet<>(bodies));
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new DraftCirculated(review, document, version, bodies, closes, other);
+    }
+  }
+
+  /**
+   * A member commented on a version.
+   *
+   * @param agency the agency that the comment is from, if the member acts for one
+   * @param nothing whether the reply is “no comments”
+   */
+  @Stored("draft-commented")
+  record DraftCommented(
+      String review,
+      String document,
+      int version,
+      Optional<String> agency,
+      boolean nothing,
+      Map<String, Value> answers)
+      implements CommentEvent {
+    /** The answer key for the page or paragraph. */
+    public static final String WHERE = "comment-where";
+
+    /** The answer key for the comment. */
+    public static final String TEXT = "comment-text";
+
+    public DraftCommented {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new DraftCommented(review, document, version, agency, nothing, other);
+    }
+  }
+
+  /**
+   * The author answered a comment.
+   *
+   * @param comment the sequence number of the comment's entry
+   */
+  @Stored("comment-answered")
+  record CommentAnswered(
+      String review, String document, long comment, boolean accepted, Map<String, Value> answers)
+      implements CommentEvent {
+    /** The answer key for what was changed, or why not. */
+    public static final String REPLY = "comment-reply";
+
+    public CommentAnswered {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new CommentAnswered(review, document, comment, accepted, other);
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package org.candour.engine.access;
+
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.ReviewDocument;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.documents.Comments;
+import org.candour.engine.documents.DocumentRoles;
+import org.candour.engine.documents.ReviewDocuments;
+
+/**
+ * Finds the entries about documents that are shared with one person for a task, whatever else they
+ * may read: a draft sent to them for comment, the answers to their comments, and the version that a
+ * form of theirs links to. An author also reads the comments.
+ */
+record SharedDocuments(CaseFile caseFile, Assessment assessment, CaseReader reader) {
+
+  Set<Long> places() {
+    Set<Long> places = new HashSet<>();
+    if (caseFile.journal().stream()
+        .anyMatch(
+            entry ->
+                entry.what() instanceof FileEvent.FileAttached file
+                    && file.document().isPresent())) {
+      for (ReviewStatus review : assessment.reviews()) {
+        ReviewDocuments documents = ReviewDocuments.of(review, caseFile.journal());
+        for (ReviewDocument document : ReviewDocument.of(review.type())) {
+          addLinked(documents, document, places);
+          addCirculated(documents, document, places);
+        }
+      }
+    }
+    return places;
+  }
+
+  private void addLinked(ReviewDocuments documents, ReviewDocument document, Set<Long> places) {
+    if (document.rules().linkedFrom().stream()
+        .anyMatch(step -> reader.hasTask(new ReviewStepKey(documents.review().review(), step)))) {
+      documents.issued(document).ifPresent(version -> places.add(version.place()));
+    }
+  }
+
+  private void addCirculated(ReviewDocuments documents, ReviewDocument document, Set<Long> places) {
+    DocumentRoles roles = DocumentRoles.of(caseFile, assessment, documents.review(), document);
+    Comments comments = Comments.on(documents, document.id());
+    boolean author = roles.isAuthor(reader.person());
+    for (Comments.Round round : comments.rounds()) {
+      if (author || roles.isAsked(reader.person(), round)) {
+        places.add(round.entry().place());
+        documents
+            .version(document.id(), Optional.empty(), round.event().version())
+            .ifPresent(version -> places.add(version.place()));
+      }
+    }
+    for (Comments.Comment comment : comments.all()) {
+      if (author || reader.wrote(comment.entry())) {
+        places.add(comment.entry().place());
+        comment.reply().ifPresent(reply -> places.add(reply.entry().place()));
+      }
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package org.candour.engine.documents;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CommentEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.validation.KnownEntry;
+
+/** Reads the circulations of one document's drafts, and the comments on them. */
+public record Comments(String review, String document, List<KnownEntry> entries) {
+
+  public static Comments on(ReviewDocuments documents, String document) {
+    return new Comments(documents.review().review(), document, documents.entries());
+  }
+
+  /** One circulation of a version. */
+  public record Round(JournalEntry entry, CommentEvent.DraftCirculated event) {
+    public String message() {
+      return text(event, CommentEvent.DraftCirculated.MESSAGE);
+    }
+  }
+
+  /** A comment, or a reply of “no comments”, with the author's answer. */
+  public record Comment(
+      JournalEntry entry, CommentEvent.DraftCommented event, Optional<Reply> reply) {
+    public String where() {
+      return Comments.text(event, CommentEvent.DraftCommented.WHERE);
+    }
+
+    public String text() {
+      return Comments.text(event, CommentEvent.DraftCommented.TEXT);
+    }
+
+    public boolean awaitsAnswer() {
+      return !event.nothing() && reply.isEmpty();
+    }
+  }
+
+  /** The author's answer to a comment. */
+  public record Reply(JournalEntry entry, boolean accepted, String text) {}
+
+  /** Returns the circulations, oldest first. */
+  public List<Round> rounds() {
+    return active(CommentEvent.DraftCirculated.class)
+        .map(known -> new Round(known.entry(), (CommentEvent.DraftCirculated) known.what()))
+        .toList();
+  }
+
+  /** Returns the comments and the replies of “no comments”, oldest first. */
+  public List<Comment> all() {
+    Map<Long, Reply> replies = new HashMap<>();
+    for (KnownEntry known : active(CommentEvent.CommentAnswered.class).toList()) {
+      CommentEvent.CommentAnswered answer = (CommentEvent.CommentAnswered) known.what();
+      replies.put(
+          answer.comment(),
+          new Reply(
+              known.entry(), answer.accepted(), text(answer, CommentEvent.CommentAnswered.REPLY)));
+    }
+    return active(CommentEvent.DraftCommented.class)
+        .map(
+            known ->
+                new Comment(
+                    known.entry(),
+                    (CommentEvent.DraftCommented) known.what(),
+                    Optional.ofNullable(replies.get(known.place()))))
+        .toList();
+  }
+
+  public long unanswered() {
+    return all().stream().filter(Comment::awaitsAnswer).count();
+  }
+
+  /** Whether a person has commented on a version, or said that they have no comments. */
+  public boolean hasReplied(PersonId person, int version) {
+    return all().stream()
+        .anyMatch(
+            comment ->
+                comment.event().version() == version
+                    && comment.entry().metadata().by().person().equals(person));
+  }
+
+  private Stream<KnownEntry> active(Class<? extends CommentEvent> kind) {
+    return entries.stream()
+        .filter(known -> known.isActive() && kind.isInstance(known.what()))
+        .filter(
+            known ->
+                known.what() instanceof CommentEvent event
+                    && event.review().equals(review)
+                    && event.document().equals(document));
+  }
+
+  private static String text(JournalEvent event, String key) {
+    return Optional.ofNullable(event.answers().get(key)).map(Value::words).orElse("");
+  }
+}

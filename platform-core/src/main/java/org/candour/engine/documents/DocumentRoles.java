@@ -1,0 +1,47 @@
+package org.candour.engine.documents;
+
+import java.util.stream.Stream;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewDocument;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.validation.Authority;
+
+/** Who writes one document of a review, and who is asked to comment on it, at present. */
+public record DocumentRoles(
+    ReviewDocument document, Authority authority, Owner.ResolutionContext seats) {
+
+  public static DocumentRoles of(
+      CaseFile caseFile, Assessment assessment, ReviewStatus review, ReviewDocument document) {
+    Authority authority =
+        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
+    Framework framework = caseFile.frameworks().version(review.version()).orElseThrow();
+    return new DocumentRoles(document, authority, authority.seats(framework, assessment.facts()));
+  }
+
+  /** Whether the step at which the document is attached is theirs. */
+  public boolean isAuthor(PersonId person) {
+    return !document.isPerAgency()
+        && document.step().owner().isHeldBy(person, authority.day(), seats);
+  }
+
+  /** Whether they may attach versions, circulate them and answer comments. */
+  public boolean mayManage(PersonId person) {
+    return authority.isBusinessUnit(person) || isAuthor(person);
+  }
+
+  /** Whether they are a member of a body to which a version was sent. */
+  public boolean isAsked(PersonId person, Comments.Round round) {
+    return round.event().bodies().stream()
+        .anyMatch(body -> new Owner.OfBody(body, body).isHeldBy(person, authority.day(), seats));
+  }
+
+  /** Returns everyone who has a role in the partnership today. */
+  public Stream<PersonId> people() {
+    return authority.appointments().on(authority.day()).map(Appointment::person).distinct();
+  }
+}

@@ -1,0 +1,47 @@
+package org.candour.engine.text;
+
+import java.util.List;
+import org.candour.domain.body.Body;
+import org.candour.domain.journal.CommentEvent;
+import org.candour.domain.pathway.ReviewDocument;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
+
+/** Describes the circulation of a draft and the comments on it. */
+record CommentEntryFormatter(CaseNames names) {
+
+  EntryText text(CommentEvent event) {
+    String document =
+        names
+            .review(event.review())
+            .flatMap(review -> ReviewDocument.find(review.type(), event.document()))
+            .map(found -> "“" + found.name() + "”")
+            .orElse("a document");
+    if (event instanceof CommentEvent.DraftCirculated round) {
+      List<String> bodies =
+          round.bodies().stream()
+              .map(id -> names.framework().body(id).map(Body::name).orElse(id))
+              .toList();
+      return EntryText.of(
+          "Version " + round.version() + " of " + document + " sent for comment",
+          "Sent to " + Sentence.and(bodies) + ".",
+          "Comments close on " + LondonTime.format(round.closes()) + ".");
+    }
+    if (event instanceof CommentEvent.DraftCommented comment) {
+      return EntryText.of(
+          (comment.nothing() ? "No comments" : "Comment")
+              + " on version "
+              + comment.version()
+              + " of "
+              + document
+              + comment
+                  .agency()
+                  .map(agency -> ": " + FrameworkNames.agency(names.framework(), agency))
+                  .orElse(""));
+    }
+    CommentEvent.CommentAnswered answer = (CommentEvent.CommentAnswered) event;
+    return EntryText.of(
+        "Comment on " + document + (answer.accepted() ? " accepted" : " not accepted"),
+        "It answers entry " + answer.comment() + ".");
+  }
+}
