@@ -358,6 +358,22 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <!-- for the version command and the metrics; outside a git checkout the commit is unknown -->
+            <id>build-info</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <exec executable="git" outputproperty="commit" errorproperty="ignored" failifexecutionfails="false">
+                  <arg line="rev-parse --short=9 HEAD"/>
+                </exec>
+                <echo file="${project.build.outputDirectory}/org/candour/deploy/settings/build.properties">version=${project.version}${line.separator}commit=${commit}</echo>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <!-- tests need the database server too, so it is unpacked before they run -->
             <id>database-server-programs</id>
             <phase>process-test-resources</phase>

@@ -22,6 +22,9 @@ public interface ApplicationTools extends AutoCloseable {
   /** Migrates the schema and grants the runtime user its privileges. */
   void migrate(DatabaseLogin owner, DatabaseLogin runtime);
 
+  /** Fails unless the schema has every migration of this release. */
+  void requireMigrated(DatabaseLogin runtime);
+
   /** Returns the warnings to print at startup, one per line. */
   String startupWarnings(DatabaseLogin owner, Path filesKey);
 

@@ -3,6 +3,7 @@ package org.candour.deploy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.candour.deploy.database.BackupDatabaseAccount;
@@ -10,6 +11,7 @@ import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.database.EmbeddedDatabase;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.FileSettings;
+import org.candour.deploy.settings.LastBackup;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.StartupException;
 import org.candour.deploy.settings.TreeHeadSettings;
@@ -82,9 +84,11 @@ final class BackupCommand {
               settings.require("candour.db.owner.password", url)),
           folder);
     }
-    if (backup && !Files.isDirectory(folder)) {
+    if (backup && !Files.exists(folder.resolve("lock"))) {
       throw new StartupException(
-          "No data directory at " + folder + ". Set candour.home, or candour.db.url.");
+          "No data directory at "
+              + folder
+              + " holds a database. Set candour.home, or candour.db.url.");
     }
     if (backup && DataDirectory.isRunning(folder)) {
       try (BackupDatabaseAccount account =
@@ -108,8 +112,21 @@ final class BackupCommand {
     Path headsKey = TreeHeadSettings.keyPath(settings, home);
     Path filesKey = FileSettings.keyPath(settings, home);
     if (arguments.get(0).equals(BACKUP)) {
-      return ApplicationBridge.call(
-          installation, tools -> tools.backUp(reader, folder, heads, keys, headsKey, filesKey));
+      if (!keys.equals(NO_KEYS) && !(Files.exists(headsKey) && Files.exists(filesKey))) {
+        throw new StartupException(
+            "The service's keys are not in "
+                + home
+                + ". Set candour.home as the service has it, or give "
+                + NO_KEYS
+                + " after the folder to back up the data alone.");
+      }
+      int exitCode =
+          ApplicationBridge.call(
+              installation, tools -> tools.backUp(reader, folder, heads, keys, headsKey, filesKey));
+      if (exitCode == 0 && Files.isWritable(home)) {
+        new LastBackup(home).record(Instant.now());
+      }
+      return exitCode;
     }
     String mode = forOriginalRelease ? AS_IT_WAS : "";
     return ApplicationBridge.call(

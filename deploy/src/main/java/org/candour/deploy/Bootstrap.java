@@ -18,6 +18,9 @@ import org.candour.deploy.settings.WebhookSettings;
  * database and the application's properties. Also used by tests that run their own server.
  */
 public final class Bootstrap implements AutoCloseable {
+  /** Passed on because it may have been read from a file. */
+  private static final String SIGN_IN_SECRET = "candour.sign-in.secret";
+
   private final DataDirectory home;
   private final MigratedDatabase storage;
   private final Map<String, String> forTheApplication;
@@ -45,13 +48,14 @@ public final class Bootstrap implements AutoCloseable {
     ahead.putAll(MailSettings.applicationProperties(settings));
     ahead.putAll(WebhookSettings.applicationProperties(settings));
     ahead.putAll(OutboxRetentionSettings.applicationProperties(settings));
+    settings.find(SIGN_IN_SECRET).ifPresent(secret -> ahead.put(SIGN_IN_SECRET, secret));
     Path folder = settings.find("candour.home").map(Path::of).orElse(installation.defaultHome());
     new DiskSpace(folder).requireFreeSpace();
     DataDirectory home = DataDirectory.acquire(folder);
     try {
       TreeHeadSettings heads = TreeHeadSettings.fromSettings(settings, home);
       FileSettings files = FileSettings.fromSettings(settings, home);
-      MigratedDatabase storage = MigratedDatabase.open(settings, installation, home);
+      MigratedDatabase storage = MigratedDatabase.openToServe(settings, installation, home);
       return new Bootstrap(home, storage, ahead, heads, files);
     } catch (StartupException | RuntimeException e) {
       home.close();

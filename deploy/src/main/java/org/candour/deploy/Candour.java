@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.logging.Logger;
+import org.candour.deploy.settings.BuildInfo;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.StartupException;
 
@@ -21,41 +23,59 @@ public final class Candour {
   /**
    * Starts the service, configured entirely by settings, or runs a command: {@code verify} checks
    * the audit trail, {@code export} and {@code import} transfer a partnership, {@code backup} and
-   * {@code restore} handle all data, and {@code policy} works on a policy held in files.
+   * {@code restore} handle all data, {@code migrate} updates the schema, and {@code policy} works
+   * on a policy held in files.
    */
   public static void main(String[] arguments) {
+    List<String> words = List.of(arguments);
+    if (words.equals(List.of("--version")) || words.equals(List.of("version"))) {
+      System.out.println(BuildInfo.ofThisBuild().describe());
+      return;
+    }
+    if (words.equals(List.of("--help")) || words.equals(List.of("help"))) {
+      System.out.print(UnknownCommand.USAGE);
+      return;
+    }
     UnknownSettingWarner.warn(LauncherSettings.ofThisProcess());
-    if (arguments.length > 0 && arguments[0].equals(VerifyCommand.COMMAND)) {
-      List<String> rest = List.of(arguments).subList(1, arguments.length);
-      System.exit(VerifyCommand.run(rest, LauncherSettings.ofThisProcess()));
-    }
-    if (PartnershipTransferCommand.isRequested(arguments)) {
-      System.exit(
-          PartnershipTransferCommand.run(List.of(arguments), LauncherSettings.ofThisProcess()));
-    }
-    if (BackupCommand.isRequested(arguments)) {
-      System.exit(BackupCommand.run(List.of(arguments), LauncherSettings.ofThisProcess()));
-    }
-    if (arguments.length > 0 && arguments[0].equals(PolicyFilesCommand.COMMAND)) {
-      List<String> rest = List.of(arguments).subList(1, arguments.length);
-      System.exit(PolicyFilesCommand.run(rest, LauncherSettings.ofThisProcess()));
-    }
-    Optional<String> unknown = UnknownCommand.messageFor(List.of(arguments));
-    if (unknown.isPresent()) {
-      System.err.print(unknown.get());
-      System.exit(UnknownCommand.EXIT_FAILURE);
-    }
-    Candour candour = new Candour();
-    Runtime.getRuntime().addShutdownHook(new Thread(candour.shutdown::run, "stopping"));
+    boolean starts = UnknownCommand.startsService(words);
     try {
-      candour.start(LauncherSettings.ofThisProcess());
+      LauncherSettings settings = LauncherSettings.ofThisProcess().withSecretFiles();
+      if (!starts) {
+        System.exit(runCommand(words, settings));
+      }
+      Candour candour = new Candour();
+      Runtime.getRuntime().addShutdownHook(new Thread(candour.shutdown::run, "stopping"));
+      candour.start(settings);
     } catch (StartupException e) {
-      System.err.println("Candour has not started. " + e.getMessage());
-      System.exit(1);
+      System.err.println(
+          (starts ? "Candour has not started. " : "Nothing was done. ") + e.getMessage());
+      System.exit(starts ? 1 : UnknownCommand.EXIT_FAILURE);
     } catch (RuntimeException | Error e) {
-      System.err.println("Candour has not started. Unexpected error: " + e);
-      System.exit(1);
+      System.err.println((starts ? "Candour has not started. " : "") + "Unexpected error: " + e);
+      System.exit(starts ? 1 : UnknownCommand.EXIT_FAILURE);
     }
+  }
+
+  private static int runCommand(List<String> words, LauncherSettings settings) {
+    String command = words.get(0);
+    List<String> rest = words.subList(1, words.size());
+    if (command.equals(VerifyCommand.COMMAND)) {
+      return VerifyCommand.run(rest, settings);
+    }
+    if (PartnershipTransferCommand.isRequested(words.toArray(String[]::new))) {
+      return PartnershipTransferCommand.run(words, settings);
+    }
+    if (BackupCommand.isRequested(command)) {
+      return BackupCommand.run(words, settings);
+    }
+    if (command.equals(PolicyFilesCommand.COMMAND)) {
+      return PolicyFilesCommand.run(rest, settings);
+    }
+    if (command.equals(MigrateCommand.COMMAND) && rest.isEmpty()) {
+      return MigrateCommand.run(settings);
+    }
+    System.err.print(UnknownCommand.messageFor(words));
+    return UnknownCommand.EXIT_FAILURE;
   }
 
   private void start(LauncherSettings settings) throws StartupException {
@@ -63,28 +83,35 @@ public final class Candour {
     // Short DNS cache, because a database's IP address can change. The JVM reads this only once, at
     // the first lookup.
     Security.setProperty("networkaddress.cache.ttl", "5");
+    HostChecks.requireHostName();
+    HostChecks.useJavaTrustStore();
     Installation installation = Installation.ofThisJar();
+    GracefulShutdown drain = GracefulShutdown.fromSettings(settings);
     DailyBackupJob.kept(settings); // validates the setting before anything starts
     ListenAddress listening = ListenAddress.fromSettings(settings);
     Optional<ListenAddress> metrics = ListenAddress.ofMetrics(settings, listening);
     metrics.ifPresent(
         listenAddress -> listenAddress.metricsProperties().forEach(System::setProperty));
-    LogFormat format = LogFormat.fromSettings(settings);
+    LogSettings logging = LogSettings.fromSettings(settings);
     Optional<String> address = settings.publicAddress();
     StartupPlaceholderServer starting =
         shutdown.register(StartupPlaceholderServer.start(listening));
     Bootstrap bootstrap = shutdown.register(Bootstrap.prepare(settings, installation));
     bootstrap.applicationProperties().forEach(System::setProperty);
-    JwksCachingProxy.startIfNeeded(settings)
-        .map(shutdown::register)
-        .ifPresent(keys -> System.setProperty(JwksCachingProxy.LOCATION, keys.location()));
+    Optional<JwksCachingProxy> issuerKeys =
+        JwksCachingProxy.startIfNeeded(settings).map(shutdown::register);
+    issuerKeys.ifPresent(keys -> System.setProperty(JwksCachingProxy.LOCATION, keys.location()));
     EmbeddedPayaraServer server =
         shutdown.register(
-            EmbeddedPayaraServer.start(installation, bootstrap.home(), listening, format));
+            EmbeddedPayaraServer.start(installation, bootstrap.home(), listening, logging));
     starting.close();
     server.listen();
     StartupProbe probe = new StartupProbe(listening);
     probe.requireUp();
+    shutdown.register(drain);
+    Logger.getLogger(Candour.class.getName())
+        .info(BuildInfo.ofThisBuild().describe() + " has started");
+    issuerKeys.flatMap(JwksCachingProxy::check).ifPresent(System.err::println);
     shutdown.register(
         new DailyBackupJob(settings, installation, bootstrap.home().folder()).start());
     printReadyMessage(probe, Duration.between(begun, Instant.now()), bootstrap);

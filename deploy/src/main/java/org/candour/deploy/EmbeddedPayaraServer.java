@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.StartupException;
 
@@ -23,6 +24,9 @@ final class EmbeddedPayaraServer implements AutoCloseable {
   private static final String LISTENER =
       NETWORK + "network-listeners.network-listener.http-listener.";
 
+  private static final Set<String> UNWANTED_HOOKS =
+      Set.of("Payara Micro Shutdown Hook", "Logging-Cleaner");
+
   private final PayaraMicroRuntime runtime;
 
   private EmbeddedPayaraServer(PayaraMicroRuntime runtime) {
@@ -31,7 +35,7 @@ final class EmbeddedPayaraServer implements AutoCloseable {
 
   // The Payara launcher declares Exception; anything it throws means that startup failed.
   static EmbeddedPayaraServer start(
-      Installation installation, DataDirectory home, ListenAddress listening, LogFormat format)
+      Installation installation, DataDirectory home, ListenAddress listening, LogSettings logging)
       throws StartupException {
     Path folder = home.folder("server");
     // otherwise every request with a token scans all archives for a JSON provider
@@ -39,11 +43,14 @@ final class EmbeddedPayaraServer implements AutoCloseable {
     try {
       // A file left by a killed server would make it deploy the previous application first.
       Files.deleteIfExists(folder.resolve("runtime/config/domain.xml"));
-      String[] options = options(installation, folder, listening, format);
+      String[] options = options(installation, folder, listening, logging);
       return new EmbeddedPayaraServer(PayaraMicroLauncher.create(options).getRuntime());
     } catch (Exception e) {
       throw new StartupException(
-          "The server did not start. See " + folder.resolve("server.0.log") + ".", e);
+          "The server did not start. See "
+              + (logging.toStandardOutput() ? "the log above" : folder.resolve("server.0.log"))
+              + ".",
+          e);
     }
   }
 
@@ -78,14 +85,15 @@ final class EmbeddedPayaraServer implements AutoCloseable {
 
   /**
    * Removes Payara's shutdown hook, which would undeploy the application while still listening and
-   * cannot be disabled by a setting.
+   * cannot be disabled by a setting, and the JDK's, which would close the log before the last
+   * requests end.
    */
   private static void removePayaraShutdownHook() throws ReflectiveOperationException {
     Field hooks = Class.forName("java.lang.ApplicationShutdownHooks").getDeclaredField("hooks");
     hooks.setAccessible(true);
     Map<?, ?> all = (Map<?, ?>) hooks.get(null); // null once the JVM is shutting down
     for (Object hook : all == null ? new Object[0] : all.keySet().toArray()) {
-      if (hook instanceof Thread thread && thread.getName().equals("Payara Micro Shutdown Hook")) {
+      if (hook instanceof Thread thread && UNWANTED_HOOKS.contains(thread.getName())) {
         Runtime.getRuntime().removeShutdownHook(thread);
       }
     }
@@ -114,7 +122,7 @@ final class EmbeddedPayaraServer implements AutoCloseable {
   }
 
   private static String[] options(
-      Installation installation, Path folder, ListenAddress listening, LogFormat format)
+      Installation installation, Path folder, ListenAddress listening, LogSettings logging)
       throws IOException {
     return List.of(
             "--nohazelcast",
@@ -124,7 +132,7 @@ final class EmbeddedPayaraServer implements AutoCloseable {
             "--prebootcommandfile",
             writePreBootCommands(folder, listening).toString(),
             "--logproperties",
-            writeLoggingProperties(folder, format).toString(),
+            writeLoggingProperties(folder, logging).toString(),
             "--contextroot",
             "/",
             "--deploy",
@@ -132,7 +140,7 @@ final class EmbeddedPayaraServer implements AutoCloseable {
         .toArray(String[]::new);
   }
 
-  private static Path writeLoggingProperties(Path folder, LogFormat format) throws IOException {
+  private static Path writeLoggingProperties(Path folder, LogSettings logging) throws IOException {
     Properties properties = new Properties();
     try (InputStream shipped =
         EmbeddedPayaraServer.class.getResourceAsStream("logging.properties")) {
@@ -140,7 +148,12 @@ final class EmbeddedPayaraServer implements AutoCloseable {
     }
     Path log = folder.resolve("server.%g.log");
     properties.setProperty("java.util.logging.FileHandler.pattern", log.toString());
-    properties.setProperty("java.util.logging.FileHandler.formatter", format.formatter());
+    properties.setProperty("java.util.logging.FileHandler.formatter", logging.format().formatter());
+    if (logging.toStandardOutput()) {
+      String handler = StandardOutputHandler.class.getName();
+      properties.setProperty("handlers", handler);
+      properties.setProperty(handler + ".formatter", logging.format().formatter());
+    }
     Path file = folder.resolve("logging.properties");
     try (OutputStream out = Files.newOutputStream(file)) {
       properties.store(out, null);

@@ -102,6 +102,25 @@ final class JwksCachingProxy implements AutoCloseable {
     return "http://127.0.0.1:" + server.getAddress().getPort() + "/keys";
   }
 
+  /** Returns a warning if the issuer's keys cannot be read now. */
+  synchronized Optional<String> check() {
+    try {
+      fetch();
+      return Optional.empty();
+    } catch (IOException e) {
+      Throwable cause = e.getCause() == null ? e : e.getCause();
+      return Optional.of(
+          "No one can sign in yet: the issuer's keys at "
+              + issuer
+              + " cannot be read ("
+              + cause.getMessage()
+              + "). If its certificate is from a private CA, add that to Java's trust store.");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       Optional<String> keys = keys();

@@ -33,7 +33,7 @@ record ListenAddress(String address, int port) {
   /**
    * Returns the metrics address, if configured. Metrics are unauthenticated, so it must be
    * loopback, or a private address when the service is behind a proxy; without a proxy, users reach
-   * this host directly.
+   * this host directly. A container does not know its own address, so it may ask for all of them.
    */
   static Optional<ListenAddress> ofMetrics(LauncherSettings settings, ListenAddress service)
       throws StartupException {
@@ -50,10 +50,11 @@ record ListenAddress(String address, int port) {
       throw new StartupException(
           METRICS + "port must differ from " + PORT + ", the application port.");
     }
-    if (!listenAddress.isPrivate(settings.publicAddress().isPresent())) {
+    if (!listenAddress.address.equals("0.0.0.0")
+        && !listenAddress.isPrivate(settings.publicAddress().isPresent())) {
       throw new StartupException(
           METRICS
-              + "address must be 127.0.0.1 or, behind a reverse proxy"
+              + "address must be 127.0.0.1, 0.0.0.0 in a container or, behind a reverse proxy"
               + " (candour.address.public), a private IP address, because the metrics"
               + " endpoint has no authentication. It is \""
               + listenAddress.address
@@ -74,7 +75,11 @@ record ListenAddress(String address, int port) {
     try {
       InetAddress ip = InetAddress.getByName(address);
       boolean unique = ip instanceof Inet6Address && (ip.getAddress()[0] & 0xfe) == 0xfc;
-      return ip.isLoopbackAddress() || (behindProxy && (ip.isSiteLocalAddress() || unique));
+      byte[] bytes = ip.getAddress();
+      boolean shared =
+          bytes.length == 4 && bytes[0] == 100 && (bytes[1] & 0xc0) == 0x40; // 100.64.0.0/10
+      return ip.isLoopbackAddress()
+          || (behindProxy && (ip.isSiteLocalAddress() || unique || shared));
     } catch (UnknownHostException e) {
       throw new StartupException(
           METRICS + "address is not a valid IP address: " + address + ".", e);

@@ -1,9 +1,11 @@
 package org.candour.deploy;
 
+import java.nio.file.Path;
 import java.util.Map;
 import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.database.EmbeddedDatabase;
 import org.candour.deploy.settings.DataDirectory;
+import org.candour.deploy.settings.FileSettings;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.StartupException;
 
@@ -26,8 +28,28 @@ final class MigratedDatabase implements AutoCloseable {
       LauncherSettings settings, Installation installation, DataDirectory home)
       throws StartupException {
     return settings.find("candour.db.url").isPresent()
-        ? external(settings, installation, home)
+        ? migrateExternal(settings, installation, home.folder())
         : embedded(settings, installation, home);
+  }
+
+  /**
+   * Opens the database for serving requests. Without the owner's login, the {@code migrate} command
+   * must already have run.
+   */
+  static MigratedDatabase openToServe(
+      LauncherSettings settings, Installation installation, DataDirectory home)
+      throws StartupException {
+    if (settings.find("candour.db.url").isEmpty()
+        || settings.find("candour.db.owner.user").isPresent()
+        || settings.find("candour.db.owner.password").isPresent()) {
+      return open(settings, installation, home);
+    }
+    DatabaseLogin login = login(settings, "candour.db.user", "candour.db.password");
+    String url =
+        SchemaMigrationLauncher.requireMigrated(
+            installation, login, FileSettings.keyPath(settings, home.folder()));
+    return new MigratedDatabase(
+        login, new DatabaseLogin(url, login.user(), login.password()), () -> {});
   }
 
   /** Returns the runtime user's connection settings as application properties. */
@@ -67,10 +89,9 @@ final class MigratedDatabase implements AutoCloseable {
     }
   }
 
-  private static MigratedDatabase external(
-      LauncherSettings settings, Installation installation, DataDirectory home)
-      throws StartupException {
-    PreUpgradeBackup before = PreUpgradeBackup.fromSettings(settings, home.folder());
+  static MigratedDatabase migrateExternal(
+      LauncherSettings settings, Installation installation, Path home) throws StartupException {
+    PreUpgradeBackup before = PreUpgradeBackup.fromSettings(settings, home);
     DatabaseLogin runtime = login(settings, "candour.db.user", "candour.db.password");
     DatabaseLogin owner = login(settings, "candour.db.owner.user", "candour.db.owner.password");
     return new MigratedDatabase(owner, migrate(installation, owner, runtime, before), () -> {});

@@ -1,6 +1,7 @@
 package org.candour.deploy;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.deploy.database.DatabaseLogin;
@@ -41,6 +42,32 @@ final class SchemaMigrationLauncher {
               + " cannot be run: "
               + ApplicationToolException.firstMessageLine(e),
           e);
+    }
+  }
+
+  /**
+   * Checks, as the runtime user, that no migration is outstanding, and prints startup warnings.
+   *
+   * @return the JDBC URL with the connection options that the store requires
+   */
+  static String requireMigrated(Installation installation, DatabaseLogin runtime, Path filesKey)
+      throws StartupException {
+    try {
+      return ApplicationBridge.call(
+          installation,
+          tools -> {
+            tools.requireMigrated(runtime);
+            tools.startupWarnings(runtime, filesKey).lines().forEach(System.err::println);
+            return tools.connectionUrl(runtime.url(), runtime);
+          });
+    } catch (ApplicationToolException e) {
+      throw new StartupException(
+          e.reason()
+              + " Run “java -jar candour.jar migrate” as the owner, or set candour.db.owner.user and candour.db.owner.password.",
+          e);
+    } catch (IOException e) {
+      throw new StartupException(
+          "The schema cannot be checked: " + ApplicationToolException.firstMessageLine(e), e);
     }
   }
 

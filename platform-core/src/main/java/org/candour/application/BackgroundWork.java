@@ -10,8 +10,8 @@ import org.candour.application.cdi.SingletonBean;
 import org.candour.application.request.PolicyTextService;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.LeaseRepository;
+import org.candour.application.store.PendingWorkRepository;
 import org.candour.application.store.Store;
-import org.candour.application.store.StoredPartnership;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**
@@ -51,10 +51,15 @@ public class BackgroundWork {
     return casework.backgroundWorkTrigger().take();
   }
 
-  /** Returns every partnership, to pick up work left by another node or before a restart. */
-  public List<PartnershipId> allPartnerships() {
+  /**
+   * Returns the partnerships with work, which may have been left by another node or before a
+   * restart.
+   */
+  public List<PartnershipId> partnershipsWithWork() {
     return store.inTransactionWithRetry(
-        tx -> tx.partnerships().all().stream().map(StoredPartnership::id).toList());
+        tx ->
+            tx.repository(PendingWorkRepository.class)
+                .partnershipsWith(PendingWorkRepository.Work.POLICY_CHANGES));
   }
 
   /**

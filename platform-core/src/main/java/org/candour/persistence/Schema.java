@@ -78,6 +78,34 @@ public final class Schema {
     }
   }
 
+  /**
+   * Checks that a node can serve without migrating. The runtime user can do this.
+   *
+   * @throws IllegalStateException if a migration is outstanding or a restore was interrupted
+   */
+  public static void requireMigrated(String url, String user, String password) {
+    String address = JdbcUrl.complete(url);
+    try (Connection connection = FailoverDataSource.connect(address, user, password)) {
+      Sql sql = new Sql(connection);
+      boolean hasHistory =
+          !sql.query(
+                  "select 1 from information_schema.tables where table_schema = database() and table_name = 'flyway_schema_history'",
+                  row -> 1,
+                  List.of())
+              .isEmpty();
+      if (!hasHistory || flyway(address, user, password, LATEST).info().pending().length > 0) {
+        throw new IllegalStateException("The database schema is older than this release.");
+      }
+      if (new SqlRestoreRepository(sql).hasInterruptedRestore()) {
+        throw new IllegalStateException(
+            "A restore into this database was interrupted. Run the restore command again.");
+      }
+    } catch (SQLException e) {
+      throw new IllegalStateException(
+          "Cannot read the database as " + user + ": " + e.getMessage(), e);
+    }
+  }
+
   /** Migrates an empty or older database to the given schema version. */
   public static void migrateTo(String url, String user, String password, String version) {
     String address = JdbcUrl.complete(url);

@@ -73,6 +73,7 @@ final class TableGrants {
     rights.put("move_case", NO_DELETE);
     rights.put("attached_file", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
     rights.put("file_entry", Set.of("SELECT", "INSERT", "DELETE"));
+    rights.put("flyway_schema_history", Set.of("SELECT"));
     rights.put("file_text", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
     rights.put("file_piece", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("half_return", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));

@@ -20,6 +20,7 @@ import org.candour.application.auth.SessionRow;
 import org.candour.application.store.CaseAccessProjection;
 import org.candour.application.store.DueRow;
 import org.candour.application.store.LeaseRepository;
+import org.candour.application.store.PendingWorkRepository;
 import org.candour.application.store.QueueTotalsRepository;
 import org.candour.application.store.RateLimitRepository;
 import org.candour.application.store.StoredCalendar;
@@ -51,6 +52,7 @@ class GrantsTest {
         StatementRecorder.during(() -> everything(db)).stream()
             .flatMap(sql -> requiredGrants(sql.replaceAll("\\s+", " ")).stream())
             .collect(Collectors.toCollection(TreeSet::new));
+    needed.add("SELECT flyway_schema_history"); // read at startup by a node that does not migrate
     assertEquals(
         TableGrants.lines(),
         mergeColumnGrants(needed),
@@ -86,6 +88,11 @@ class GrantsTest {
           useRateLimits(tx.repository(RateLimitRepository.class));
           tx.repository(QueueTotalsRepository.class).waiting();
           tx.repository(QueueTotalsRepository.class).failed();
+          PendingWorkRepository pending = tx.repository(PendingWorkRepository.class);
+          pending.calendarRevisions();
+          for (PendingWorkRepository.Work work : PendingWorkRepository.Work.values()) {
+            pending.partnershipsWith(work);
+          }
           tx.repository(RestoreRepository.class).pending();
           tx.repository(RestoreRepository.class).markProcessed(TestStore.NOW);
         });

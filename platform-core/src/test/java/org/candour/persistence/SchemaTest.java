@@ -90,9 +90,8 @@ class SchemaTest {
   class Grants_of_the_runtime_user {
 
     @Test
-    void grants_on_every_table_except_the_migration_history(TestStore db) throws SQLException {
+    void grants_on_every_table(TestStore db) throws SQLException {
       Set<String> tables = names(db, TABLES);
-      tables.remove("flyway_schema_history");
       assertEquals(tables, new TreeSet<>(TableGrants.BY_TABLE.keySet()));
     }
 

@@ -3,6 +3,7 @@ package org.candour.deploy.audittrail;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -67,7 +68,10 @@ public class TreeHeadSigningJob implements Job {
   @Override
   public void run() {
     if (!restore.isPending() && mayRun()) {
-      heads.partnerships().forEach(this::sign);
+      long failed = heads.partnerships().stream().filter(partnership -> !sign(partnership)).count();
+      if (failed > 0) {
+        throw new IllegalStateException(failed + " tree heads were not signed");
+      }
     }
   }
 
@@ -85,22 +89,22 @@ public class TreeHeadSigningJob implements Job {
     return ours || Instant.now().isBefore(begun.plus(lease));
   }
 
-  private void sign(PartnershipId partnership) {
+  private boolean sign(PartnershipId partnership) {
     try {
-      heads
-          .signIfChanged(partnership)
-          .refused()
-          .ifPresent(
-              why ->
-                  LOG.severe(
-                      () ->
-                          "The tree head of "
-                              + partnership
-                              + " was not signed: "
-                              + why
-                              + ". Verify the audit trail with “java -jar candour.jar verify”."));
+      Optional<String> refused = heads.signIfChanged(partnership).refused();
+      refused.ifPresent(
+          why ->
+              LOG.severe(
+                  () ->
+                      "The tree head of "
+                          + partnership
+                          + " was not signed: "
+                          + why
+                          + ". Verify the audit trail with “java -jar candour.jar verify”."));
+      return refused.isEmpty();
     } catch (RuntimeException e) {
       LOG.log(Level.SEVERE, e, () -> "The tree head of " + partnership + " could not be signed");
+      return false;
     }
   }
 }

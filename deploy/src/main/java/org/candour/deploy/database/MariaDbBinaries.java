@@ -12,7 +12,10 @@ record MariaDbBinaries(Path folder) {
 
   static MariaDbBinaries in(Path folder) throws StartupException {
     Path wanted = folder.toAbsolutePath().normalize();
-    if (!Files.isExecutable(wanted.resolve("bin/mariadbd"))) {
+    boolean supported =
+        System.getProperty("os.name").equals("Linux")
+            && System.getProperty("os.arch").equals("amd64");
+    if (!supported || !Files.isExecutable(wanted.resolve("bin/mariadbd"))) {
       throw new StartupException(
           "No embedded database server in "
               + wanted

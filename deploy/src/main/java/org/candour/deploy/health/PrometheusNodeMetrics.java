@@ -5,6 +5,7 @@ import com.zaxxer.hikari.HikariPoolMXBean;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
+import io.prometheus.metrics.core.metrics.Info;
 import io.prometheus.metrics.exporter.httpserver.HTTPServer;
 import io.prometheus.metrics.exporter.httpserver.HttpErrorHandlingPolicy;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
@@ -17,7 +18,9 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -27,6 +30,9 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.candour.application.cdi.SingletonBean;
+import org.candour.deploy.jobs.JobScheduler;
+import org.candour.deploy.settings.BuildInfo;
+import org.candour.deploy.settings.LastBackup;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +68,7 @@ public class PrometheusNodeMetrics {
   private final HikariConfigMXBean limits;
   private final MetricsJob metrics;
   private final EnvironmentChecks checks;
+  private final JobScheduler jobs;
   private @Nullable HTTPServer server;
 
   @Inject
@@ -70,7 +77,9 @@ public class PrometheusNodeMetrics {
       HikariPoolMXBean pool,
       HikariConfigMXBean limits,
       MetricsJob metrics,
-      EnvironmentChecks checks) {
+      EnvironmentChecks checks,
+      JobScheduler jobs) {
+    this.jobs = jobs;
     this.config = config;
     this.pool = pool;
     this.limits = limits;
@@ -91,6 +100,7 @@ public class PrometheusNodeMetrics {
     registerDatabaseGauges();
     registerQueueGauges();
     registerNodeGauges();
+    registerJobGauges();
     try {
       server =
           HTTPServer.builder()
@@ -158,15 +168,45 @@ public class PrometheusNodeMetrics {
   }
 
   private void registerNodeGauges() {
+    Consumer<GaugeWithCallback.Callback> results =
+        callback -> checks.results().forEach((check, up) -> callback.call(up ? 1 : 0, check));
+    gauge("candour_check_up", "Health checks: 1 passing, 0 failing.", "check", results);
     gauge(
-        "candour_sound",
-        "Health of the disk, clock and keys: 1 healthy, 0 unhealthy.",
-        "what",
-        callback -> checks.results().forEach((what, sound) -> callback.call(sound ? 1 : 0, what)));
+        "candour_sound", "The same as candour_check_up, under its released name.", "what", results);
+    BuildInfo build = BuildInfo.ofThisBuild();
+    Info.builder()
+        .name("candour_build_info")
+        .help("The release that this node runs.")
+        .labelNames("version", "commit")
+        .register(registry)
+        .setLabelValues(build.version(), build.commit());
     gauge(
         "candour_disk_free_bytes",
         "Free space on the data directory's disk.",
         () -> Optional.of((double) checks.diskSpace().free()));
+  }
+
+  private void registerJobGauges() {
+    gauge(
+        "candour_job_last_success_timestamp_seconds",
+        "When each background job last ran without failing, or else when it was scheduled.",
+        "task",
+        callback ->
+            jobs.statuses()
+                .forEach(
+                    job -> callback.call((double) job.lastSuccess().getEpochSecond(), job.name())));
+    gauge(
+        "candour_job_interval_seconds",
+        "The pause between the runs of each background job.",
+        "task",
+        callback ->
+            jobs.statuses()
+                .forEach(job -> callback.call(job.interval().toMillis() / 1000.0, job.name())));
+    LastBackup backup = new LastBackup(Path.of(config.getValue("candour.home", String.class)));
+    gauge(
+        "candour_backup_last_success_timestamp_seconds",
+        "When a backup was last made with this node's data directory; 0 if none was.",
+        () -> Optional.of((double) backup.time().orElse(Instant.EPOCH).getEpochSecond()));
   }
 
   private void gauge(String name, String help, Supplier<Optional<Double>> value) {

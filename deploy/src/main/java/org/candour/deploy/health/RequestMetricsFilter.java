@@ -33,6 +33,7 @@ public class RequestMetricsFilter implements Filter {
   private static final int LINES_A_MINUTE = 100;
 
   @Inject PrometheusNodeMetrics metrics;
+  @Inject RequestGate gate;
   private long minute;
   private int lines;
 
@@ -43,6 +44,10 @@ public class RequestMetricsFilter implements Filter {
         && response instanceof HttpServletResponse answer) {
       String id = RequestId.next();
       answer.setHeader(RequestId.HEADER, id);
+      if (!gate.enter()) {
+        refuse(answer);
+        return;
+      }
       Thread thread = Thread.currentThread();
       String before = thread.getName();
       thread.setName(RequestId.threadName(id));
@@ -50,10 +55,20 @@ public class RequestMetricsFilter implements Filter {
         measure(asked, answer, chain);
       } finally {
         thread.setName(before);
+        gate.leave();
       }
     } else {
       chain.doFilter(request, response);
     }
+  }
+
+  private static void refuse(HttpServletResponse answer) throws IOException {
+    answer.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+    answer.setHeader("Retry-After", "30");
+    answer.setContentType("text/plain;charset=UTF-8");
+    answer
+        .getWriter()
+        .println("The service is restarting. Nothing was saved. Try again in a minute.");
   }
 
   private void measure(HttpServletRequest asked, HttpServletResponse answer, FilterChain chain)

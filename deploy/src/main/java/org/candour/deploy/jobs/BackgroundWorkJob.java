@@ -45,7 +45,7 @@ public class BackgroundWorkJob implements Job {
     Deque<PartnershipId> turns = new ArrayDeque<>(work.takeTriggered());
     if (System.nanoTime() - lastFullScanNanos >= FULL_SCAN_INTERVAL.toNanos()) {
       lastFullScanNanos = System.nanoTime();
-      work.allPartnerships().stream()
+      work.partnershipsWithWork().stream()
           .filter(partnership -> !turns.contains(partnership))
           .forEach(turns::add);
     }

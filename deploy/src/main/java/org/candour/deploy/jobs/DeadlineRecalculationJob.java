@@ -2,6 +2,7 @@ package org.candour.deploy.jobs;
 
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.logging.Level;
@@ -22,6 +23,7 @@ public class DeadlineRecalculationJob implements Job {
   private static final Duration LEASE = Duration.ofSeconds(30);
 
   private final String node = UUID.randomUUID().toString();
+  private final RecalculationSchedule schedule = new RecalculationSchedule();
   private final DeadlineRecalculator recalculator;
   private final RecurringDutyProjector recurringDuties;
 
@@ -44,7 +46,9 @@ public class DeadlineRecalculationJob implements Job {
 
   @Override
   public void run() {
-    recalculator.acquirePartnerships(node, LEASE).forEach(this::recalculatePartnership);
+    schedule
+        .due(recalculator.acquirePartnerships(node, LEASE), Instant.now())
+        .forEach(this::recalculatePartnership);
   }
 
   /** Catches exceptions so that one partnership's failure does not block the others. */
@@ -52,6 +56,7 @@ public class DeadlineRecalculationJob implements Job {
     try {
       List<String> cases = recalculator.next(partnership, "");
       if (!cases.isEmpty()) {
+        schedule.retry(partnership);
         recurringDuties.rebuild(partnership);
       }
       while (!cases.isEmpty() && recalculator.renewLease(node, LEASE)) {
@@ -59,6 +64,7 @@ public class DeadlineRecalculationJob implements Job {
         cases = recalculator.next(partnership, cases.get(cases.size() - 1));
       }
     } catch (RuntimeException e) {
+      schedule.retry(partnership);
       LOG.log(Level.WARNING, e, () -> "Deadline recalculation failed for " + partnership);
     }
   }

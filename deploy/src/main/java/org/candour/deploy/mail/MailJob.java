@@ -58,9 +58,16 @@ public class MailJob implements Job {
 
   @Override
   public void run() {
-    List<PartnershipId> all = outbox.acquirePartnerships(node, LEASE);
-    if (!all.isEmpty() && round++ % RUNS_PER_REMINDER_CHECK == 0) {
+    boolean remindersDue = round % RUNS_PER_REMINDER_CHECK == 0;
+    List<PartnershipId> all =
+        remindersDue
+            ? outbox.acquireAllPartnerships(node, LEASE)
+            : outbox.acquirePartnerships(node, LEASE);
+    if (remindersDue) {
       all.forEach(this::remind);
+    }
+    if (!remindersDue || !all.isEmpty()) { // a node that takes over the lease reminds at once
+      round++;
     }
     new MailDeliveryRun(outbox, server.orElseThrow(), Optional.empty()).deliver(all);
     all.forEach(this::recordNotices);

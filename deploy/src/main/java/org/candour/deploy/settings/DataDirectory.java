@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -37,6 +38,12 @@ public final class DataDirectory implements AutoCloseable {
       refuseTemporary(real);
       Files.setPosixFilePermissions(real, PosixFilePermissions.fromString("rwx------"));
       return lock(real);
+    } catch (AccessDeniedException e) {
+      throw new StartupException(
+          "The data directory "
+              + folder
+              + " cannot be used: permission denied. Set candour.home to a directory that this user owns.",
+          e);
     } catch (IOException e) {
       throw new StartupException(
           "The data directory " + folder + " cannot be used: " + e.getMessage(), e);

@@ -32,6 +32,16 @@ public final class LauncherSettings {
     return new LauncherSettings(System.getProperties(), System.getenv());
   }
 
+  /** Returns these settings with each secret that is given as a file read from it. */
+  public LauncherSettings withSecretFiles() throws StartupException {
+    Properties all = new Properties();
+    properties
+        .stringPropertyNames()
+        .forEach(name -> all.setProperty(name, properties.getProperty(name)));
+    all.putAll(SecretFiles.read(this));
+    return new LauncherSettings(all, environment);
+  }
+
   /** Returns a setting's value, if it is set. */
   public Optional<String> find(String name) {
     String inEnvironment = name.replaceAll("[^A-Za-z0-9]", "_");

@@ -1,9 +1,6 @@
 package org.candour.deploy.settings;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,19 +71,6 @@ public final class MailSettings {
     if (settings.find(FILE).isEmpty()) {
       return settings.require(PASSWORD, USER);
     }
-    Path file = Path.of(settings.require(FILE, USER));
-    try {
-      if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
-        throw new StartupException(
-            "Any user on this host can read the password in "
-                + file
-                + ". Remove that permission: chmod o= "
-                + file
-                + ".");
-      }
-      return Files.readString(file).strip();
-    } catch (IOException e) {
-      throw new StartupException(FILE + " names " + file + ", which cannot be read: " + e, e);
-    }
+    return SecretFiles.read(FILE, Path.of(settings.require(FILE, USER)));
   }
 }

@@ -20,7 +20,9 @@ public final class SettingNames {
           "candour.callbacks.inside",
           "candour.db.owner.password",
           "candour.db.owner.user",
+          "candour.db.owner.password.file",
           "candour.db.password",
+          "candour.db.password.file",
           "candour.db.url",
           "candour.db.user",
           "candour.demonstration",
@@ -31,11 +33,13 @@ public final class SettingNames {
           "candour.files.store.id",
           "candour.files.store.region",
           "candour.files.store.secret",
+          "candour.files.store.secret.file",
           "candour.heads.folder",
           "candour.heads.key",
           "candour.heads.seconds",
           "candour.home",
           "candour.log.format",
+          "candour.log.output",
           "candour.mail.encryption",
           "candour.mail.from",
           "candour.mail.host",
@@ -54,16 +58,21 @@ public final class SettingNames {
           "candour.session.idle",
           "candour.session.longest",
           "candour.session.warning",
+          "candour.shutdown.delay",
+          "candour.shutdown.timeout",
           "candour.sign-in.client",
           "candour.sign-in.fresh",
-          "candour.sign-in.secret");
+          "candour.sign-in.secret",
+          "candour.sign-in.secret.file");
 
   /** Settings for commands, and for MicroProfile JWT, which the application server reads itself. */
   private static final Set<String> OTHERS =
       Set.of(
           "candour.programs.secret",
+          "candour.programs.secret.file",
           "candour.service",
           "candour.token",
+          "candour.token.file",
           "mp.jwt.decrypt.key.algorithm",
           "mp.jwt.decrypt.key.location",
           "mp.jwt.token.cookie",

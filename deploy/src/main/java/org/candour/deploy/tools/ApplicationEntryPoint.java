@@ -42,6 +42,11 @@ public final class ApplicationEntryPoint implements ApplicationTools {
   }
 
   @Override
+  public void requireMigrated(DatabaseLogin runtime) {
+    Schema.requireMigrated(runtime.url(), runtime.user(), runtime.password());
+  }
+
+  @Override
   public String startupWarnings(DatabaseLogin owner, Path filesKey) {
     try {
       return StartupCheck.run(owner.url(), owner.user(), owner.password(), filesKey.toString());

@@ -39,7 +39,7 @@ class HttpBoundaryIT extends AbstractHttpTestCase {
   @Test
   void a_probe_learns_whether_it_is_up_and_nothing_more() {
     Set<String> ready =
-        Stream.of("clock", "database", "disk", "keys")
+        Stream.of("clock", "database", "disk", "keys", "running")
             .map(name -> "{\"name\":\"" + name + "\",\"status\":\"UP\",\"data\":{}}")
             .collect(Collectors.toSet());
     Map<String, Set<String>> checks =

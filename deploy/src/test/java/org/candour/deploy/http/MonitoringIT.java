@@ -50,6 +50,8 @@ class MonitoringIT extends AbstractHttpTestCase {
             "candour_sound{what=clock}",
             "candour_sound{what=disk}",
             "candour_sound{what=keys}",
+            "candour_check_up{check=disk}",
+            "candour_job_last_success_timestamp_seconds{task=tree-head-signing}",
             "candour_disk_free_bytes{}",
             "jvm_threads_current{}")) {
       assertTrue(now.getOrDefault(name, 0.0) > 0, () -> name + " in " + now);

@@ -279,7 +279,7 @@ class RealServiceIT {
         "drop table journal_entry",
         "update framework set version = version",
         "delete from personal_value",
-        "select * from flyway_schema_history",
+        "delete from flyway_schema_history",
         "create table extra (id int)"
       })
   void the_database_refuses_the_runtime_user(String sql) throws SQLException {

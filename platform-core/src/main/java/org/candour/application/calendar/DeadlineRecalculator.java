@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.journal.JournalWriter;
 import org.candour.application.request.Clocks;
@@ -13,8 +14,8 @@ import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.CaseAccessProjection;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.LeaseRepository;
+import org.candour.application.store.PendingWorkRepository;
 import org.candour.application.store.Store;
-import org.candour.application.store.StoredPartnership;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
@@ -43,17 +44,18 @@ public class DeadlineRecalculator {
   }
 
   /**
-   * Acquires the lease and returns the open partnerships, or none if another node holds it.
+   * Acquires the lease and returns each partnership's calendar revision, or none if another node
+   * holds it.
    *
    * @param holder the name of this node
    * @param length the duration of the lease
    */
-  public List<PartnershipId> acquirePartnerships(String holder, Duration length) {
+  public Map<PartnershipId, Long> acquirePartnerships(String holder, Duration length) {
     return store.inTransactionWithRetry(
         tx ->
             tx.repository(LeaseRepository.class).tryLease(LEASE, holder, length)
-                ? tx.partnerships().all().stream().map(StoredPartnership::id).toList()
-                : List.of());
+                ? tx.repository(PendingWorkRepository.class).calendarRevisions()
+                : Map.of());
   }
 
   /** Renews the lease. Returns false if another node now holds it. */

@@ -12,8 +12,8 @@ import java.util.logging.Logger;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.request.Clocks;
 import org.candour.application.store.LeaseRepository;
+import org.candour.application.store.PendingWorkRepository;
 import org.candour.application.store.Store;
-import org.candour.application.store.StoredPartnership;
 import org.candour.application.store.files.ChunkStore;
 import org.candour.application.store.files.FileRepository;
 import org.candour.application.store.files.FileRow;
@@ -44,12 +44,15 @@ public class FileMaintenanceService {
     this.clock = clock;
   }
 
-  /** Runs once over all partnerships, unless another node holds the lease. */
+  /** Runs once over the partnerships that have such files, unless another node holds the lease. */
   public void run(String node, Duration lease) {
     if (store.inTransactionWithRetry(
         tx -> tx.repository(LeaseRepository.class).tryLease(LEASE, node, lease))) {
-      store.inTransactionWithRetry(tx -> tx.partnerships().all()).stream()
-          .map(StoredPartnership::id)
+      store
+          .inTransactionWithRetry(
+              tx ->
+                  tx.repository(PendingWorkRepository.class)
+                      .partnershipsWith(PendingWorkRepository.Work.FILES))
           .forEach(this::run);
     }
   }

@@ -11,7 +11,10 @@ import org.candour.application.cdi.SingletonBean;
 import org.candour.application.request.Clocks;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.LeaseRepository;
+import org.candour.application.store.PendingWorkRepository;
 import org.candour.application.store.Store;
+import org.candour.application.store.StoredPartnership;
 import org.candour.application.store.admin.SandboxId;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
@@ -50,7 +53,19 @@ public class MailOutbox {
    * @param length the duration of the lease
    */
   public List<PartnershipId> acquirePartnerships(String holder, Duration length) {
-    return sending().acquirePartnerships(LEASE, holder, length);
+    return sending().acquirePartnerships(PendingWorkRepository.Work.EMAILS, LEASE, holder, length);
+  }
+
+  /** Returns every partnership that can send email, or none if another node holds the lease. */
+  public List<PartnershipId> acquireAllPartnerships(String holder, Duration length) {
+    return store.inTransactionWithRetry(
+        tx ->
+            tx.repository(LeaseRepository.class).tryLease(LEASE, holder, length)
+                ? tx.partnerships().all().stream()
+                    .map(StoredPartnership::id)
+                    .filter(id -> !SandboxId.isSandbox(id))
+                    .toList()
+                : List.of());
   }
 
   /** Claims and renders the next email. Empty if none is due or the partnership is closed. */

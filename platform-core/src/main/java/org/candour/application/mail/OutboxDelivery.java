@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.request.Clocks;
 import org.candour.application.store.LeaseRepository;
+import org.candour.application.store.PendingWorkRepository;
 import org.candour.application.store.Store;
-import org.candour.application.store.StoredPartnership;
 import org.candour.application.store.admin.SandboxId;
 import org.candour.domain.tenancy.PartnershipId;
 
@@ -23,18 +23,18 @@ public record OutboxDelivery(Store store, InstantSource clock) {
   public static final Duration CLAIM = Duration.ofMinutes(15);
 
   /**
-   * Acquires the lease and returns the partnerships to process, or none if another node holds it.
-   * Sandboxes are excluded.
+   * Acquires the lease and returns the partnerships with waiting messages, or none if another node
+   * holds it. Sandboxes are excluded.
    *
    * @param holder the name of this node
    * @param length the duration of the lease
    */
-  public List<PartnershipId> acquirePartnerships(String lease, String holder, Duration length) {
+  public List<PartnershipId> acquirePartnerships(
+      PendingWorkRepository.Work work, String lease, String holder, Duration length) {
     return store.inTransactionWithRetry(
         tx ->
             tx.repository(LeaseRepository.class).tryLease(lease, holder, length)
-                ? tx.partnerships().all().stream()
-                    .map(StoredPartnership::id)
+                ? tx.repository(PendingWorkRepository.class).partnershipsWith(work).stream()
                     .filter(partnership -> !SandboxId.isSandbox(partnership))
                     .toList()
                 : List.of());

@@ -22,6 +22,7 @@ import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.LeaseRepository;
+import org.candour.application.store.PendingWorkRepository;
 import org.candour.application.store.Store;
 import org.candour.document.pdf.Booklet;
 import org.candour.document.pdf.Booklet.Body;
@@ -75,8 +76,11 @@ public class PackPdfGenerator {
   public void run(String worker, boolean everywhere) {
     if (everywhere) {
       store
-          .inTransactionWithRetry(tx -> tx.partnerships().all())
-          .forEach(row -> trigger.trigger(row.id()));
+          .inTransactionWithRetry(
+              tx ->
+                  tx.repository(PendingWorkRepository.class)
+                      .partnershipsWith(PendingWorkRepository.Work.PACKS))
+          .forEach(trigger::trigger);
     }
     List<PartnershipId> busy = new ArrayList<>();
     try {

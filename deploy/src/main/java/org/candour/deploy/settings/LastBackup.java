@@ -1,0 +1,27 @@
+package org.candour.deploy.settings;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+
+/** When a backup was last made with a data directory, for monitoring. */
+public record LastBackup(Path home) {
+  private Path file() {
+    return home.resolve("last-backup");
+  }
+
+  public void record(Instant at) throws IOException {
+    Files.writeString(file(), at + "\n");
+  }
+
+  /** Empty if no backup is known. */
+  public Optional<Instant> time() {
+    try {
+      return Optional.of(Files.getLastModifiedTime(file()).toInstant());
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package org.candour.deploy.settings;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads secrets from files: {@code NAME.file} names a file that holds the setting {@code NAME}. */
+final class SecretFiles {
+  static final String SUFFIX = ".file";
+
+  static final Set<String> SECRETS =
+      Set.of(
+          "candour.db.owner.password",
+          "candour.db.password",
+          "candour.files.store.secret",
+          "candour.mail.password",
+          "candour.programs.secret",
+          "candour.sign-in.secret",
+          "candour.token");
+
+  private SecretFiles() {}
+
+  /** Returns the secrets that are given as files, by the name of their setting. */
+  static Map<String, String> read(LauncherSettings settings) throws StartupException {
+    Map<String, String> secrets = new HashMap<>();
+    for (String name : SECRETS) {
+      Optional<String> file = settings.find(name + SUFFIX);
+      if (file.isPresent()) {
+        secrets.put(name, read(name + SUFFIX, Path.of(file.get())));
+      }
+    }
+    return secrets;
+  }
+
+  static String read(String setting, Path file) throws StartupException {
+    try {
+      if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
+        throw new StartupException(
+            "Any user on this host can read the password in "
+                + file
+                + ". Remove that permission: chmod o= "
+                + file
+                + ".");
+      }
+      return Files.readString(file).strip();
+    } catch (IOException e) {
+      throw new StartupException(setting + " names " + file + ", which cannot be read: " + e, e);
+    }
+  }
+}
