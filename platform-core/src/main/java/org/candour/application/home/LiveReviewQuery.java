@@ -186,7 +186,7 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
   /**
    * A task may have become overdue since the priorities were projected, and then comes first. As on
    * the case overview, an unfinished report comes next, then booking a meeting, and waiting for
-   * returns comes last.
+   * further returns comes last.
    */
   private Optional<LiveReviews.NextTask> nextTask(
       VisibleProgress.Review review, List<CaseMeetingRow> meetings, Optional<String> reportTask) {
@@ -196,7 +196,10 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
         .min(
             Comparator.comparing((OpenTaskRow task) -> !task.isOverdue(now))
                 .thenComparing(task -> !sending.equals(Optional.of(task)))
-                .thenComparing(task -> task.kind() == OpenTaskRow.Kind.RETURN)
+                .thenComparing(
+                    task ->
+                        task.kind() == OpenTaskRow.Kind.RETURN
+                            && review.row().returnsReceived() > 0)
                 .thenComparing(
                     task ->
                         task.kind() != OpenTaskRow.Kind.MEETING

@@ -31,6 +31,7 @@ import org.candour.web.reports.ReportSummary;
  * @param note says that only the most urgent are shown; empty if all are
  */
 public record ReviewTable(String heading, String note, String allCases, List<Group> groups) {
+  private static final String PREPARE = "Prepare for the meeting";
   private static final int MAX_DOTS = 8;
   private static final int MAX_SEGMENTS = 31;
 
@@ -139,6 +140,7 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
             .orElse(Link.to("No open tasks", "")),
         review
             .nextTask()
+            .filter(next -> !taskName(next, view).equals(PREPARE))
             .flatMap(
                 next ->
                     next.task()
@@ -208,9 +210,7 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
       return task.name();
     }
     return next.meeting()
-        .map(
-            meeting ->
-                view.now().isBefore(meeting.startsAt()) ? "Prepare for the meeting" : task.name())
+        .map(meeting -> view.now().isBefore(meeting.startsAt()) ? PREPARE : task.name())
         .orElse("Book a meeting");
   }
 }

@@ -1,15 +1,15 @@
 package org.candour.web.common.filter;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
-
 import jakarta.annotation.Priority;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.ext.Provider;
 import jakarta.ws.rs.ext.WriterInterceptor;
 import jakarta.ws.rs.ext.WriterInterceptorContext;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import org.eclipse.krazo.engine.Viewable;
+
 /**
  * Writes a rendered page to the response in one call. Krazo would pass each byte separately through
  * every stream below it.
