@@ -110,6 +110,8 @@ bodies:
     agenda:
       training: { name: Training, rule: WS-A-01, says: Two seats., cites: "Handbook, Panel", level: refuse, assumed: A reading., also carries: [WS-K-01], public: yes }
       reviews: { name: Reviews, rule: WS-A-01, in: [March, June], public: no, because: It is about named people. }
+      listed: { name: Listed, rule: WS-A-01, lists: [{ review: appraisal, step: meet, came to: review }] }
+    meets in public: { rule: WS-A-01, says: Two seats., cites: "Handbook, Panel", level: refuse, assumed: A reading., also carries: [WS-K-01] }
     duties: { report: { duty: Highlights reported, who: meeting, tells: board, rule: WS-A-01, in: [March, June] } }
 duties:
   scrutiny: { duty: Scrutinised, who: manager, tells: [board, plain words], rule: WS-A-01, says: Two seats., cites: "Handbook, Panel", level: refuse, assumed: A reading., also carries: [WS-K-01], every: half year, since: 2026-04-01, from the last time: yes, while live: appraisal }

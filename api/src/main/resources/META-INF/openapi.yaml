@@ -3779,6 +3779,186 @@ paths:
         "422": { $ref: "#/components/responses/Refused" }
         "428": { $ref: "#/components/responses/TagNeeded" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/bodies/{body}/business:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/body"
+    get:
+      operationId: listUpcomingBusiness
+      tags: [meetings]
+      summary: List the items that a body has yet to take
+      description: Members, the business unit and the scrutineer see them all. Other users see those that they raised.
+      responses:
+        "200":
+          description: The items.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/UpcomingBusiness" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+    post:
+      operationId: raiseItem
+      tags: [meetings]
+      summary: Raise an item for a body's next meeting
+      description: For the members of any body, the business unit and the scrutineer. The meeting need not be booked yet.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/NewBusinessItem" }
+      responses:
+        "200":
+          description: The items, including the new one.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/UpcomingBusiness" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/business:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/body"
+      - $ref: "#/components/parameters/meeting"
+    get:
+      operationId: getMeetingBusiness
+      tags: [meetings]
+      summary: Get a meeting's ordinary business
+      description: For the body's members, the business unit and the scrutineer.
+      responses:
+        "200":
+          description: The items, motions and questions from the public.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/MeetingBusiness" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/business/entries:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/body"
+      - $ref: "#/components/parameters/meeting"
+    post:
+      operationId: recordMeetingBusiness
+      tags: [meetings]
+      summary: Record ordinary business
+      description: |
+        `do` selects the operation. `put-motion` and `publish-meeting` require `If-Match`. Maximum body size: 256 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+        - $ref: "#/components/parameters/ifMatch"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/BusinessEntry" }
+            examples:
+              add-item:
+                summary: Add a financial item
+                value: { do: add-item, title: Grant for night wardens, business: financial, inPublic: true }
+      responses:
+        "200":
+          description: The meeting's business now.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/MeetingBusiness" }
+        "412": { $ref: "#/components/responses/BusinessChanged" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        "428": { $ref: "#/components/responses/TagNeeded" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/business/{businessItem}/papers:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/body"
+      - $ref: "#/components/parameters/meeting"
+      - { name: businessItem, in: path, required: true, description: "The id of an item of business.", schema: { type: string } }
+    get:
+      operationId: listPapersOfItem
+      tags: [meetings]
+      summary: List an item's papers, newest first
+      responses:
+        "200":
+          description: The files that the caller may see.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Files" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+    post:
+      operationId: attachToItem
+      tags: [meetings]
+      summary: Upload a file
+      description: |
+        The request body is the raw file, as sent by
+        `curl --data-binary @Report.pdf -H "Content-Type: application/octet-stream"`. The file type is detected from
+        the content. The default size limit is 100 MB.
+      parameters:
+        - { name: name, in: query, required: true, description: "The file name, with its extension.", schema: { type: string, example: Report.pdf } }
+        - { name: replaces, in: query, description: "The `place` of the file that this new version replaces.", schema: { type: integer, format: int64, minimum: 1 } }
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: { type: string, format: binary }
+      responses:
+        "201":
+          description: The attached file. `Location` is its download URL.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/AttachedFile" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/business/{businessItem}/papers/{file}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/body"
+      - $ref: "#/components/parameters/meeting"
+      - { name: businessItem, in: path, required: true, description: "The id of an item of business.", schema: { type: string } }
+      - name: file
+        in: path
+        required: true
+        description: The id of the file.
+        schema: { type: string }
+    get:
+      operationId: getPaperOfItem
+      tags: [meetings]
+      summary: Download a file
+      description: Recorded in the access log. A file that is still being scanned for viruses is not found.
+      responses:
+        "200":
+          description: The file, as a download with its own media type.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/files:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -4754,6 +4934,13 @@ components:
       content:
         application/problem+json:
           schema: { $ref: "#/components/schemas/MeetingChangedProblem" }
+    BusinessChanged:
+      description: The ETag does not match the current state, which the problem includes.
+      headers:
+        ETag: { $ref: "#/components/headers/ETag" }
+      content:
+        application/problem+json:
+          schema: { $ref: "#/components/schemas/BusinessChangedProblem" }
     PeopleChanged:
       description: The ETag does not match the current state, which the problem includes.
       headers:
@@ -7443,6 +7630,277 @@ components:
             reason: { type: string, maxLength: 20000 }
             confirm: { type: string, enum: [cannot be undone] }
 
+    BusinessEntry:
+      description: An operation on ordinary business, selected by `do`.
+      oneOf:
+        - $ref: "#/components/schemas/AddBusinessItem"
+        - $ref: "#/components/schemas/ChangeBusinessItem"
+        - $ref: "#/components/schemas/CloseBusinessItem"
+        - $ref: "#/components/schemas/PutMotion"
+        - $ref: "#/components/schemas/DeclareItemInterest"
+        - $ref: "#/components/schemas/AgreeItemActions"
+        - $ref: "#/components/schemas/SetStream"
+        - $ref: "#/components/schemas/RecordQuestion"
+        - $ref: "#/components/schemas/AnswerQuestion"
+        - $ref: "#/components/schemas/WithdrawBusinessEntry"
+        - $ref: "#/components/schemas/PublishMeeting"
+        - $ref: "#/components/schemas/UnpublishMeeting"
+      discriminator:
+        propertyName: do
+        mapping:
+          add-item: "#/components/schemas/AddBusinessItem"
+          change-item: "#/components/schemas/ChangeBusinessItem"
+          close-item: "#/components/schemas/CloseBusinessItem"
+          put-motion: "#/components/schemas/PutMotion"
+          declare-item-interest: "#/components/schemas/DeclareItemInterest"
+          agree-item-actions: "#/components/schemas/AgreeItemActions"
+          set-stream: "#/components/schemas/SetStream"
+          record-question: "#/components/schemas/RecordQuestion"
+          answer-question: "#/components/schemas/AnswerQuestion"
+          withdraw-entry: "#/components/schemas/WithdrawBusinessEntry"
+          publish-meeting: "#/components/schemas/PublishMeeting"
+          unpublish-meeting: "#/components/schemas/UnpublishMeeting"
+    AddBusinessItem:
+      description: Adds an item to the agenda.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, title]
+          properties:
+            do: { type: string, enum: [add-item] }
+            title: { type: string, maxLength: 200 }
+            summary: { type: string, maxLength: 20000 }
+            business: { type: string, maxLength: 200, description: "A kind of business of the body. Omit it for ordinary business." }
+            inPublic: { type: boolean, default: false }
+            exemption: { type: string, maxLength: 20000, description: "Why the item is not public. Required if the body meets in public." }
+            reference: { type: string, maxLength: 200, description: "A case or matter that the caller can open. Such an item is never public." }
+    ChangeBusinessItem:
+      description: Replaces an item's details. The kind of business cannot change after a vote.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, item, title]
+          properties:
+            do: { type: string, enum: [change-item] }
+            item: { type: string, maxLength: 200 }
+            title: { type: string, maxLength: 200 }
+            summary: { type: string, maxLength: 20000 }
+            business: { type: string, maxLength: 200, description: "A kind of business of the body. Omit it for ordinary business." }
+            inPublic: { type: boolean, default: false }
+            exemption: { type: string, maxLength: 20000, description: "Why the item is not public. Required if the body meets in public." }
+    CloseBusinessItem:
+      description: Notes an item, defers it to the next meeting, refers it to another body or removes it.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, item, outcome]
+          properties:
+            do: { type: string, enum: [close-item] }
+            item: { type: string, maxLength: 200 }
+            outcome: { $ref: "#/components/schemas/ItemOutcome" }
+            to: { type: string, maxLength: 200, description: "The body that it is referred to." }
+            note: { type: string, maxLength: 20000, description: "Required to remove an item. The other body reads the note of a referral." }
+    PutMotion:
+      description: Records a motion, carried or lost under the body's rules. Every voter present needs a ballot. Requires `If-Match`.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, item, wording]
+          properties:
+            do: { type: string, enum: [put-motion] }
+            item: { type: string, maxLength: 200 }
+            wording: { type: string, maxLength: 20000 }
+            votes: { type: array, items: { $ref: "#/components/schemas/Vote" } }
+            result: { type: string, enum: [carried, lost], description: "The result that the chair declared. Required if the policy sets no voting rule." }
+    DeclareItemInterest:
+      description: Records that a person takes no part in an item.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, item, person]
+          properties:
+            do: { type: string, enum: [declare-item-interest] }
+            item: { type: string, maxLength: 200 }
+            person: { type: string, minLength: 1, maxLength: 80 }
+    AgreeItemActions:
+      description: Records actions in the matter of the body's year.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, item, actions]
+          properties:
+            do: { type: string, enum: [agree-item-actions] }
+            item: { type: string, maxLength: 200 }
+            actions: { type: array, items: { $ref: "#/components/schemas/NewAction" } }
+    SetStream:
+      description: Sets the link for watching a public meeting. Omit `link` to remove it.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do]
+          properties:
+            do: { type: string, enum: [set-stream] }
+            link: { type: string, maxLength: 20000, description: "Must start with https://" }
+    RecordQuestion:
+      description: Records a question from the public. It must have been received before the meeting started.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, asker, question]
+          properties:
+            do: { type: string, enum: [record-question] }
+            asker: { type: string, maxLength: 200 }
+            question: { type: string, maxLength: 20000 }
+    AnswerQuestion:
+      description: Records the response to a question from the public.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, place, response]
+          properties:
+            do: { type: string, enum: [answer-question] }
+            place: { type: integer, format: int64, minimum: 1 }
+            response: { type: string, maxLength: 20000 }
+    WithdrawBusinessEntry:
+      description: Withdraws an outcome, motion, paper or question that was recorded by mistake.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, place]
+          properties:
+            do: { type: string, enum: [withdraw-entry] }
+            place: { type: integer, format: int64, minimum: 1 }
+    PublishMeeting:
+      description: Publishes the public items, papers, questions and confirmed minutes as they stand. Requires `If-Match`.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do]
+          properties:
+            do: { type: string, enum: [publish-meeting] }
+    UnpublishMeeting:
+      description: Takes the meeting off the public page.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do]
+          properties:
+            do: { type: string, enum: [unpublish-meeting] }
+    NewBusinessItem:
+      type: object
+      required: [title]
+      properties:
+        title: { type: string, maxLength: 200 }
+        summary: { type: string, maxLength: 20000 }
+        business: { type: string, maxLength: 200, description: "A kind of business of the body. Omit it for ordinary business." }
+        inPublic: { type: boolean, default: false }
+        exemption: { type: string, maxLength: 20000, description: "Why the item is not public. Required if the body meets in public." }
+        reference: { type: string, maxLength: 200, description: "A case or matter that the caller can open. Such an item is never public." }
+    ItemOutcome:
+      type: string
+      enum: [noted, deferred, referred, removed]
+    UpcomingBusiness:
+      type: object
+      additionalProperties: false
+      required: [items, kindsOfBusiness]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/UpcomingItem" } }
+        kindsOfBusiness: { type: object, additionalProperties: { type: string }, description: "Their names, by id." }
+    UpcomingItem:
+      type: object
+      additionalProperties: false
+      required: [item, title]
+      properties:
+        item: { type: string }
+        title: { type: string }
+        reference: { type: string }
+        meeting: { type: string, description: "Absent until a meeting is booked." }
+        startsAt: { $ref: "#/components/schemas/When" }
+    MeetingBusiness:
+      type: object
+      additionalProperties: false
+      required: [body, meeting, tag, meetsInPublic, items, hidden, questions]
+      properties:
+        body: { type: string }
+        meeting: { type: string }
+        tag: { type: string }
+        meetsInPublic: { type: boolean }
+        items: { type: array, items: { $ref: "#/components/schemas/BusinessItem" } }
+        hidden: { type: integer, description: "The number of items left out because of a conflict of interest." }
+        questions: { type: array, items: { $ref: "#/components/schemas/PublicQuestion" } }
+        stream: { type: string }
+        published: { type: string, format: date-time }
+    BusinessItem:
+      type: object
+      additionalProperties: false
+      required: [item, title, inPublic, quorum, votingRule, voters, interests, motions, actions]
+      properties:
+        item: { type: string }
+        title: { type: string }
+        summary: { type: string }
+        business: { type: string }
+        inPublic: { type: boolean }
+        exemption: { type: string }
+        standing: { type: string, description: "The id of the standing item in the framework." }
+        reference: { type: string }
+        referredBy: { type: string }
+        carriedFrom: { $ref: "#/components/schemas/When" }
+        quorum: { $ref: "#/components/schemas/Quorum" }
+        votingRule: { type: string }
+        voters: { type: array, items: { $ref: "#/components/schemas/MotionVoter" } }
+        interests: { type: array, items: { type: string } }
+        motions: { type: array, items: { $ref: "#/components/schemas/Motion" } }
+        outcome: { $ref: "#/components/schemas/BusinessOutcome" }
+        actions: { type: array, items: { $ref: "#/components/schemas/BusinessAction" } }
+    MotionVoter:
+      type: object
+      additionalProperties: false
+      required: [person, seat]
+      properties:
+        person: { type: string }
+        seat: { type: string }
+        ballot: { type: string, enum: [aye, "no", abstain] }
+    Motion:
+      type: object
+      additionalProperties: false
+      required: [place, wording, carried, effective, says, votes, caveats]
+      properties:
+        place: { type: integer, format: int64 }
+        wording: { type: string }
+        carried: { type: boolean }
+        effective: { type: boolean, description: "False if it was withdrawn, or was reported and broke a rule." }
+        says: { type: string }
+        votes: { type: array, items: { $ref: "#/components/schemas/MotionVoter" } }
+        caveats: { type: array, items: { type: string } }
+    BusinessOutcome:
+      type: object
+      additionalProperties: false
+      required: [place, outcome]
+      properties:
+        place: { type: integer, format: int64 }
+        outcome: { $ref: "#/components/schemas/ItemOutcome" }
+        to: { type: string }
+        note: { type: string }
+    BusinessAction:
+      type: object
+      additionalProperties: false
+      required: [reference, action, what, owner, by]
+      properties:
+        reference: { type: string }
+        action: { type: string }
+        what: { type: string }
+        owner: { type: string }
+        by: { type: string, format: date }
+    PublicQuestion:
+      type: object
+      additionalProperties: false
+      required: [place, received, asker, question]
+      properties:
+        place: { type: integer, format: int64 }
+        received: { $ref: "#/components/schemas/When" }
+        asker: { type: string }
+        question: { type: string }
+        response: { type: string }
     MeetingEntry:
       description: A meeting operation, selected by `do`.
       oneOf:
@@ -8704,6 +9162,16 @@ components:
             - meeting-called-off
             - meeting-linked
             - meeting-answered
+            - item-raised
+            - item-changed
+            - item-closed
+            - motion-put
+            - paper-attached
+            - item-actions-agreed
+            - stream-linked
+            - question-received
+            - question-answered
+            - meeting-published
             - minutes-sent
             - minutes-answered
             - meeting-file-attached
@@ -9713,6 +10181,13 @@ components:
           required: [current]
           properties:
             current: { $ref: "#/components/schemas/Meeting" }
+    BusinessChangedProblem:
+      allOf:
+        - $ref: "#/components/schemas/Problem"
+        - type: object
+          required: [current]
+          properties:
+            current: { $ref: "#/components/schemas/MeetingBusiness" }
     PeopleChangedProblem:
       allOf:
         - $ref: "#/components/schemas/Problem"

@@ -357,3 +357,49 @@
     - { by: grace-adeyemi, minutes: panel, part: other-business, text: The next meeting is online. }
     - { by: grace-adeyemi, minutes: panel }
     - { by: helen-marsh, minutes: panel, back: Please record the hospital's apologies. }
+
+- what: the Community Safety Partnership, with its last meeting published and a financial motion to put today
+  lines:
+    - { by: grace-adeyemi, call: csp, as: last, startsAt: T-30 14:00, mode: in-room, basis: report, happened: T-50 }
+    - { by: grace-adeyemi, call: csp, as: today, startsAt: T+0, mode: in-room }
+    - { by: grace-adeyemi, at: last, do: arrive, person: nadia-farooq, as: member, mode: in-room, basis: report, happened: T-30 14:00 }
+    - { by: grace-adeyemi, at: last, do: arrive, person: gareth-lowe, as: member, mode: in-room, basis: report, happened: T-30 14:00 }
+    - { by: grace-adeyemi, at: last, do: arrive, person: anita-desai, as: member, mode: in-room, basis: report, happened: T-30 14:00 }
+    - { by: grace-adeyemi, at: last, do: arrive, person: fergus-bell, as: member, mode: in-room, basis: report, happened: T-30 14:00 }
+    - { by: grace-adeyemi, at: last, do: arrive, person: joanne-tranter, as: member, mode: in-room, basis: report, happened: T-30 14:00 }
+    - { by: grace-adeyemi, at: last, do: arrive, person: kwame-boateng, as: member, mode: in-room, basis: report, happened: T-30 14:00 }
+    - { by: grace-adeyemi, at: last, do: take-chair, person: nadia-farooq, basis: report, happened: T-30 14:00 }
+    - { by: grace-adeyemi, agenda: last, do: add-item, title: Priorities for the serious violence strategy, summary: The partnership is asked to agree three priorities for next year., inPublic: true }
+    - { by: grace-adeyemi, agenda: last, paper: Serious violence priorities.pdf, says: [This paper is fictional., "We propose three priorities: knife crime, the night-time economy and support for young victims."] }
+    - by: grace-adeyemi
+      agenda: last
+      do: put-motion
+      item: $item
+      wording: That the three priorities are adopted.
+      basis: report
+      happened: T-30 14:40
+      votes:
+        - { person: gareth-lowe, seat: area-commander, ballot: aye }
+        - { person: anita-desai, seat: council, ballot: aye }
+        - { person: fergus-bell, seat: health, ballot: aye }
+        - { person: joanne-tranter, seat: fire, ballot: abstain }
+        - { person: kwame-boateng, seat: probation, ballot: aye }
+    - { by: grace-adeyemi, agenda: last, do: agree-item-actions, item: $item, actions: [{ what: Draft a delivery plan for the three priorities., agency: tvp, person: gareth-lowe, by: T+20 }] }
+    - { by: grace-adeyemi, agenda: last, do: add-item, title: Review of street lighting in underpasses, inPublic: true }
+    - { by: grace-adeyemi, agenda: last, do: close-item, item: $item, outcome: deferred, note: The survey is not finished., basis: report, happened: T-30 15:10 }
+    - { by: grace-adeyemi, minutes: last }
+    - { by: nadia-farooq, minutes: last, confirm: true }
+    - { by: grace-adeyemi, agenda: last, do: publish-meeting }
+    - { by: grace-adeyemi, agenda: today, do: add-item, title: Funding for night-time wardens, summary: "The partnership is asked to give £24,000 from the pooled budget for a six-month trial.", business: financial, inPublic: true }
+    - { by: grace-adeyemi, agenda: today, paper: Night-time wardens business case.pdf, says: [This paper is fictional., "Four wardens would work on Friday and Saturday nights for six months, at a cost of £24,000."] }
+    - { by: grace-adeyemi, agenda: today, do: add-item, title: Police operation on vehicle theft, exemption: It concerns the prevention and investigation of crime. }
+    - { by: grace-adeyemi, agenda: today, do: set-stream, link: "https://video.example.org/community-safety" }
+    - { by: grace-adeyemi, agenda: today, do: record-question, asker: Pauline Orr, question: "Will the wardens also cover the railway station?", basis: report, happened: T-3 }
+    - { by: grace-adeyemi, agenda: today, do: publish-meeting }
+    - { by: grace-adeyemi, at: today, do: arrive, person: nadia-farooq, as: member, mode: in-room }
+    - { by: grace-adeyemi, at: today, do: arrive, person: gareth-lowe, as: member, mode: in-room }
+    - { by: grace-adeyemi, at: today, do: arrive, person: anita-desai, as: member, mode: in-room }
+    - { by: grace-adeyemi, at: today, do: arrive, person: fergus-bell, as: member, mode: in-room }
+    - { by: grace-adeyemi, at: today, do: arrive, person: joanne-tranter, as: member, mode: in-room }
+    - { by: grace-adeyemi, at: today, do: arrive, person: kwame-boateng, as: member, mode: in-room }
+    - { by: grace-adeyemi, at: today, do: take-chair, person: nadia-farooq }

@@ -25,6 +25,11 @@
     - { id: colin-west, name: Colin West, agency: cnwl, seats: [review-group/mental-health, mktsp/mental-health] }
     - { id: nina-calloway, name: Nina Calloway, agency: org-1 }
     - { id: sunil-mehra, name: Sunil Mehra, agency: org-2 }
+    - { id: gareth-lowe, name: Gareth Lowe, agency: tvp, posts: [police-area-commander] }
+    - { id: anita-desai, name: Anita Desai, agency: mkcc, seats: [csp/council] }
+    - { id: fergus-bell, name: Fergus Bell, agency: icb, seats: [csp/health] }
+    - { id: joanne-tranter, name: Joanne Tranter, agency: bucks-fire, seats: [csp/fire] }
+    - { id: kwame-boateng, name: Kwame Boateng, agency: probation, seats: [csp/probation] }
 
 - partnership: dudley
   address: "Business Unit\n2 Example Street\nDudley"

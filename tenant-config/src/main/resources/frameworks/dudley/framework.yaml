@@ -130,6 +130,8 @@ bodies:
       post: sar-panel-chair
     quorum: not set
     decides by: not set
+    agenda:
+      communications: { name: Communications and media, rule: DU-P-07, says: The SAR Panel reviews communications and media in the light of emerging issues., cites: "Framework, Timescales", level: remind }
 
   sar-committee:
     name: SAR Committee

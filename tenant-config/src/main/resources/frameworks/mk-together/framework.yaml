@@ -257,7 +257,7 @@ bodies:
       - { rule: MK-D-03, says: "The partnership meets four times a year, in January, April, July and October.", cites: "Handbook, Safeguarding Partnership terms of reference", level: remind, in: [January, April, July, October] }
       - { rule: MK-D-04, says: "The partnership usually meets online, and meets in person at least once a year.", cites: "Handbook, Safeguarding Partnership terms of reference", level: remind, assumed: A year is a calendar year., held: in person, at least: 1, in each: year }
     agenda:
-      training: { name: Training and workforce, rule: MK-D-18, says: Training and workforce is a standing agenda item., cites: "Handbook, Training", level: refuse }
+      training: { name: Training and workforce, rule: MK-D-18, also carries: MK-O-07, says: Training and workforce is a standing agenda item., cites: "Handbook, Training", level: refuse }
     duties:
       scrutiny-exercise:
         duty: Scrutiny exercise on themes from reviews
@@ -477,6 +477,17 @@ bodies:
       assessment: { name: Latest strategic assessment, rule: MK-D-06, in: [November], public: yes }
       plan-agreed: { name: Agreement of the plan, rule: MK-D-06, in: [March], public: yes }
       homicide-reviews: { name: Domestic homicide reviews, rule: MK-D-07, says: "Meetings are held in public, except for items that are likely to be exempt or confidential.", cites: "Handbook, Community Safety Partnership terms of reference", level: refuse, assumed: "Discussion of a review identifies individuals, so it is treated as exempt.", public: no, because: individuals could be identified }
+      reviews-to-report:
+        name: Domestic homicide review to be reported
+        rule: MK-P-05
+        says: At each meeting, the partnership considers any domestic homicide reviews that need to be reported.
+        cites: Handbook, Community Safety Partnership terms of reference
+        level: remind
+        assumed: A review needs to be reported once its final report has been considered.
+        public: no
+        because: individuals could be identified
+        lists: { review: domestic-homicide-rapid-review, step: final-report }
+    meets in public: { rule: MK-D-08, says: "Meetings are held in public and streamed online. The public send their questions in advance.", cites: "Handbook, Community Safety Partnership terms of reference", level: refuse }
 
   hcp:
     name: Health and Care Partnership
@@ -548,6 +559,7 @@ bodies:
       assumed: Decisions are made by a majority of those voting, as in a council committee.
       way: majority of those voting
       in the room only: yes
+    meets in public: { rule: MK-D-11, says: "Meetings are held in public, except for items that are likely to be exempt or confidential. They are usually streamed online, and the public send their questions in advance.", cites: "Handbook, Health and Care Partnership terms of reference", level: refuse }
     meetings: { rule: MK-D-10, says: "The Health and Care Partnership meets four times a year, usually in March, June, September and December.", cites: "Handbook, Health and Care Partnership terms of reference", level: remind, assumed: A year is a calendar year., at least: 4, in each: year, usually in: [March, June, September, December] }
 
   dhr-panel:
@@ -2366,6 +2378,18 @@ rules:
   - rule: MK-E-18
     says: Statutory reviews do not replace criminal, coronial or HR investigations, and do not seek to blame individuals.
     cites: Thresholds, Purpose of a statutory review
+    level: inform
+  - rule: MK-J-06
+    says: Working groups escalate risks, issues and barriers to the Safeguarding Partnership, by referring an item or raising one for its next meeting.
+    cites: Handbook, Working groups
+    level: inform
+  - rule: MK-O-07
+    says: Members and the chairs of the working groups can raise a need for multi-agency training with the Safeguarding Partnership, which commissions it.
+    cites: Handbook, Training
+    level: inform
+  - rule: MK-U-09
+    says: The Community Safety Partnership and the Health and Care Partnership consider any safeguarding issues that the Safeguarding Partnership refers to them.
+    cites: Handbook, Community Safety Partnership terms of reference
     level: inform
   - rule: MK-E-03
     says: Serious harm is serious or long-term impairment of a child's mental health or development.

@@ -15,6 +15,9 @@ import org.candour.api.actions.ActionResponse;
 import org.candour.api.actions.ActionsResponse;
 import org.candour.api.audittrail.SigningKeysResource;
 import org.candour.api.audittrail.TreeHeadsResource;
+import org.candour.api.business.BusinessCommandParser;
+import org.candour.api.business.BusinessResponse;
+import org.candour.api.business.UpcomingBusinessResource;
 import org.candour.api.calendar.ClosureImpactResponse;
 import org.candour.api.calendar.ClosuresResponse;
 import org.candour.api.cases.AccessCommandParser;
@@ -122,6 +125,7 @@ import org.candour.domain.body.frequency.ExpectedOccurrence;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
+import org.candour.domain.journal.BusinessEvent.ItemOutcome;
 import org.candour.domain.journal.ChangeKind;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
@@ -303,6 +307,15 @@ class SchemaTest {
           Map.entry("AgendaItem", AgendaItemResponse.class),
           Map.entry("Meetings", MeetingsResource.Meetings.class),
           Map.entry("Meeting", MeetingResponse.class),
+          Map.entry("UpcomingBusiness", UpcomingBusinessResource.UpcomingResponse.class),
+          Map.entry("UpcomingItem", UpcomingBusinessResource.LineResponse.class),
+          Map.entry("MeetingBusiness", BusinessResponse.class),
+          Map.entry("BusinessItem", BusinessResponse.ItemResponse.class),
+          Map.entry("MotionVoter", BusinessResponse.VoterResponse.class),
+          Map.entry("Motion", BusinessResponse.MotionResponse.class),
+          Map.entry("BusinessOutcome", BusinessResponse.OutcomeResponse.class),
+          Map.entry("BusinessAction", BusinessResponse.ActionResponse.class),
+          Map.entry("PublicQuestion", BusinessResponse.QuestionResponse.class),
           Map.entry("Attendance", MeetingsResource.Attendance.class),
           Map.entry("AttendedRow", MemberAttendanceRow.class),
           Map.entry("Expected", MeetingResponse.ExpectedResponse.class),
@@ -404,6 +417,7 @@ class SchemaTest {
     assertCodes("/Entry/properties/basis", codes(EntryBasis.class));
     assertCodes("/Basis", codes(EntryBasis.class));
     assertCodes("/Mode", codes(MeetingMode.class));
+    assertCodes("/ItemOutcome", codes(ItemOutcome.class));
     assertCodes("/AttendanceClass", codes(AttendanceClass.class));
     assertCodes("/Vote/properties/ballot", codes(Ballot.class));
     assertCodes("/Mark/properties/kind", codes(EntryFlag.Kind.class));
@@ -434,6 +448,16 @@ class SchemaTest {
     assertCodes("/Rule/properties/level", codes(Enforcement.class));
     assertCodes("/CasePart", codes(CasePartsResponse.Part.class));
     assertCodes("/ChangeKind", codes(ChangeKind.class));
+  }
+
+  @Test
+  void describes_every_entry_of_ordinary_business_and_no_other() {
+    Set<String> described = new TreeSet<>();
+    SCHEMAS
+        .at("/BusinessEntry/discriminator/mapping")
+        .fieldNames()
+        .forEachRemaining(described::add);
+    assertEquals(BusinessCommandParser.names(), described);
   }
 
   @Test

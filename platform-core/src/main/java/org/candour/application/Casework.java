@@ -9,6 +9,7 @@ import org.candour.application.access.DeclarationService;
 import org.candour.application.actions.ActionService;
 import org.candour.application.audittrail.AuditTrailService;
 import org.candour.application.audittrail.ErasureCleanup;
+import org.candour.application.business.BusinessService;
 import org.candour.application.calendar.ClosureService;
 import org.candour.application.casemigration.BackgroundWorkTrigger;
 import org.candour.application.casemigration.CaseMigrationService;
@@ -118,6 +119,10 @@ public class Casework {
 
   public MeetingService meetings() {
     return new MeetingService(runner, queries);
+  }
+
+  public BusinessService business() {
+    return new BusinessService(runner, queries);
   }
 
   public MinutesService minutes() {

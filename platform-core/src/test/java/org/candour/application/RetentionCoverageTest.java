@@ -42,6 +42,9 @@ class RetentionCoverageTest {
   private static final String OF_ANY_RECORD =
       "AppointmentEnded Corrected HoldLifted HoldPlaced ValuesErased";
 
+  /** An item raised for the next meeting joins the record of the first meeting that takes it. */
+  private static final String OF_A_LATER_MEETING = "ItemRaised";
+
   /** The policy sets no retention period for these. They are erased from the partnership's list. */
   private static final String WITHOUT_A_PERIOD =
       "DaysAnswered DaysOpened DutyDone OrganisationRecorded PolicyReturned PolicyWithdrawn";
@@ -49,6 +52,7 @@ class RetentionCoverageTest {
   /** Components that hold an id, a code, a hash or text from the framework. */
   private static final String IDS =
       """
+      business standing
       action actions agencies agency answer appointment body callback caseId concept declarations
       drawn duty field hash instead item kinds meeting member option organisation outcome
       populationHash reading recommendation reference restore review reviews rule seat section server step
@@ -87,7 +91,8 @@ class RetentionCoverageTest {
 
   @Test
   void with_answers_belongs_to_a_record_that_has_a_retention_period() {
-    Set<String> classified = words(OF_A_CASE + " " + OF_ANY_RECORD + " " + WITHOUT_A_PERIOD);
+    Set<String> classified =
+        words(OF_A_LATER_MEETING + " " + OF_A_CASE + " " + OF_ANY_RECORD + " " + WITHOUT_A_PERIOD);
     assertThat(examples())
         .filteredOn(RetentionCoverageTest::holdsAnswers)
         .filteredOn(event -> !classified.contains(event.getClass().getSimpleName()))

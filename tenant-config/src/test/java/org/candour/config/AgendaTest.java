@@ -102,6 +102,18 @@ class AgendaTest {
     }
 
     @Test
+    void when_it_lists_cases_after_an_unknown_step() {
+      String review = framework().reviews().keySet().iterator().next();
+      List<FrameworkError> all =
+          panel(
+                  "      agenda: { a: { name: A, rule: NS-A-01, lists: { review: "
+                      + review
+                      + ", step: nowhere } } }\n")
+              .errors();
+      assertEquals(List.of(Kind.DANGLING), all.stream().map(FrameworkError::kind).toList());
+    }
+
+    @Test
     void but_only_a_warning_when_it_is_for_a_month_in_which_the_body_does_not_meet() {
       SmallFramework small =
           panel(

@@ -11,7 +11,7 @@ import org.candour.domain.journal.ActionPlanEvent.ImpactChecked.Result;
 import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered.Response;
 
 /** Parses the commands with which the business unit manages recommendations and actions. */
-final class ActionCommandParser {
+public final class ActionCommandParser {
   private ActionCommandParser() {}
 
   static CaseCommand agree(JsonRequest json, Framework framework) {
@@ -20,16 +20,21 @@ final class ActionCommandParser {
         json.optionalText("step"),
         json.optionalText("recommendation"),
         json.optionalNarrative("recommends"),
-        List.copyOf(
-            json.objects(
-                "actions",
-                jsonRequest ->
-                    new Agreed(
-                        jsonRequest.narrative("what"),
-                        jsonRequest.text("agency"),
-                        jsonRequest.optionalPerson("person"),
-                        jsonRequest.day("by"),
-                        jsonRequest.optionalNarrative("measure")))));
+        actions(json));
+  }
+
+  /** Parses the list {@code actions}. */
+  public static List<Agreed> actions(JsonRequest json) {
+    return List.copyOf(
+        json.objects(
+            "actions",
+            jsonRequest ->
+                new Agreed(
+                    jsonRequest.narrative("what"),
+                    jsonRequest.text("agency"),
+                    jsonRequest.optionalPerson("person"),
+                    jsonRequest.day("by"),
+                    jsonRequest.optionalNarrative("measure"))));
   }
 
   static CaseCommand change(JsonRequest json, Framework framework) {

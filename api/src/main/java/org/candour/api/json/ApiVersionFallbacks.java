@@ -9,6 +9,7 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.CalendarEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.CommentEvent;
@@ -169,6 +170,36 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   CommentEvent.CommentAnswered.class,
                   new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
               Map.entry(ReadKind.ACTIONS, fallbackTo(ReadKind.CASE)),
+              Map.entry(
+                  BusinessEvent.ItemRaised.class,
+                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
+              Map.entry(
+                  BusinessEvent.ItemChanged.class,
+                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
+              Map.entry(
+                  BusinessEvent.ItemClosed.class,
+                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
+              Map.entry(
+                  BusinessEvent.MotionPut.class,
+                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
+              Map.entry(
+                  BusinessEvent.PaperAttached.class,
+                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
+              Map.entry(
+                  BusinessEvent.ItemActionsAgreed.class,
+                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
+              Map.entry(
+                  BusinessEvent.StreamLinked.class,
+                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
+              Map.entry(
+                  BusinessEvent.QuestionReceived.class,
+                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
+              Map.entry(
+                  BusinessEvent.QuestionAnswered.class,
+                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
+              Map.entry(
+                  BusinessEvent.MeetingPublished.class,
+                  new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
               Map.entry(ReadKind.SEARCH, new Fallback(DECEMBER_26, ReadKind.CASE)),
               Map.entry(ReadKind.SUBJECT_ACCESS, new Fallback(DECEMBER_26, ReadKind.EXPORT)),
               Map.entry(ReadKind.FILE, fallbackTo(ReadKind.PAPER)),

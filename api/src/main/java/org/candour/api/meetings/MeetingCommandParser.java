@@ -170,7 +170,8 @@ public final class MeetingCommandParser {
     return new AttendanceCommand.CorrectAttendance(json.sequenceNumber("place"));
   }
 
-  private static List<Vote> votes(JsonRequest json) {
+  /** Parses the list {@code votes}. */
+  public static List<Vote> votes(JsonRequest json) {
     return json.objects(
         "votes",
         vote ->

@@ -157,12 +157,13 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
 
   /**
    * Writes to a section if {@code part} is given, returns the minutes if {@code back} gives a
-   * reason, and otherwise sends them.
+   * reason, confirms them if {@code confirm} is true, and otherwise sends them.
    */
   private void minutes(TenantUser user, JsonRequest json, PackTarget.OfMeeting of) {
     json.text("minutes");
     Optional<String> part = json.optionalText("part");
     Optional<String> reason = json.optionalNarrative("back");
+    boolean confirms = json.flag("confirm");
     MinutesCommand command =
         part.<MinutesCommand>map(
                 id ->
@@ -170,7 +171,11 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
             .or(
                 () ->
                     reason.map(why -> new MinutesCommand.AnswerMinutes(sent(user, of), false, why)))
-            .orElseGet(() -> new MinutesCommand.SendMinutes(Optional.empty()));
+            .orElseGet(
+                () ->
+                    confirms
+                        ? new MinutesCommand.AnswerMinutes(sent(user, of), true, "")
+                        : new MinutesCommand.SendMinutes(Optional.empty()));
     json.validate();
     DemoScriptRunner.requireSuccess(
         casework.minutes().execute(user, of.body(), of.meeting(), command, CommandOptions.now()));

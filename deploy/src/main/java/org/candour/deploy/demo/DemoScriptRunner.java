@@ -3,9 +3,11 @@ package org.candour.deploy.demo;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.candour.api.business.BusinessCommandParser;
 import org.candour.api.cases.AccessCommandParser;
 import org.candour.api.cases.CaseCommandParser;
 import org.candour.api.documents.CommentCommandParser;
@@ -13,8 +15,10 @@ import org.candour.api.filter.CommandOptionsParser;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.meetings.MeetingCommandParser;
 import org.candour.application.Casework;
+import org.candour.application.business.BusinessView;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.AccessCommand;
+import org.candour.application.command.BusinessCommand;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.CommentCommand;
@@ -24,6 +28,7 @@ import org.candour.application.command.Outcome;
 import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.documents.DocumentView;
+import org.candour.application.files.AttachmentTarget;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.packs.PackTarget;
 import org.candour.domain.framework.Framework;
@@ -45,6 +50,7 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
   private final Framework framework;
   private final DemoScriptDates dates;
   private final DemoScriptActions actions;
+  private final DemoDocuments documents;
   private final Map<String, String> variables = new HashMap<>();
   private final Map<String, String> bodies = new HashMap<>();
 
@@ -58,6 +64,7 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     this.partnership = partnership;
     this.framework = framework;
     this.dates = dates;
+    this.documents = documents;
     this.actions = new DemoScriptActions(casework, documents, framework);
   }
 
@@ -85,6 +92,8 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     TenantUser user = new TenantUser(partnership, new PersonId(take(line, "by")));
     if (line.has("call")) {
       call(user, line);
+    } else if (line.has("agenda")) {
+      business(user, meeting(take(line, "agenda")), line);
     } else if (line.has("at")) {
       atMeeting(user, take(line, "at"), JsonRequest.of(line));
     } else if (line.has("refer")) {
@@ -154,6 +163,31 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
             casework.meetings().call(user, body, calls.startsAt(), calls.mode(), options));
     variables.put(as, view.status().meeting());
     bodies.put(as, body);
+  }
+
+  /** Records ordinary business, or attaches a paper to the item that was added last. */
+  private void business(TenantUser user, PackTarget.OfMeeting of, ObjectNode line) {
+    if (line.has("paper")) {
+      documents.attach(
+          user,
+          new AttachmentTarget.AtMeeting(of.body(), of.meeting(), Optional.of(name("$item"))),
+          line.path("paper").asText(),
+          line.path("says").valueStream().map(text -> List.of(text.asText())).toList());
+      return;
+    }
+    JsonRequest json = JsonRequest.of(line);
+    BusinessCommand command = BusinessCommandParser.read(json);
+    CommandOptions options = CommandOptionsParser.of(json);
+    json.validate();
+    BusinessView view =
+        requireSuccess(
+            casework.business().execute(user, of.body(), of.meeting(), command, options));
+    if (command instanceof BusinessCommand.AddItem added) {
+      view.items().stream()
+          .map(BusinessView.Item::item)
+          .filter(item -> item.details().title().equals(added.title()))
+          .forEach(item -> variables.put("$item", item.id()));
+    }
   }
 
   private void atMeeting(TenantUser user, String as, JsonRequest json) {

@@ -213,7 +213,12 @@ final class CanaryCase {
 
   /** Uploads a PDF with one canary word in its name and another in its text. */
   JsonNode attach(Role role, String url, String query, Canary canary) {
-    String path = url + "/files?" + query + "&name=" + CrawlEndpoint.encoded(text(canary) + ".pdf");
+    String path =
+        url
+            + (url.contains("/business/") ? "/papers?" : "/files?")
+            + query
+            + "&name="
+            + CrawlEndpoint.encoded(text(canary) + ".pdf");
     String pdf = OnePagePdf.saying(disclosures.wordInFile(canary));
     return json(
         role, new CrawlRequest("upload", "POST", path, "application/octet-stream", pdf, Map.of()));

@@ -39,6 +39,9 @@ final class CanaryRoutes {
           "listFilesOfMeeting",
           "getFileOfMeeting",
           "getMinutes",
+          "getMeetingBusiness",
+          "listPapersOfItem",
+          "getPaperOfItem",
           "listStoredDataOfCase",
           "getPeopleJournal");
 
@@ -59,6 +62,9 @@ final class CanaryRoutes {
           Map.entry("/people/appoint", "who={person}"),
           Map.entry("/people/reach", "who={person}"),
           Map.entry("/comparison", "with=1"));
+
+  /** A body that meets in public, in the partnerships that have it. */
+  static final String PUBLIC_BODY = "csp";
 
   private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
 
@@ -85,7 +91,12 @@ final class CanaryRoutes {
             .map(query -> path + "?" + query.getValue())
             .findFirst()
             .orElse(path);
-    List<String> urls = List.of(template);
+    List<String> urls = new ArrayList<>(List.of(template));
+    if (path.matches(".*\\{meeting}/(public|business)")) {
+      for (String meeting : subject.ids("public meeting")) {
+        urls.add(template.replace("{body}", PUBLIC_BODY).replace("{meeting}", meeting));
+      }
+    }
     for (String name : PARAMETER.matcher(template).results().map(p -> p.group(1)).toList()) {
       List<String> filled = new ArrayList<>();
       for (String value : values(path, name)) {
@@ -116,7 +127,11 @@ final class CanaryRoutes {
       case "meeting" ->
           path.matches(".*\\{meeting}(/minutes)?") ? bothMeetings() : subject.ids(name);
       case "step" -> subject.ids(kindOfStep(path));
-      case "file" -> subject.ids(path.contains("{meeting}") ? "meeting file" : "case file");
+      case "businessItem" -> subject.ids(name);
+      case "file" ->
+          path.contains("{businessItem}")
+              ? subject.ids("business paper")
+              : subject.ids(path.contains("{meeting}") ? "meeting file" : "case file");
       case "action" -> subject.ids("action").stream().map(number -> "action-" + number).toList();
       case "number" -> path.contains("/actions/") ? subject.ids("action") : List.of("1");
       case "place" -> places(path);

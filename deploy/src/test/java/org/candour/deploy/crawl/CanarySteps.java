@@ -234,6 +234,75 @@ final class CanarySteps {
     JsonNode meeting = subject.onMeeting(UNIT, "{'do': 'take-chair', 'person': '@DECIDER'}");
     subject.remember(
         "arrival", TenantTestData.last(meeting.path("history"), "arrived").path("place").asText());
+    takeOrdinaryBusiness();
+  }
+
+  /** The motion is reported, so it is stored whether or not the body is quorate without a case. */
+  private void takeOrdinaryBusiness() {
+    String business = subject.meetingUrl() + "/business";
+    String entries = business + "/entries";
+    JsonNode items =
+        subject
+            .post(
+                UNIT,
+                entries,
+                "{'do': 'add-item', 'title': 'An item', 'summary': '$BUSINESS_ITEM'}")
+            .path("items");
+    JsonNode item = items.get(items.size() - 1);
+    String id = item.path("item").asText();
+    subject.remember("businessItem", id);
+    subject.remember(
+        "business paper",
+        subject.attach(UNIT, business + "/" + id, "", Canary.BUSINESS_PAPER).path("file").asText());
+    subject.post(
+        UNIT,
+        entries,
+        "{'do': 'put-motion', 'item': '%s', 'wording': '$MOTION', 'votes': %s, %s 'basis': 'report', 'happened': '%s'}",
+        id,
+        item.path("voters")
+            .valueStream()
+            .map(voter -> vote(voter.path("person").asText(), voter.path("seat").asText(), "aye"))
+            .toList(),
+        item.path("votingRule").asText().contains("not set") ? "'result': 'carried'," : "",
+        Instant.now().truncatedTo(ChronoUnit.MICROS));
+    subject.post(
+        UNIT,
+        entries,
+        "{'do': 'close-item', 'item': '%s', 'outcome': 'noted', 'note': '$BUSINESS_OUTCOME'}",
+        id);
+    if (subject
+        .get(UNIT, subject.api() + "/bodies")
+        .findValuesAsText("body")
+        .contains(CanaryRoutes.PUBLIC_BODY)) {
+      preparePublicMeeting();
+    }
+  }
+
+  private void preparePublicMeeting() {
+    String meetings = subject.api() + "/bodies/" + CanaryRoutes.PUBLIC_BODY + "/meetings";
+    String meeting =
+        subject
+            .post(UNIT, meetings, "{'startsAt': '%s', 'mode': 'in-room'}", CanaryCase.day(40))
+            .path("meeting")
+            .asText();
+    subject.remember("public meeting", meeting);
+    String entries = meetings + "/" + meeting + "/business/entries";
+    subject.post(
+        UNIT,
+        entries,
+        "{'do': 'set-stream', 'link': 'https://video.example.org/%s'}",
+        subject.disclosures().word(Canary.STREAM_LINK));
+    JsonNode asked =
+        subject.post(
+            UNIT,
+            entries,
+            "{'do': 'record-question', 'asker': '%s', 'question': '$PUBLIC_QUESTION'}",
+            subject.disclosures().word(Canary.PUBLIC_QUESTION));
+    subject.post(
+        UNIT,
+        entries,
+        "{'do': 'answer-question', 'place': %s, 'response': '$PUBLIC_QUESTION'}",
+        asked.at("/questions/0/place"));
   }
 
   /** The meeting decides, with these members voting in favour. */

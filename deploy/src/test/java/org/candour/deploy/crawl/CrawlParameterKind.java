@@ -25,6 +25,7 @@ enum CrawlParameterKind {
           Map.entry("case", OWN),
           Map.entry("meeting", OWN),
           Map.entry("item", OWN),
+          Map.entry("businessItem", OWN),
           Map.entry("appointment", OWN),
           Map.entry("kept", OWN),
           Map.entry("draft", OWN),

@@ -199,6 +199,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("keepNoteOnPack:part", "1");
     attached(unit, aCase); // so that a supplementary pack can be made
     attached(unit, meeting);
+    ordinaryBusiness(unit, base, meeting, all);
     minutes(unit, meeting, all);
     aReturn(review, all);
     all.put("action", "action-1");
@@ -339,6 +340,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put(
         "recordOnPeople:If-Match", '"' + get(unit, base + "/people").path("tag").asText() + '"');
     all.put("recordOnCase:If-Match", '"' + file.path("tag").asText() + '"');
+    all.put("recordMeetingBusiness:If-Match", '"' + meeting.path("tag").asText() + '"');
     all.put("recordOnMeeting:If-Match", '"' + meeting.path("tag").asText() + '"');
     return new TenantTestData(unit, partnership, new CrawlValues(all), marks);
   }
@@ -567,6 +569,51 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
 
   static JsonNode get(CrawlUser who, String path) {
     return sent(who, new CrawlRequest("", "GET", path, "", "", Map.of()));
+  }
+
+  /** Adds an item with a paper and, if a body meets in public, books a meeting of it. */
+  private static void ordinaryBusiness(
+      CrawlUser unit, String base, String meeting, Map<String, String> all) {
+    JsonNode items =
+        post(unit, meeting + "/business/entries", "{'do': 'add-item', 'title': 'An item'}")
+            .path("items");
+    String item = items.get(items.size() - 1).path("item").asText();
+    all.put("businessItem", item);
+    all.put("recordMeetingBusiness:item", item);
+    String paper =
+        sent(
+                unit,
+                new CrawlRequest(
+                    "",
+                    "POST",
+                    meeting + "/business/" + item + "/papers?name=Note.txt",
+                    "application/octet-stream",
+                    "A note.",
+                    Map.of()))
+            .path("file")
+            .asText();
+    all.put("getPaperOfItem:file", paper);
+    all.put("{businessItem}/papers:file", paper);
+    for (String text :
+        List.of(
+            "title", "summary", "exemption", "wording", "asker", "question", "response", "note")) {
+      all.put("recordMeetingBusiness:" + text, "A few words.");
+      all.put("raiseItem:" + text, "A few words.");
+    }
+    all.put("business", "financial");
+    all.put("inPublic", "false");
+    all.put("close-item:outcome", "deferred");
+    all.put("close-item:to", all.get("body"));
+    all.put("put-motion:result", "carried");
+    if (get(unit, base + "/bodies").findValuesAsText("body").contains(CanaryRoutes.PUBLIC_BODY)) {
+      String call = "{'startsAt': '" + LocalDate.now(LONDON).plusDays(40) + "', 'mode': 'in-room'}";
+      all.put("{meeting}/public:body", CanaryRoutes.PUBLIC_BODY);
+      all.put(
+          "{meeting}/public:meeting",
+          post(unit, base + "/bodies/" + CanaryRoutes.PUBLIC_BODY + "/meetings", call)
+              .path("meeting")
+              .asText());
+    }
   }
 
   /** Attaches a file to a case or a meeting. */

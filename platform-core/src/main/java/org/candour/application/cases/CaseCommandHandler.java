@@ -210,7 +210,8 @@ public record CaseCommandHandler(CommandContext context) {
     return String.format(Locale.ROOT, "%s-%d-%04d", beginning, year, number);
   }
 
-  UpdatedCase onCase(CaseRow row, PartnershipData.Journal journal, CaseCommand command) {
+  /** Appends the events of a command. The caller has checked the access to the case. */
+  public UpdatedCase onCase(CaseRow row, PartnershipData.Journal journal, CaseCommand command) {
     if (command instanceof ErasureCommand.Erase erase) {
       return new CaseEraser(this).erase(row, journal, erase);
     }

@@ -1,6 +1,7 @@
 package org.candour.application.cases;
 
 import java.util.List;
+import org.candour.application.agenda.AgendaRaiser;
 import org.candour.application.mail.AssignmentNotifier;
 import org.candour.application.mail.ReportNotifier;
 import org.candour.application.request.CommandContext;
@@ -18,6 +19,13 @@ final class CaseListeners {
           new ReportTaskProjector(),
           new CommentTaskProjector(),
           CaseListeners::enqueueMail,
+          (context, update) ->
+              new AgendaRaiser(context)
+                  .listCompletedSteps(
+                      update.caseId(), update.after(), update.journal(), update.appended().size()),
+          (context, update) ->
+              new AgendaRaiser(context)
+                  .listUnchangedResults(update.caseId(), update.after(), update.appended()),
           (context, update) ->
               ReportNotifier.enqueue(context, update.caseId(), update.appended(), update.journal()),
           CaseListeners::enqueueWebhooks);

@@ -13,6 +13,7 @@ public sealed interface Command
     permits AccessCommand,
         AccessRequestCommand,
         ActionReportCommand,
+        BusinessCommand,
         CalendarCommand,
         CaseCommand,
         CaseMigrationCommand,

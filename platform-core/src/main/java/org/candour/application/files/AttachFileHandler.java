@@ -3,6 +3,7 @@ package org.candour.application.files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.business.ItemPapers;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.FileCommand;
@@ -18,6 +19,7 @@ import org.candour.application.store.Ids;
 import org.candour.application.store.files.FileRepository;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.BusinessEvent.PaperAttached;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
@@ -86,7 +88,9 @@ record AttachFileHandler(
 
   private void validate(
       CommandContext context, UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
-    if (where instanceof AttachmentTarget.AtMeeting atMeeting) {
+    if (where instanceof AttachmentTarget.AtMeeting at && at.item().isPresent()) {
+      papers(context, at).validate(context, paper(at, taken, replaces));
+    } else if (where instanceof AttachmentTarget.AtMeeting atMeeting) {
       MeetingFiles.validate(context, atMeeting.body(), atMeeting(atMeeting, taken, replaces));
     } else {
       RequestContext.OpenedCase opened = new CaseCommandHandler(context).find(where.subject());
@@ -109,7 +113,11 @@ record AttachFileHandler(
     long place;
     if (where instanceof AttachmentTarget.AtMeeting atMeeting) {
       subject = Ids.ofBody(atMeeting.body());
-      place = MeetingFiles.attach(context, atMeeting.body(), atMeeting(atMeeting, taken, replaces));
+      place =
+          atMeeting.item().isPresent()
+              ? papers(context, atMeeting).attach(context, paper(atMeeting, taken, replaces))
+              : MeetingFiles.attach(
+                  context, atMeeting.body(), atMeeting(atMeeting, taken, replaces));
     } else {
       CaseCommandHandler handler = new CaseCommandHandler(context);
       RequestContext.OpenedCase opened = handler.find(where.subject());
@@ -141,6 +149,16 @@ record AttachFileHandler(
         file(taken, replaces),
         answers(taken),
         inCase.document().map(FileEvent.VersionOf::next));
+  }
+
+  private static ItemPapers papers(CommandContext context, AttachmentTarget.AtMeeting at) {
+    return new ItemPapers(context.request(), at.body(), at.meeting(), at.item().orElseThrow());
+  }
+
+  private static PaperAttached paper(
+      AttachmentTarget.AtMeeting at, UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+    return new PaperAttached(
+        at.meeting(), at.item().orElseThrow(), file(taken, replaces), answers(taken));
   }
 
   private static MeetingFileAttached atMeeting(

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.candour.application.business.ItemPapers;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
@@ -22,6 +23,7 @@ import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.MeetingFiles;
 import org.candour.application.meetings.MeetingService;
+import org.candour.application.meetings.MeetingViewLoader;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.ReferenceDataCache;
@@ -170,8 +172,29 @@ public class AttachmentService {
         .collect(Collectors.toUnmodifiableSet());
   }
 
+  private Optional<FilesView> papers(RequestContext request, AttachmentTarget.AtMeeting at) {
+    return new ItemPapers(request, at.body(), at.meeting(), at.item().orElseThrow())
+        .entries()
+        .map(
+            entries -> {
+              List<FileView> papers = files(request, Ids.ofBody(at.body()), entries);
+              boolean mayAttach = mayAttach(request, at);
+              return new FilesView(
+                  request.caller(),
+                  Optional.empty(),
+                  new MeetingViewLoader(request).of(at.body(), at.meeting()),
+                  papers,
+                  storage.largest(),
+                  mayAttach,
+                  places(papers, file -> mayAttach));
+            });
+  }
+
   private Optional<FilesView> atMeeting(
       RequestContext request, AttachmentTarget.AtMeeting atMeeting) {
+    if (atMeeting.item().isPresent()) {
+      return papers(request, atMeeting);
+    }
     MeetingFiles files = new MeetingFiles(request);
     return files
         .open(atMeeting.body(), atMeeting.meeting())

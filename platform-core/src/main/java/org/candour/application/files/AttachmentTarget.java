@@ -37,8 +37,18 @@ public sealed interface AttachmentTarget {
     }
   }
 
-  /** A meeting of a body. */
-  record AtMeeting(String body, String meeting) implements AttachmentTarget {}
+  /**
+   * A meeting of a body.
+   *
+   * @param item the item of ordinary business; empty for the meeting as a whole
+   */
+  record AtMeeting(String body, String meeting, Optional<String> item) implements AttachmentTarget {
+
+    /** Targets the meeting as a whole. */
+    public AtMeeting(String body, String meeting) {
+      this(body, meeting, Optional.empty());
+    }
+  }
 
   /** Returns the key by which an erasure finds the stored idempotent replies for this target. */
   default String replyKey() {

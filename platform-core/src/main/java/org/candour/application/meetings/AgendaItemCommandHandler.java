@@ -113,7 +113,16 @@ record AgendaItemCommandHandler(
       List<JournalEntry> inBody) {
     if (row.id().compareTo(work.subject()) < 0) {
       work.cases().append(row, ofCase, List.of(inCase));
-      return work.append(journal, inBody);
+      // The step may have listed its case on this body's next agenda.
+      PartnershipData.Journal current = work.journal();
+      return current.head().equals(journal.head())
+          ? work.append(journal, inBody)
+          : work.append(
+              current,
+              work.accept(
+                  work.bodyFile(current, Optional.of(status.meeting())),
+                  current,
+                  inBody.get(0).what()));
     }
     PartnershipData.Journal after = work.append(journal, inBody);
     work.cases().append(row, ofCase, List.of(inCase));

@@ -348,10 +348,12 @@ record MeetingViewBuilder(RequestContext request) {
 
   private static List<String> seats(
       SeatResolver seating, PersonId person, MeetingStatus status, BodyFile bodyFile) {
-    return status.items().stream()
-        .map(i -> bodyFile.cases().get(i.caseId()))
-        .filter(java.util.Objects::nonNull)
-        .map(summary -> seating.of(person, "", status.startsAt().day(), summary.facts()))
+    Stream<Facts> cases =
+        status.items().stream()
+            .flatMap(i -> Stream.ofNullable(bodyFile.cases().get(i.caseId())))
+            .map(BodyFile.CaseSummary::facts);
+    return Stream.concat(Stream.of(Facts.none()), cases)
+        .map(facts -> seating.of(person, "", status.startsAt().day(), facts))
         .map(SeatingResult::offers)
         .flatMap(List::stream)
         .map(

@@ -9,6 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.business.BusinessPassages;
+import org.candour.application.business.BusinessView;
+import org.candour.application.business.BusinessViewBuilder;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.Ids;
@@ -41,6 +44,7 @@ record MinutesGenerator(
     RequestContext request, BodyFile bodyFile, MeetingStatus meeting, Optional<Instant> knownAt) {
   private static final String MEETING = "meeting";
   private static final String ATTENDANCE = "attendance";
+  private static final String QUESTIONS = "public-questions";
   private static final String OTHER = "other-business";
 
   /**
@@ -78,10 +82,22 @@ record MinutesGenerator(
     List<Part> parts = new ArrayList<>();
     parts.add(part(MEETING, "Meeting details", held()));
     parts.add(part(ATTENDANCE, "Attendance", attendance()));
+    BusinessView business = business();
+    BusinessPassages passages = new BusinessPassages(business);
+    if (!business.questions().isEmpty()) {
+      parts.add(part(QUESTIONS, "Questions from the public", passages.questions()));
+    }
+    business
+        .agenda()
+        .forEach(item -> parts.add(part(item.item().id(), item.title(), passages.minutes(item))));
     new MinutesItemGenerator(this).all().forEach(parts::add);
     parts.add(part(OTHER, "Any other business", List.of()));
     parts.add(part(NEXT, "Next meeting", List.of(new Passage.Words(next()))));
     return parts;
+  }
+
+  BusinessView business() {
+    return new BusinessViewBuilder(request).of(bodyFile, meeting, "");
   }
 
   private static Part part(String id, String title, List<Passage> says) {

@@ -5,7 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.application.business.BusinessView;
 import org.candour.application.minutes.MinutesView.State;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
@@ -17,6 +19,7 @@ import org.candour.application.store.minutes.MinutesTextRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.meetings.BusinessItem;
 import org.candour.engine.meetings.MeetingRecorders;
 import org.candour.engine.meetings.MinutesConfirmers;
 import org.candour.engine.meetings.MinutesStatus;
@@ -85,11 +88,19 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
     Map<String, MinutesGenerator.Part> now =
         generator.parts().stream()
             .collect(Collectors.toMap(MinutesGenerator.Part::id, part -> part));
+    Optional<MinutesGenerator> then =
+        MinutesGenerator.of(request, body, meeting, Optional.of(sent.at()));
+    // A standing item with no outcome and no notes was not taken, and is not minuted.
+    Set<String> untaken =
+        then.stream()
+            .flatMap(known -> known.business().items().stream())
+            .map(BusinessView.Item::item)
+            .filter(item -> !item.isTouched() && !sent.texts().containsKey(item.id()))
+            .map(BusinessItem::id)
+            .collect(Collectors.toSet());
     List<MinutesPart> parts =
-        MinutesGenerator.of(request, body, meeting, Optional.of(sent.at()))
-            .map(MinutesGenerator::parts)
-            .orElse(List.of())
-            .stream()
+        then.map(MinutesGenerator::parts).orElse(List.of()).stream()
+            .filter(part -> !untaken.contains(part.id()))
             .map(part -> asSent(part, Optional.ofNullable(now.get(part.id())), sent))
             .toList();
     return view(generator, version, confirmed, state, Optional.of(sent), Optional.empty(), parts);
@@ -203,7 +214,10 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
         undeclared,
         leftOut == 0
             || (undeclared.isEmpty()
-                && leftOut < generator.meeting().items().size()
+                && leftOut
+                    < generator.meeting().items().size()
+                        + generator.business().items().size()
+                        + generator.business().hidden()
                 && everyMemberHasAConflict(generator)));
   }
 
@@ -244,7 +258,10 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
 
   private static int leftOut(MinutesGenerator generator, List<String> parts) {
     return (int)
-        generator.meeting().items().stream().filter(item -> !parts.contains(item.item())).count();
+            generator.meeting().items().stream()
+                .filter(item -> !parts.contains(item.item()))
+                .count()
+        + generator.business().hidden();
   }
 
   private static MinutesView.Sending sending(Submission sent, MinutesGenerator generator) {

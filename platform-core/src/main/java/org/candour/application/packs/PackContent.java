@@ -12,6 +12,9 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.business.BusinessPassages;
+import org.candour.application.business.BusinessView;
+import org.candour.application.business.BusinessViewBuilder;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.files.AttachmentService;
@@ -25,6 +28,7 @@ import org.candour.application.store.CaseRow;
 import org.candour.application.store.Ids;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.body.AgendaItem;
+import org.candour.domain.journal.BusinessEvent.ItemChanged;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
@@ -120,7 +124,11 @@ record PackContent(
   private static PackContent ofMeeting(
       RequestContext request, PackTarget.OfMeeting of, MeetingView view, Instant made) {
     List<PackedPart> parts = new ArrayList<>();
-    agenda(view).ifPresent(parts::add);
+    Optional<BusinessView> business = new BusinessViewBuilder(request).of(of.body(), of.meeting());
+    agenda(view, business).ifPresent(parts::add);
+    business.stream()
+        .flatMap(found -> found.agenda().stream())
+        .forEach(item -> parts.addAll(papers(request, of, item, made)));
     parts.addAll(files(request, of, made));
     Set<String> seen = new LinkedHashSet<>();
     for (ItemStanding item : view.status().items()) {
@@ -160,10 +168,12 @@ record PackContent(
   }
 
   /** Builds the agenda: the framework's items, then the cases. */
-  private static Optional<PackedPart> agenda(MeetingView view) {
+  private static Optional<PackedPart> agenda(MeetingView view, Optional<BusinessView> business) {
     List<Passage> passages = new ArrayList<>();
     List<String> own = view.agenda().stream().map(AgendaItem::words).toList();
-    if (!own.isEmpty()) {
+    if (business.isPresent()) {
+      new BusinessPassages(business.get()).agenda().ifPresent(passages::add);
+    } else if (!own.isEmpty()) {
       passages.add(new Passage.Answer("Standing items", String.join("\n", own)));
     }
     List<List<String>> cases =
@@ -175,7 +185,14 @@ record PackContent(
       passages.add(new Passage.Table("Cases", List.of("Case", "Decision required"), cases));
     }
     String items =
-        view.status().items().stream().map(ItemStanding::item).collect(Collectors.joining(","));
+        Stream.concat(
+                view.status().items().stream().map(ItemStanding::item),
+                business.stream()
+                    .flatMap(found -> found.agenda().stream())
+                    .map(
+                        item ->
+                            item.item().id() + "@" + item.item().events(ItemChanged.class).size()))
+            .collect(Collectors.joining(","));
     return passages.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -192,15 +209,25 @@ record PackContent(
             open ->
                 filesInOrder(
                     request, Ids.ofBody(of.body()), files.entries(of.body(), of.meeting())))
-        .orElse(List.of())
-        .stream()
+        .map(attached -> fileParts(attached, "", made))
+        .orElse(List.of());
+  }
+
+  private static List<PackedPart> papers(
+      RequestContext request, PackTarget.OfMeeting of, BusinessView.Item item, Instant made) {
+    return fileParts(
+        filesInOrder(request, Ids.ofBody(of.body()), item.item().papers()), item.title(), made);
+  }
+
+  private static List<PackedPart> fileParts(List<FileView> files, String group, Instant made) {
+    return files.stream()
         .filter(file -> file.state() == FileView.State.OPENS && !file.attached().isAfter(made))
         .map(
             file ->
                 new PackedPart(
                     "file/" + file.id(),
                     "",
-                    "",
+                    group,
                     file.name(),
                     "Attached " + LondonTime.format(file.attached()),
                     "",

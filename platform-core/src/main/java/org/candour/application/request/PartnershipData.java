@@ -24,6 +24,7 @@ import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AgendaEvent.ItemListed;
+import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.HashChain;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
@@ -35,6 +36,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.people.Directory;
 import org.candour.engine.people.PeopleFile;
 import org.candour.proof.ByteString;
@@ -314,6 +316,17 @@ public final class PartnershipData {
           && meeting.map(listed.meeting()::equals).orElse(false)) {
         cases.computeIfAbsent(listed.caseId(), id -> summary(id, now));
       }
+    }
+    if (meeting.isPresent()
+        && journal.entries().stream()
+            .anyMatch(
+                entry ->
+                    entry.what() instanceof BusinessEvent.ItemRaised raised
+                        && raised.caseId().isPresent())) {
+      new BusinessAgenda(body, journal.entries(), history)
+          .at(meeting.get()).stream()
+              .flatMap(item -> item.caseId().stream())
+              .forEach(caseId -> cases.computeIfAbsent(caseId, id -> summary(id, now)));
     }
     return new BodyFile(body, journal.entries(), history, calendar, appointments, cases);
   }

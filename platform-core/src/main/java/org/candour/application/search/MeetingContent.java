@@ -1,12 +1,17 @@
 package org.candour.application.search;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.business.BusinessPassages;
+import org.candour.application.business.BusinessView;
+import org.candour.application.business.BusinessViewBuilder;
 import org.candour.application.files.AttachmentService;
 import org.candour.application.files.FileView;
 import org.candour.application.meetings.MeetingFiles;
@@ -17,6 +22,7 @@ import org.candour.application.request.RequestContext;
 import org.candour.application.store.Ids;
 import org.candour.application.store.MeetingItemRow;
 import org.candour.application.store.MeetingRow;
+import org.candour.document.pdf.Passage;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.time.LondonTime;
 
@@ -26,13 +32,17 @@ import org.candour.domain.time.LondonTime;
  * @param minutes every readable version, the newest first
  * @param caseOfItem the id of the case of each agenda item
  * @param files including earlier versions
+ * @param business its ordinary business
+ * @param papers the papers of each item of business, including earlier versions
  */
 public record MeetingContent(
     MeetingRow row,
     String bodyName,
     List<MinutesView> minutes,
     Map<String, String> caseOfItem,
-    List<FileView> files) {
+    List<FileView> files,
+    List<Passage> business,
+    Map<String, List<FileView>> papers) {
 
   /** Loads a meeting through the user's views of its minutes and files. */
   public static MeetingContent load(RequestContext request, MeetingRow row) {
@@ -43,6 +53,26 @@ public record MeetingContent(
     List<JournalEntry> attached = meetingFiles.entries(row.body(), row.meeting());
     boolean visible =
         !attached.isEmpty() && meetingFiles.open(row.body(), row.meeting()).isPresent();
+    List<Passage> business = new ArrayList<>();
+    Map<String, List<FileView>> papers = new LinkedHashMap<>();
+    new BusinessViewBuilder(request)
+        .of(row.body(), row.meeting())
+        .ifPresent(
+            view -> {
+              BusinessPassages passages = new BusinessPassages(view);
+              business.addAll(passages.questions());
+              for (BusinessView.Item item : view.items()) {
+                if (item.item().isTouched()) {
+                  business.add(new Passage.Answer("Agenda item", item.title()));
+                  business.addAll(passages.minutes(item));
+                  papers.put(
+                      item.item().id(),
+                      allVersions(
+                          AttachmentService.files(
+                              request, Ids.ofBody(row.body()), item.item().papers())));
+                }
+              }
+            });
     return new MeetingContent(
         row,
         request.bodyName(row.body()),
@@ -50,7 +80,9 @@ public record MeetingContent(
         caseOfItem,
         visible
             ? allVersions(AttachmentService.files(request, Ids.ofBody(row.body()), attached))
-            : List.of());
+            : List.of(),
+        business,
+        papers);
   }
 
   /** These files and their earlier versions, oldest first, without those that were erased. */
@@ -78,5 +110,22 @@ public record MeetingContent(
         .flatMap(version -> version.parts().stream())
         .filter(part -> matcher.test(part.text()))
         .toList();
+  }
+
+  /** Its own files and the papers of its items. */
+  public Stream<FileView> allFiles() {
+    return Stream.concat(files.stream(), papers.values().stream().flatMap(List::stream));
+  }
+
+  /** Whether the text of its ordinary business matches. */
+  public boolean businessMatches(Predicate<String> matcher) {
+    return business.stream().flatMap(MeetingContent::texts).anyMatch(matcher);
+  }
+
+  private static Stream<String> texts(Passage passage) {
+    if (passage instanceof Passage.Answer answer) {
+      return Stream.of(answer.question(), answer.text());
+    }
+    return passage instanceof Passage.Words words ? Stream.of(words.text()) : Stream.empty();
   }
 }

@@ -19,11 +19,15 @@ import org.candour.application.store.MeetingRow;
 import org.candour.application.store.matters.MatterRepository;
 import org.candour.application.store.minutes.MinutesTextRow;
 import org.candour.application.store.notes.OwnNoteRow;
+import org.candour.domain.journal.BusinessEvent;
+import org.candour.domain.journal.BusinessEvent.ItemRaised;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.MinutesEvent;
 import org.candour.engine.Engine;
+import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.MeetingRecorders;
 import org.candour.engine.validation.Authority;
 
@@ -126,12 +130,24 @@ public record SearchCandidates(RequestContext request) {
             request.tx().journals().values(request.partnership(), subject), matcher)) {
       return Stream.empty();
     }
-    return request.data().journal(JournalSubject.ofBody(body), subject).entries().stream()
+    List<JournalEntry> journal =
+        request.data().journal(JournalSubject.ofBody(body), subject).entries();
+    return journal.stream()
         .filter(entry -> SearchableText.matches(entry, matcher) || inFiles.isAttachedBy(entry))
-        .flatMap(entry -> meetingOf(entry.what()).stream());
+        .flatMap(
+            entry ->
+                entry.what() instanceof ItemRaised raised
+                    ? new BusinessAgenda(body, journal, request.data().history())
+                        .all().stream()
+                            .filter(item -> item.id().equals(raised.item()))
+                            .flatMap(item -> item.meeting().stream())
+                    : meetingOf(entry.what()).stream());
   }
 
   private static Optional<String> meetingOf(JournalEvent event) {
+    if (event instanceof BusinessEvent business) {
+      return business.namedMeeting();
+    }
     if (event instanceof MinutesEvent.MinutesSent sent) {
       return Optional.of(sent.meeting());
     }

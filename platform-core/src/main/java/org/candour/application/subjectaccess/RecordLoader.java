@@ -105,7 +105,21 @@ record RecordLoader(RequestContext request) {
   /** A meeting's general notes and its files. Its items belong to their cases. */
   static HeldRecord ofMeeting(MeetingContent meeting) {
     List<RecordSection> sections = new ArrayList<>(minutes(meeting, Optional.empty()));
-    for (FileView file : meeting.files()) {
+    if (!meeting.business().isEmpty()) {
+      sections.add(
+          new RecordSection("Business of the meeting", false, "", List.of(), meeting.business()));
+    }
+    List<HeldRecord.Attachment> attachments = new ArrayList<>(attachments(meeting));
+    meeting
+        .papers()
+        .forEach(
+            (item, papers) -> {
+              AttachmentTarget target =
+                  new AttachmentTarget.AtMeeting(
+                      meeting.row().body(), meeting.row().meeting(), Optional.of(item));
+              papers.forEach(paper -> attachments.add(new HeldRecord.Attachment(target, paper)));
+            });
+    for (FileView file : attachments.stream().map(HeldRecord.Attachment::file).toList()) {
       sections.add(
           new RecordSection(
               "File attached to the meeting",
@@ -119,7 +133,7 @@ record RecordLoader(RequestContext request) {
         meeting.title(),
         CaseSubject.unknown(),
         sections,
-        attachments(meeting),
+        attachments,
         List.of(),
         List.of());
   }

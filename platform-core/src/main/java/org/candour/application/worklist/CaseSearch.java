@@ -317,7 +317,9 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
         .forEach(caseId -> matches.byCase().putIfAbsent(caseId, found));
     boolean inMinutes = parts.stream().anyMatch(part -> meeting.caseOf(part).isEmpty());
     if (inMinutes
-        || meeting.files().stream()
+        || meeting.businessMatches(matcher)
+        || meeting
+            .allFiles()
             .anyMatch(file -> matcher.test(file.name()) || inFiles.files().contains(file.id()))) {
       matches
           .general()

@@ -2,16 +2,22 @@ package org.candour.domain.body;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
+import org.candour.domain.rule.Rule;
 
-/** The ordered agenda items that a framework defines for a body's meetings. */
-public record Agenda(List<AgendaItem> items) {
+/**
+ * The ordered agenda items that a framework defines for a body's meetings.
+ *
+ * @param meetsInPublic the rule under which the body meets in public; empty if it does not
+ */
+public record Agenda(List<AgendaItem> items, Optional<Rule> meetsInPublic) {
   public Agenda {
     items = List.copyOf(items);
   }
 
   /** Returns the empty agenda used when the framework defines none. */
   public static Agenda notSet() {
-    return new Agenda(List.of());
+    return new Agenda(List.of(), Optional.empty());
   }
 
   /** Returns the items for a meeting on the given day. */

@@ -2,6 +2,7 @@ package org.candour.domain.body;
 
 import java.time.LocalDate;
 import java.time.Month;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.rule.Rule;
@@ -12,6 +13,8 @@ import org.candour.domain.rule.Rule;
  * @param months the months in which the item is on the agenda; empty means every meeting
  * @param publicity whether the item is taken in public
  * @param because the reason for exemption, if the item is exempt
+ * @param lists the steps that put a case on the next agenda under this name. With any, the item
+ *     appears only for those cases
  */
 public record AgendaItem(
     String id,
@@ -19,7 +22,16 @@ public record AgendaItem(
     Rule rule,
     Set<Month> months,
     Publicity publicity,
-    Optional<String> because) {
+    Optional<String> because,
+    List<Listing> lists) {
+
+  /**
+   * A step whose completion lists its case.
+   *
+   * @param outcome the answer or option that it must come to; empty for any
+   */
+  public record Listing(String review, String step, Optional<String> outcome) {}
+
   /** Whether an item is taken in public. */
   public enum Publicity {
     PUBLIC,
@@ -30,11 +42,12 @@ public record AgendaItem(
 
   public AgendaItem {
     months = Set.copyOf(months);
+    lists = List.copyOf(lists);
   }
 
   /** Returns whether the item is on the agenda of a meeting on the given day. */
   public boolean on(LocalDate day) {
-    return months.isEmpty() || months.contains(day.getMonth());
+    return lists.isEmpty() && (months.isEmpty() || months.contains(day.getMonth()));
   }
 
   public boolean isPublic() {

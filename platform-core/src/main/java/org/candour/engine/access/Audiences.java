@@ -9,6 +9,7 @@ import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AppointmentEvent;
 import org.candour.domain.journal.AttendanceEvent;
+import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.CalendarEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.CommentEvent;
@@ -161,6 +162,16 @@ public final class Audiences {
                   MeetingEvent.MeetingLinked.class,
                   MeetingEvent.MeetingAnswered.class,
                   MeetingEvent.MeetingFileAttached.class,
+                  BusinessEvent.ItemRaised.class,
+                  BusinessEvent.ItemChanged.class,
+                  BusinessEvent.ItemClosed.class,
+                  BusinessEvent.MotionPut.class,
+                  BusinessEvent.PaperAttached.class,
+                  BusinessEvent.ItemActionsAgreed.class,
+                  BusinessEvent.StreamLinked.class,
+                  BusinessEvent.QuestionReceived.class,
+                  BusinessEvent.QuestionAnswered.class,
+                  BusinessEvent.MeetingPublished.class,
                   MinutesEvent.MinutesSent.class,
                   MinutesEvent.MinutesAnswered.class)),
           Map.entry(

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -54,6 +55,11 @@ public record AttachmentValidator(Authority authority, PersonId person, Validati
    */
   public void validate(MeetingFileAttached meetingFileAttached, List<JournalEntry> journal) {
     validateReplacement(meetingFileAttached, meetingFileAttached.file(), journal);
+  }
+
+  /** Validates a paper for an agenda item, given the entries that attached its other papers. */
+  public void validate(BusinessEvent.PaperAttached paper, List<JournalEntry> papers) {
+    validateReplacement(paper, paper.file(), papers);
   }
 
   private void onStep(
@@ -152,6 +158,9 @@ public record AttachmentValidator(Authority authority, PersonId person, Validati
   private static List<Object> targetOf(JournalEvent event) {
     if (event instanceof FileAttached fileAttached) {
       return List.of(fileAttached.review(), fileAttached.step(), fileAttached.agency());
+    }
+    if (event instanceof BusinessEvent.PaperAttached paper) {
+      return List.of(paper.item());
     }
     return event instanceof MeetingFileAttached meetingFileAttached
         ? List.of(meetingFileAttached.meeting())

@@ -69,7 +69,10 @@ record ArrivalValidator(
         nearest.seated()
             ? "This person can attend, but not as " + describeCapacity() + ". " + nearest.says()
             : nearest.says();
-    String first = meeting.items().isEmpty() ? "Put the case on the agenda first. " : "";
+    String first =
+        meeting.items().isEmpty() && hasSeatsForSomeCases()
+            ? "Put the case on the agenda first. "
+            : "";
     return new Reason(
         Reason.Kind.RULE,
         says,
@@ -99,5 +102,10 @@ record ArrivalValidator(
             .map(BodyFile.CaseSummary::facts)
             .toList();
     return facts.isEmpty() ? List.of(Facts.none()) : facts;
+  }
+
+  private boolean hasSeatsForSomeCases() {
+    return framework.body(bodyFile.body()).orElseThrow().seats().stream()
+        .anyMatch(seat -> seat.onlyWhen().isPresent());
   }
 }

@@ -50,7 +50,11 @@ record BodyEventValidator(
 
   void validate(JournalEvent event) {
     DutyValidator duties = new DutyValidator(bodyFile, framework, authority, proposal, result);
-    if (event instanceof DutyDone done) {
+    BusinessValidator business =
+        new BusinessValidator(bodyFile, framework, authority, proposal, result);
+    if (business.handles(event)) {
+      business.validate(event);
+    } else if (event instanceof DutyDone done) {
       duties.validateDone(done);
     } else if (event instanceof Corrected corrected && duties.targetsDuty(corrected)) {
       duties.validateCorrection(corrected);

@@ -33,4 +33,12 @@ public final class MeetingRecorders {
         || holding.equals(new Deputises(body, seat.id()))
         || (holding instanceof HoldsPost post && seat.posts().contains(post.post()));
   }
+
+  /** Returns whether the person may raise an item for any body: a member of some body, or staff. */
+  public static boolean mayRaiseItems(PersonId person, Authority authority) {
+    return authority.isScrutineer(person)
+        || authority.framework().stream()
+            .flatMap(framework -> framework.bodies().keySet().stream())
+            .anyMatch(body -> includes(person, body, authority));
+  }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.candour.domain.journal.AgendaEvent.ItemListed;
 import org.candour.domain.journal.AttendanceEvent.Arrived;
 import org.candour.domain.journal.AttendanceEvent.ChairTaken;
+import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.ErasureEvent.Erasure;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -33,8 +34,19 @@ public final class MeetingRecords {
   public static Map<String, List<JournalEntry>> in(List<JournalEntry> journal) {
     Map<String, List<JournalEntry>> all = new LinkedHashMap<>();
     Map<Long, String> byPlace = new HashMap<>();
+    Map<String, String> firstMeetingOfItem = new HashMap<>();
+    for (JournalEntry entry : journal) {
+      if (entry.what() instanceof BusinessEvent.OfItem event) {
+        firstMeetingOfItem.putIfAbsent(event.item(), event.meeting());
+      }
+    }
     for (JournalEntry entry : journal) {
       meeting(entry.what())
+          .or(
+              () ->
+                  entry.what() instanceof BusinessEvent.ItemRaised raised
+                      ? Optional.ofNullable(firstMeetingOfItem.get(raised.item()))
+                      : Optional.empty())
           .or(() -> RetentionStatus.targetEntry(entry.what()).map(byPlace::get))
           .ifPresent(
               meeting -> {
@@ -84,6 +96,9 @@ public final class MeetingRecords {
   }
 
   private static Optional<String> meeting(JournalEvent event) {
+    if (event instanceof BusinessEvent business) {
+      return business.namedMeeting();
+    }
     if (event instanceof MeetingCalled meetingCalled) {
       return Optional.of(meetingCalled.meeting());
     }

@@ -58,6 +58,17 @@ import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.AttendanceEvent.Arrived;
 import org.candour.domain.journal.AttendanceEvent.ChairTaken;
 import org.candour.domain.journal.AttendanceEvent.Departed;
+import org.candour.domain.journal.BusinessEvent.ItemActionsAgreed;
+import org.candour.domain.journal.BusinessEvent.ItemChanged;
+import org.candour.domain.journal.BusinessEvent.ItemClosed;
+import org.candour.domain.journal.BusinessEvent.ItemOutcome;
+import org.candour.domain.journal.BusinessEvent.ItemRaised;
+import org.candour.domain.journal.BusinessEvent.MeetingPublished;
+import org.candour.domain.journal.BusinessEvent.MotionPut;
+import org.candour.domain.journal.BusinessEvent.PaperAttached;
+import org.candour.domain.journal.BusinessEvent.QuestionAnswered;
+import org.candour.domain.journal.BusinessEvent.QuestionReceived;
+import org.candour.domain.journal.BusinessEvent.StreamLinked;
 import org.candour.domain.journal.CalendarEvent.DaysAnswered;
 import org.candour.domain.journal.CalendarEvent.DaysClosed;
 import org.candour.domain.journal.CalendarEvent.DaysOpened;
@@ -280,6 +291,24 @@ class JournalFormatTest {
         new ChairTaken("m1", MO),
         new InterestDeclared("m1", "i1", MO),
         new ItemConcluded("m1", "i1", "review"),
+        new ItemRaised(
+            Optional.of("m1"),
+            "i1",
+            Optional.of("financial"),
+            true,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of("board"),
+            ANSWERS),
+        new ItemChanged("m1", "i1", Optional.empty(), false, ANSWERS),
+        new ItemClosed("m1", "i1", ItemOutcome.REFERRED, Optional.of("board"), ANSWERS),
+        new MotionPut("m1", "i1", Optional.of("financial"), SITTING, false, ANSWERS),
+        new PaperAttached("m1", "i1", FILE, ANSWERS),
+        new ItemActionsAgreed("m1", "i1", "case", Set.of("action-1")),
+        new StreamLinked("m1", ANSWERS),
+        new QuestionReceived("m1", ANSWERS),
+        new QuestionAnswered("m1", 4, ANSWERS),
+        new MeetingPublished("m1", true),
         new DutyDone("audit", ANSWERS),
         new PersonNamed(MO, ANSWERS),
         new InvitationEvent.PersonInvited(new PersonId("invited 1")),

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.config.parser.FrameworkParseContext;
 import org.candour.config.parser.MonthListParser;
+import org.candour.config.parser.SymbolKind;
 import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.body.Agenda;
@@ -23,13 +24,16 @@ final class AgendaParser {
   }
 
   Agenda agenda(YamlSection body) {
-    return new Agenda(List.copyOf(body.subsections("agenda", this::item).values()));
+    return new Agenda(
+        List.copyOf(body.subsections("agenda", this::item).values()),
+        body.subsection("meets in public", context.rules()::of));
   }
 
   private AgendaItem item(YamlSection section) {
     context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
     Optional<String> open = section.optionalText("public").map(YamlNode.Text::text);
     boolean exempt = open.equals(Optional.of("no"));
+
     return new AgendaItem(
         section.id(),
         section.text("name"),
@@ -38,6 +42,20 @@ final class AgendaParser {
         section.flag("public", false)
             ? Publicity.PUBLIC
             : exempt ? Publicity.EXEMPT : Publicity.NOT_SET,
-        exempt ? Optional.of(section.text("because")) : Optional.empty());
+        exempt ? Optional.of(section.text("because")) : Optional.empty(),
+        section.items("lists").stream()
+            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::listing))
+            .toList());
+  }
+
+  private AgendaItem.Listing listing(YamlSection section) {
+    return new AgendaItem.Listing(
+        section
+            .required("review")
+            .flatMap(section::text)
+            .map(id -> context.names().check(SymbolKind.REVIEW, id))
+            .orElse(""),
+        section.text("step"),
+        section.optionalText("came to").map(YamlNode.Text::text));
   }
 }

@@ -46,6 +46,7 @@ public final class SemanticChecks {
           new ChronologyFieldCheck(),
           new DocumentCheck(),
           new AgendaMonthsCheck(),
+          new AgendaListingCheck(),
           new UnenforcedRuleCheck());
 
   private SemanticChecks() {}

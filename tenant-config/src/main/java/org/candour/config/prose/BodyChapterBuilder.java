@@ -12,6 +12,7 @@ import org.candour.domain.body.MeetingProgramme;
 import org.candour.domain.body.Seat;
 import org.candour.domain.framework.BusinessRules;
 import org.candour.domain.framework.Constitution;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.Quorum;
 import org.candour.domain.quorum.QuorumNotSet;
 import org.candour.domain.quorum.vote.CastingVote;
@@ -51,6 +52,17 @@ final class BodyChapterBuilder {
         constitution.votingRule());
     constitution.business().forEach(this::business);
     constitution.meetings().forEach(this::describeMeetings);
+    constitution
+        .agenda()
+        .meetsInPublic()
+        .ifPresent(
+            rule ->
+                clauses
+                    .forKey("meets in public")
+                    .addStatement(
+                        rule,
+                        "Meetings",
+                        "It meets in public, except for items that are exempt for a stated reason. The public can send questions before a meeting starts."));
     constitution.agenda().items().forEach(this::item);
     return new PolicyChapter(
         "body-" + body.id(), body.name(), clauses.at(), clauses.all(), List.of());
@@ -80,7 +92,38 @@ final class BodyChapterBuilder {
             item.rule(),
             "Standing agenda items",
             item.words()
-                + (months.isEmpty() ? ", at every meeting" : ", in " + Sentence.and(months)));
+                + (!item.lists().isEmpty()
+                    ? ", when there is a review to list"
+                    : months.isEmpty() ? ", at every meeting" : ", in " + Sentence.and(months)));
+    for (AgendaItem.Listing listing : item.lists()) {
+      clauses
+          .forKey("agenda." + item.id() + ".lists")
+          .addStatement(
+              item.rule(),
+              "Standing agenda items",
+              "Each "
+                  + FrameworkDisplayNames.quoted(displayNames.review(listing.review()))
+                  + " goes on the next agenda under "
+                  + FrameworkDisplayNames.quoted(item.name())
+                  + " after "
+                  + describe(listing)
+                  + ".");
+    }
+  }
+
+  private String describe(AgendaItem.Listing listing) {
+    Optional<Step> step =
+        displayNames
+            .framework()
+            .pathway(listing.review())
+            .flatMap(type -> type.step(listing.step()));
+    String outcome =
+        step.map(StepOutcomeDescriber::of).orElse(List.of()).stream()
+            .filter(option -> listing.outcome().equals(Optional.of(option.id())))
+            .map(option -> " with the outcome " + FrameworkDisplayNames.quoted(option.label()))
+            .findFirst()
+            .orElse("");
+    return FrameworkDisplayNames.quoted(step.map(Step::name).orElse(listing.step())) + outcome;
   }
 
   private Rule rule() {

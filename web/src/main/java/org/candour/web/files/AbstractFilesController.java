@@ -36,9 +36,9 @@ public abstract class AbstractFilesController {
     if (view.inCase().filter(caseView -> !caseView.toDeclare().isEmpty()).isPresent()) {
       return PageResponses.redirectTo(FilesPageLayout.of(view).parentUrl() + "/declare");
     }
-    FilesPageLayout layout = FilesPageLayout.of(view);
+    FilesPageLayout layout = FilesPageLayout.of(view, target);
     return pages.show(
-        "files/files.vm",
+        layout.template(),
         layout.page().withBanner(FlashMessage.textFor(done)),
         FilesPage.of(view, layout, to).replacing(replaces));
   }

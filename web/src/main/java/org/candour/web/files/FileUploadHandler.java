@@ -214,7 +214,7 @@ public class FileUploadHandler {
       result.errors().add(FieldError.input(FILES, "Select at least one file"));
     }
     FilesView view = attachments.list(user, target).orElseThrow(NotFoundException::new);
-    FilesPageLayout layout = FilesPageLayout.of(view);
+    FilesPageLayout layout = FilesPageLayout.of(view, target);
     if (result.errors().isEmpty() && result.field("then").matches("/reviews(/[a-z0-9-]+)+")) {
       return PageResponses.redirectTo(
           layout.parentUrl() + result.field("then"), FlashMessage.VERSION_ATTACHED);
@@ -228,7 +228,7 @@ public class FileUploadHandler {
             .withUploadResult(result.accepted(), result.errors());
     String html =
         templates.render(
-            "files/files.vm",
+            layout.template(),
             Map.of(
                 "page",
                 layout.page().failing(true),

@@ -2,11 +2,13 @@ package org.candour.web.files;
 
 import java.util.List;
 import org.candour.application.cases.CaseView;
+import org.candour.application.files.AttachmentTarget;
 import org.candour.application.files.FilesView;
 import org.candour.application.meetings.MeetingView;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
+import org.candour.web.meetings.BusinessPanel;
 import org.candour.web.meetings.MeetingPage;
 
 /** The layout and URLs of the files page, below either a case or a meeting. */
@@ -14,11 +16,30 @@ record FilesPageLayout(
     Page page, List<CaseHeader> heads, String of, String address, String parentUrl) {
   private static final String TITLE = "Files";
   private static final String PATH = "/files";
+  private static final String PAPERS = "/papers";
 
   static FilesPageLayout of(FilesView view) {
     return view.inCase()
         .map(FilesPageLayout::of)
         .orElseGet(() -> of(view, view.atMeeting().orElseThrow()));
+  }
+
+  /** Returns the layout for a target, which may be an item of a meeting. */
+  static FilesPageLayout of(FilesView view, AttachmentTarget target) {
+    if (target instanceof AttachmentTarget.AtMeeting at && at.item().isPresent()) {
+      String item = BusinessPanel.url(view.caller(), at.body(), at.meeting(), at.item().get());
+      return new FilesPageLayout(
+          MeetingPage.subpage(view.caller(), view.atMeeting().orElseThrow(), "Papers"),
+          List.of(),
+          of(view).of(),
+          item + PAPERS,
+          item);
+    }
+    return of(view);
+  }
+
+  String template() {
+    return address.endsWith(PAPERS) ? "files/papers.vm" : "files/files.vm";
   }
 
   private static FilesPageLayout of(CaseView view) {
@@ -44,6 +65,9 @@ record FilesPageLayout(
 
   /** Returns the URL for erasing the file that an entry attached. */
   String eraseUrl(long place) {
+    if (address.endsWith(PAPERS)) {
+      return parentUrl.replaceFirst("/business/[^/]+$", "/erasure");
+    }
     return heads.isEmpty()
         ? address + Urls.of("erase", Long.toString(place))
         : parentUrl + Urls.of("history", Long.toString(place), "erase");

@@ -344,7 +344,11 @@ public class MeetingController {
 
   private MeetingPage page(MeetingView view, FormData formData, List<FieldError> wrong) {
     PackStatus pack = packs.status(view.caller().who(), new PackTarget.OfMeeting(body, meeting));
-    return new MeetingPageFactory(view, view.caller(), formData)
+    return new MeetingPageFactory(
+            view,
+            casework.business().view(view.caller().who(), body, meeting),
+            view.caller(),
+            formData)
         .page(wrong, clock.instant(), pack, emailWarning(view));
   }
 

@@ -18,6 +18,7 @@ import org.candour.web.meetings.bodies.BodyPage;
  * @param cancellationReason why it was cancelled; empty if it was not
  * @param mayChange whether the user may reschedule or cancel it
  * @param agenda the standing agenda items that the framework adds to the cases
+ * @param business its ordinary business; empty if the user has no part in the body's meetings
  * @param bodyAddress the URL of its body's page
  * @param arrivals the arrivals that can be withdrawn if recorded by mistake
  * @param chair the current chair and who may take the chair
@@ -55,6 +56,7 @@ public record MeetingPage(
     RsvpPanel replies,
     List<AgendaItemPanel> items,
     List<BodyPage.Item> agenda,
+    List<BusinessPanel> business,
     String bodyAddress,
     List<Person> members,
     List<Person> others,
@@ -78,6 +80,11 @@ public record MeetingPage(
    * @param recordUrl where the business unit records their declaration; empty for other users
    */
   public record Undeclared(String name, String reference, String recordUrl) {}
+
+  /** Returns whether the user sees any case or item of business on the agenda. */
+  public boolean hasItems() {
+    return !items.isEmpty() || business.stream().anyMatch(panel -> !panel.parts().isEmpty());
+  }
 
   /** Returns the URL of a meeting. */
   public static String address(Caller caller, String body, String meeting) {

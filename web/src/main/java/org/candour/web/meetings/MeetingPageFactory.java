@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.application.business.BusinessView;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingView.Candidate;
 import org.candour.application.packs.PackStatus;
@@ -26,7 +27,12 @@ import org.candour.web.form.Question.Pick;
 import org.candour.web.meetings.bodies.BodyPage;
 
 /** Builds the view model of a meeting. */
-record MeetingPageFactory(MeetingView view, Caller caller, FormData formData) {
+record MeetingPageFactory(
+    MeetingView view, Optional<BusinessView> business, Caller caller, FormData formData) {
+
+  MeetingPageFactory(MeetingView view, Caller caller, FormData formData) {
+    this(view, Optional.empty(), caller, formData);
+  }
 
   /**
    * Builds the page.
@@ -69,6 +75,7 @@ record MeetingPageFactory(MeetingView view, Caller caller, FormData formData) {
             .map(i -> AgendaItemPanel.of(i, view, caller, address, now))
             .toList(),
         BodyPage.items(view.agenda()),
+        business.map(BusinessPanel::of).stream().toList(),
         BodyPage.url(caller, status.body()),
         people(true),
         others,

@@ -49,6 +49,11 @@ public class BodyController {
         BodyPage.of(view, caller, clock.instant())
             .forUser(
                 casework.meetings().attendance(caller.who(), body),
-                casework.meetings().bookableBodies(caller.who()).contains(body)));
+                casework.meetings().bookableBodies(caller.who()).contains(body))
+            .withBusiness(
+                casework
+                    .business()
+                    .upcoming(caller.who(), body)
+                    .orElseThrow(NotFoundException::new)));
   }
 }

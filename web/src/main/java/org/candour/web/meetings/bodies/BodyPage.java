@@ -5,12 +5,14 @@ import java.time.Month;
 import java.time.format.TextStyle;
 import java.util.List;
 import java.util.Locale;
+import org.candour.application.business.UpcomingBusiness;
 import org.candour.application.meetings.BodyView;
 import org.candour.application.meetings.MemberAttendanceRow;
 import org.candour.application.request.Caller;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.Body;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.EventTime;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -23,6 +25,7 @@ import org.candour.web.common.Urls;
  * @param day the date for which it is shown
  * @param call the URL for booking a meeting; empty if the user may not
  * @param attended its members' attendance in the last twelve months, for users who may see it
+ * @param raise the URL for raising an item; empty if the user may not
  */
 public record BodyPage(
     String name,
@@ -32,7 +35,13 @@ public record BodyPage(
     List<OccurrenceView> missed,
     List<DutyPanel> duties,
     List<Item> agenda,
-    List<MemberAttendanceRow> attended) {
+    List<MemberAttendanceRow> attended,
+    List<Upcoming> upcoming,
+    String raise) {
+
+  /** An item that the body has yet to take. The link is empty if the user cannot open it. */
+  public record Upcoming(Link item, String when) {}
+
   /**
    * A standing agenda item.
    *
@@ -50,12 +59,56 @@ public record BodyPage(
         OccurrenceView.missed(view.programme(), now),
         view.duties().stream().map(d -> DutyPanel.of(d, view, caller, now)).toList(),
         items(view.agenda()),
-        List.of());
+        List.of(),
+        List.of(),
+        "");
   }
 
   /** Returns a copy with the members' attendance, and without the booking link unless allowed. */
   BodyPage forUser(List<MemberAttendanceRow> rows, boolean canBook) {
-    return new BodyPage(name, day, canBook ? call : "", programme, missed, duties, agenda, rows);
+    return new BodyPage(
+        name, day, canBook ? call : "", programme, missed, duties, agenda, rows, upcoming, raise);
+  }
+
+  /** Returns a copy with the items that the body has yet to take. */
+  BodyPage withBusiness(UpcomingBusiness business) {
+    Caller caller = business.caller();
+    String body = business.rules().body().id();
+    List<Upcoming> lines =
+        business.items().stream()
+            .map(
+                line ->
+                    new Upcoming(
+                        Link.to(
+                            line.title() + line.reference().map(": "::concat).orElse(""),
+                            line.meeting()
+                                .filter(meeting -> line.opens())
+                                .map(
+                                    meeting ->
+                                        Urls.of(
+                                            "p",
+                                            caller.who().partnership().value(),
+                                            "meetings",
+                                            body,
+                                            meeting,
+                                            "business",
+                                            line.item()))
+                                .orElse("")),
+                        line.startsAt()
+                            .map(EventTime::words)
+                            .orElse("Waiting for a meeting to be booked")))
+            .toList();
+    return new BodyPage(
+        name,
+        day,
+        call,
+        programme,
+        missed,
+        duties,
+        agenda,
+        attended,
+        lines,
+        business.mayRaise() ? url(caller, body) + "/raise" : "");
   }
 
   /** Maps standing agenda items to view models. */
@@ -70,14 +123,16 @@ public record BodyPage(
 
   private static Item item(AgendaItem item) {
     String when =
-        item.months().isEmpty()
-            ? "At every meeting"
-            : "At meetings in "
-                + Sentence.and(
-                    item.months().stream()
-                        .sorted()
-                        .map((Month m) -> m.getDisplayName(TextStyle.FULL, Locale.UK))
-                        .toList());
+        !item.lists().isEmpty()
+            ? "When there is a review to list"
+            : item.months().isEmpty()
+                ? "At every meeting"
+                : "At meetings in "
+                    + Sentence.and(
+                        item.months().stream()
+                            .sorted()
+                            .map((Month m) -> m.getDisplayName(TextStyle.FULL, Locale.UK))
+                            .toList());
     return new Item(item.words(), when, ReasonView.of(item.rule()));
   }
 

@@ -1,0 +1,583 @@
+package org.candour.deploy.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.domain.quorum.vote.Ballot.AYE;
+import static org.candour.domain.quorum.vote.Ballot.NO;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.candour.application.Casework;
+import org.candour.application.business.BusinessView;
+import org.candour.application.business.UpcomingBusiness;
+import org.candour.application.command.AccessCommand;
+import org.candour.application.command.ActionCommand;
+import org.candour.application.command.AttendanceCommand;
+import org.candour.application.command.BusinessCommand;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.MeetingCommand;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.PersonCommand;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.ScheduleCommand;
+import org.candour.application.command.TenantUser;
+import org.candour.application.files.AttachmentService;
+import org.candour.application.files.AttachmentTarget;
+import org.candour.application.files.FileKeys;
+import org.candour.application.files.FileStorageConfig;
+import org.candour.application.files.FileView;
+import org.candour.application.files.IncomingFile;
+import org.candour.application.minutes.MinutesPaper;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.search.SearchResults;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.BusinessEvent.ItemOutcome;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Ordinary business under MK Together's policy, which has public bodies and a financial rule. */
+@Tag("database")
+@DisplayName("Ordinary business")
+class OrdinaryBusinessTest {
+
+  private static final PartnershipId MK = new PartnershipId("mk-together");
+  private static final String CSP = "csp";
+  private static final List<String> VOTERS =
+      List.of("area-commander", "council", "health", "fire", "probation");
+  private static final Optional<String> FINANCIAL = Optional.of("financial");
+  private static final ReferenceDataCache CACHE = new ReferenceDataCache(InstallationFixture.TEXTS);
+
+  private static InstallationFixture installation;
+  private static Casework casework;
+  private static AttachmentService files;
+  private static int year = 2027;
+  private static Instant now = Instant.parse("2027-01-04T09:00:00Z");
+
+  private String meeting = "";
+
+  @BeforeAll
+  static void open() throws Exception {
+    installation = InstallationFixture.start();
+    InstantSource clock = () -> now;
+    PartnershipProvisioner provisioner =
+        new PartnershipProvisioner(installation.store(), InstallationFixture.TEXTS, clock);
+    provisioner.open(MK);
+    provisioner.appoint(MK, List.of(post("clerk", "mkcc", "mk-together-team")));
+    casework = new Casework(installation.store(), CACHE, clock);
+    files =
+        new AttachmentService(
+            installation.store(),
+            CACHE,
+            clock,
+            FileStorageConfig.of(FileKeys.read(installation.filesKey())));
+    for (InitialAppointment holder :
+        List.of(
+            post("chair", "mkcc", "csp-chair"),
+            post("area-commander", "tvp", "police-area-commander"),
+            seat("council", "mkcc", CSP, "council"),
+            seat("health", "icb", CSP, "health"),
+            seat("fire", "bucks-fire", CSP, "fire"),
+            seat("probation", "probation", CSP, "probation"),
+            seat("reviewer", "cnwl", "review-group", "mental-health"),
+            new InitialAppointment(
+                new PersonId("contact"),
+                "contact",
+                "tvp",
+                "agency",
+                Optional.empty(),
+                Optional.empty(),
+                Map.of()))) {
+      done(
+          casework
+              .people()
+              .execute(
+                  who("clerk"),
+                  new PersonCommand.NamePerson(holder.person(), holder.name()),
+                  CommandOptions.now()));
+      done(
+          casework
+              .people()
+              .execute(
+                  who("clerk"), holder.toCommand(LondonTime.dayOf(now)), CommandOptions.now()));
+    }
+  }
+
+  @AfterAll
+  static void close() {
+    installation.close();
+  }
+
+  /** Each test has a year to itself, with a meeting in November. */
+  @BeforeEach
+  void bookMeeting() {
+    year++;
+    now = at("10-01");
+    meeting = book(CSP, "11-10");
+  }
+
+  @Test
+  void starts_with_the_standing_items_of_the_month() {
+    assertThat(titles(view()))
+        .containsSubsequence(
+            "Progress against the plan", "Latest strategic assessment", "Domestic homicide reviews")
+        .doesNotContain("Agreement of the plan", "Domestic homicide review to be reported");
+    assertThat(casework.business().view(who("contact"), CSP, meeting)).isEmpty();
+    assertThat(casework.meetings().view(who("clerk"), CSP, meeting).orElseThrow().maySit())
+        .filteredOn(person -> !person.seats().isEmpty())
+        .hasSize(6);
+  }
+
+  @Test
+  void three_for_and_two_against_carries_an_ordinary_motion_and_loses_a_financial_one() {
+    String ordinary = add("Priorities", Optional.empty());
+    String grant = add("Grant", FINANCIAL);
+    hold(VOTERS);
+
+    assertThat(item(done(move(ordinary, AYE, AYE, AYE, NO, NO)), ordinary).status())
+        .isEqualTo("Motion carried");
+    assertThat(item(done(move(grant, AYE, AYE, AYE, NO, NO)), grant).status())
+        .isEqualTo("Motion lost");
+    assertThat(item(done(move(grant, AYE, AYE, AYE, AYE, AYE)), grant).motions())
+        .extracting(BusinessView.Motion::result)
+        .containsExactly("Lost", "Carried");
+    assertThat(minutes()).contains("Motion: lost", "Against: fire; probation", "all 5");
+    assertThat(
+            refused(
+                by(
+                    "clerk",
+                    new BusinessCommand.ChangeItem(
+                        grant, "Grant", "", Optional.empty(), true, ""))))
+        .contains("after a vote");
+  }
+
+  @Test
+  void a_financial_motion_is_lost_if_one_authority_is_absent() {
+    String grant = add("Grant", FINANCIAL);
+    hold(VOTERS.subList(0, 4));
+
+    assertThat(item(done(move(grant, AYE, AYE, AYE, AYE)), grant).status())
+        .isEqualTo("Motion lost");
+  }
+
+  @Test
+  void a_motion_needs_words_a_quorum_every_ballot_and_the_clerk_or_chair() {
+    String item = add("Priorities", Optional.empty());
+    assertThat(refused(move(item))).contains("cannot record a decision before");
+    hold(VOTERS.subList(0, 4));
+
+    assertThat(
+            refused(
+                by(
+                    "clerk",
+                    new BusinessCommand.PutMotion(
+                        item, " ", votes(AYE, AYE, AYE, AYE), Optional.empty()))))
+        .contains("Enter the wording");
+    assertThat(refused(move(item, AYE, AYE, AYE))).contains("Record a vote or an abstention");
+    assertThat(
+            refused(
+                by(
+                    "clerk",
+                    new BusinessCommand.PutMotion(
+                        item, "That.", votes(NO, NO, NO, AYE), Optional.of(true)))))
+        .contains("different result");
+    assertThat(
+            refused(
+                by(
+                    "fire",
+                    new BusinessCommand.PutMotion(
+                        item, "That.", votes(AYE, AYE, AYE, AYE), Optional.empty()))))
+        .contains("or the chair");
+    done(by("fire", new BusinessCommand.DeclareItemInterest(item, new PersonId("fire"))));
+    assertThat(refused(move(item, AYE, AYE, AYE))).contains("Not quorate");
+  }
+
+  @Test
+  void a_vote_is_flagged_if_a_later_interest_undermines_it_and_can_be_withdrawn() {
+    String item = add("Grant", FINANCIAL);
+    hold(VOTERS);
+    long place = item(done(move(item, AYE, AYE, AYE, AYE, AYE)), item).motions().get(0).place();
+    assertThat(item(view(), item).motions().get(0).caveats()).isEmpty();
+
+    done(by("clerk", new BusinessCommand.DeclareItemInterest(item, new PersonId("fire"))));
+    assertThat(item(view(), item).motions().get(0).caveats())
+        .singleElement()
+        .asString()
+        .contains("no longer support");
+    assertThat(
+            item(done(by("clerk", new BusinessCommand.WithdrawBusinessEntry(place))), item)
+                .status())
+        .isEmpty();
+    assertThat(minutes()).contains("has been withdrawn");
+  }
+
+  @Test
+  void a_deferred_item_waits_for_the_next_meeting_with_its_papers_and_survives_a_cancellation()
+      throws IOException {
+    String item = add("Lighting", Optional.empty());
+    done(attach("fire", item, "Survey.txt"));
+    hold(VOTERS);
+    done(
+        by(
+            "chair",
+            new BusinessCommand.CloseItem(item, ItemOutcome.DEFERRED, Optional.empty(), "")));
+    assertThat(upcoming("clerk", CSP))
+        .filteredOn(line -> line.item().equals(item))
+        .singleElement()
+        .matches(line -> line.meeting().isEmpty());
+
+    String cancelled = book(CSP, "12-01");
+    meeting = book(CSP, "12-15");
+    assertThat(titles(view())).doesNotContain("Lighting");
+    done(
+        casework
+            .meetings()
+            .execute(
+                who("clerk"),
+                CSP,
+                cancelled,
+                new ScheduleCommand.CallOffMeeting("Snow."),
+                CommandOptions.now()));
+
+    assertThat(item(view(), item).origin()).startsWith("Carried over from");
+    assertThat(files.list(who("health"), papers(item)).orElseThrow().files())
+        .extracting(FileView::name)
+        .containsExactly("Survey.txt");
+    assertThat(files.list(who("contact"), papers(item))).isEmpty();
+    assertThat(attach("contact", item, "Other.txt")).isInstanceOf(Outcome.NotFound.class);
+  }
+
+  @Test
+  void an_item_is_referred_or_raised_onto_another_bodys_next_agenda() {
+    String item = add("Exploitation", Optional.empty());
+    hold(VOTERS);
+    assertThat(
+            refused(
+                by(
+                    "clerk",
+                    new BusinessCommand.CloseItem(
+                        item, ItemOutcome.REFERRED, Optional.of(CSP), ""))))
+        .contains("Select the group");
+    done(
+        by(
+            "clerk",
+            new BusinessCommand.CloseItem(
+                item, ItemOutcome.REFERRED, Optional.of("mktsp"), "For your view.")));
+    BusinessCommand.AddItem need =
+        new BusinessCommand.AddItem(
+            "Training on neglect", "", Optional.empty(), false, "", Optional.empty());
+    done(casework.business().raise(who("reviewer"), "mktsp", need, CommandOptions.now()));
+    assertThat(
+            refused(casework.business().raise(who("contact"), "mktsp", need, CommandOptions.now())))
+        .contains("Only members");
+
+    BusinessView board =
+        casework.business().view(who("clerk"), "mktsp", book("mktsp", "12-01")).orElseThrow();
+    assertThat(titles(board))
+        .containsSubsequence("Training and workforce", "Exploitation", "Training on neglect");
+    assertThat(board.items())
+        .extracting(BusinessView.Item::origin)
+        .contains("Referred by the Community Safety Partnership");
+    assertThat(upcoming("reviewer", "mktsp"))
+        .extracting(UpcomingBusiness.Line::title)
+        .containsExactly("Training on neglect");
+    BusinessCommand remove =
+        new BusinessCommand.CloseItem(
+            board.items().get(0).item().id(), ItemOutcome.REMOVED, Optional.empty(), "No time.");
+    assertThat(
+            refused(
+                casework
+                    .business()
+                    .execute(
+                        who("clerk"),
+                        "mktsp",
+                        board.meeting().meeting(),
+                        remove,
+                        CommandOptions.now())))
+        .contains("The policy puts");
+  }
+
+  @Test
+  void an_exempt_item_needs_a_reason_and_an_item_about_a_case_is_never_public() {
+    String reference = refer();
+    String standing =
+        view().items().stream()
+            .filter(item -> item.title().equals("Domestic homicide reviews"))
+            .findFirst()
+            .orElseThrow()
+            .item()
+            .id();
+
+    assertThat(
+            refused(
+                by(
+                    "clerk",
+                    new BusinessCommand.AddItem(
+                        "Operation", "", Optional.empty(), false, "", Optional.empty()))))
+        .contains("why the item is exempt");
+    assertThat(
+            refused(
+                by(
+                    "clerk",
+                    new BusinessCommand.AddItem(
+                        "Case", "", Optional.empty(), true, "", Optional.of(reference)))))
+        .contains("about a case");
+    assertThat(
+            refused(
+                by(
+                    "fire",
+                    new BusinessCommand.AddItem(
+                        "Case", "", Optional.empty(), false, "", Optional.of(reference)))))
+        .contains("that you have access to");
+    assertThat(
+            refused(
+                by(
+                    "clerk",
+                    new BusinessCommand.ChangeItem(
+                        standing, "Reviews", "", Optional.empty(), true, ""))))
+        .contains("makes this item exempt");
+
+    done(
+        by(
+            "clerk",
+            new BusinessCommand.AddItem(
+                "Case", "", Optional.empty(), false, "", Optional.of(reference))));
+    done(
+        casework
+            .access()
+            .execute(
+                who("clerk"),
+                reference,
+                new AccessCommand.DeclareConflict(new PersonId("fire"), "A neighbour."),
+                CommandOptions.now()));
+    assertThat(titles(casework.business().view(who("health"), CSP, meeting).orElseThrow()))
+        .contains("Case: " + reference);
+    assertThat(casework.cases().view(who("health"), reference)).isEmpty();
+    assertThat(casework.business().view(who("fire"), CSP, meeting).orElseThrow().hidden())
+        .isEqualTo(1);
+  }
+
+  @Test
+  void a_question_must_arrive_before_the_start_and_a_stream_must_be_https() {
+    long place =
+        done(by("clerk", new BusinessCommand.RecordQuestion("Pat Orr", "Why?")))
+            .questions()
+            .get(0)
+            .place();
+    assertThat(refused(by("clerk", new BusinessCommand.SetStream("http://video.example.org"))))
+        .contains("https://");
+    assertThat(
+            done(by("clerk", new BusinessCommand.SetStream("https://video.example.org"))).stream())
+        .isPresent();
+    hold(VOTERS);
+
+    assertThat(refused(by("clerk", new BusinessCommand.RecordQuestion("Pat Orr", "And?"))))
+        .contains("before the meeting starts");
+    done(by("clerk", new BusinessCommand.AnswerQuestion(place, "Because.")));
+    assertThat(minutes()).contains("Question from Pat Orr", "Response: Because.");
+    assertThat(casework.lists().search(who("clerk"), "Pat Orr", 1).meetings().rows())
+        .extracting(SearchResults.MeetingMatch::meeting)
+        .contains(meeting);
+  }
+
+  @Test
+  void actions_from_one_year_go_to_one_matter() {
+    List<String> items = List.of(add("One", Optional.empty()), add("Two", Optional.empty()));
+    hold(VOTERS);
+    for (String item : items) {
+      done(
+          by(
+              "clerk",
+              new BusinessCommand.AgreeItemActions(
+                  item,
+                  List.of(
+                      new ActionCommand.AgreeActions.Agreed(
+                          "Write a plan.",
+                          "bucks-fire",
+                          Optional.of(new PersonId("fire")),
+                          LocalDate.of(year, 12, 20))))));
+    }
+
+    List<BusinessView.Action> actions =
+        view().items().stream().flatMap(item -> item.actions().stream()).toList();
+    assertThat(actions)
+        .extracting(BusinessView.Action::action)
+        .containsExactly("action-1", "action-2");
+    assertThat(casework.actions().ofCase(who("health"), actions.get(0).reference())).hasSize(2);
+    assertThat(minutes()).contains("Write a plan.");
+  }
+
+  private String refer() {
+    Map<String, Value> facts = Map.of("subject", new Value.Choice("child"));
+    CommandOptions report =
+        new CommandOptions(
+            EntryBasis.REPORT,
+            Optional.of(new AtInstant(now)),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    return done(casework
+            .cases()
+            .refer(
+                who("clerk"),
+                new ReferralCommand.Refer("child-rapid-review", "mkcc", facts, Map.of()),
+                report))
+        .reference();
+  }
+
+  private static InitialAppointment post(String person, String agency, String post) {
+    return InitialAppointment.ofPost(new PersonId(person), person, agency, post);
+  }
+
+  private static InitialAppointment seat(String person, String agency, String body, String seat) {
+    return new InitialAppointment(
+        new PersonId(person),
+        person,
+        agency,
+        "seat",
+        Optional.of(body),
+        Optional.of(seat),
+        Map.of());
+  }
+
+  private static TenantUser who(String person) {
+    return new TenantUser(MK, new PersonId(person));
+  }
+
+  private static Instant at(String day) {
+    return Instant.parse(year + "-" + day + "T10:00:00Z");
+  }
+
+  private static String book(String body, String day) {
+    return done(casework
+            .meetings()
+            .call(
+                who("clerk"),
+                body,
+                new AtInstant(at(day)),
+                MeetingMode.IN_ROOM,
+                CommandOptions.now()))
+        .status()
+        .meeting();
+  }
+
+  private void hold(List<String> members) {
+    now = at("11-10");
+    Stream.concat(Stream.of("chair"), members.stream())
+        .forEach(
+            person ->
+                attend(
+                    new AttendanceCommand.Arrive(
+                        new PersonId(person),
+                        AttendanceClass.MEMBER,
+                        MeetingMode.IN_ROOM,
+                        Optional.empty())));
+    attend(new AttendanceCommand.TakeChair(new PersonId("chair")));
+    now = now.plusSeconds(600);
+  }
+
+  private void attend(MeetingCommand command) {
+    done(casework.meetings().execute(who("clerk"), CSP, meeting, command, CommandOptions.now()));
+  }
+
+  private String add(String title, Optional<String> business) {
+    return done(
+            by(
+                "clerk",
+                new BusinessCommand.AddItem(title, "", business, true, "", Optional.empty())))
+        .items()
+        .stream()
+        .filter(item -> item.title().equals(title))
+        .findFirst()
+        .orElseThrow()
+        .item()
+        .id();
+  }
+
+  private Outcome<BusinessView> move(String item, Ballot... ballots) {
+    return by(
+        "clerk",
+        new BusinessCommand.PutMotion(
+            item, "That it is agreed.", votes(ballots), Optional.empty()));
+  }
+
+  private static List<Vote> votes(Ballot... ballots) {
+    return IntStream.range(0, ballots.length)
+        .mapToObj(i -> new Vote(new PersonId(VOTERS.get(i)), VOTERS.get(i), ballots[i]))
+        .toList();
+  }
+
+  private AttachmentTarget papers(String item) {
+    return new AttachmentTarget.AtMeeting(CSP, meeting, Optional.of(item));
+  }
+
+  private Outcome<FileView> attach(String person, String item, String name) throws IOException {
+    return files.attach(
+        who(person),
+        papers(item),
+        new IncomingFile(name, new ByteArrayInputStream(name.getBytes(StandardCharsets.UTF_8))),
+        CommandOptions.now());
+  }
+
+  private Outcome<BusinessView> by(String person, BusinessCommand command) {
+    return casework.business().execute(who(person), CSP, meeting, command, CommandOptions.now());
+  }
+
+  private BusinessView view() {
+    return casework.business().view(who("clerk"), CSP, meeting).orElseThrow();
+  }
+
+  private static List<UpcomingBusiness.Line> upcoming(String person, String body) {
+    return casework.business().upcoming(who(person), body).orElseThrow().items();
+  }
+
+  private String minutes() {
+    return MinutesPaper.of(
+            casework.minutes().view(who("clerk"), CSP, meeting, Optional.empty()).orElseThrow())
+        .says()
+        .toString();
+  }
+
+  private static BusinessView.Item item(BusinessView view, String id) {
+    return view.item(id).orElseThrow();
+  }
+
+  private static List<String> titles(BusinessView view) {
+    return view.agenda().stream().map(BusinessView.Item::title).toList();
+  }
+
+  private static <T> T done(Outcome<T> outcome) {
+    if (outcome instanceof Outcome.Done<T> done) {
+      return done.result();
+    }
+    throw new AssertionError(outcome);
+  }
+
+  private static String refused(Outcome<?> outcome) {
+    assertThat(outcome).isInstanceOf(Outcome.Refused.class);
+    return ((Outcome.Refused<?>) outcome)
+        .reasons().stream().map(Reason::says).collect(Collectors.joining(" "));
+  }
+}

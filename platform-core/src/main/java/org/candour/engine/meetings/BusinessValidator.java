@@ -1,0 +1,323 @@
+package org.candour.engine.meetings;
+
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import org.candour.domain.body.AgendaItem;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AgendaEvent.InterestDeclared;
+import org.candour.domain.journal.BusinessEvent;
+import org.candour.domain.journal.BusinessEvent.ItemChanged;
+import org.candour.domain.journal.BusinessEvent.ItemClosed;
+import org.candour.domain.journal.BusinessEvent.ItemOutcome;
+import org.candour.domain.journal.BusinessEvent.ItemRaised;
+import org.candour.domain.journal.BusinessEvent.MotionPut;
+import org.candour.domain.journal.BusinessEvent.PaperAttached;
+import org.candour.domain.journal.BusinessEvent.QuestionReceived;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.files.AttachmentValidator;
+import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.ValidationResult;
+
+/** Validates the ordinary business in a body's journal. */
+record BusinessValidator(
+    BodyFile bodyFile,
+    Framework framework,
+    Authority authority,
+    Proposal proposal,
+    ValidationResult result) {
+
+  /** Returns whether this validator, and not that of case items, is responsible for the event. */
+  boolean handles(JournalEvent event) {
+    if (event instanceof InterestDeclared interest) {
+      return BusinessAgenda.of(bodyFile).item(interest.meeting(), interest.item()).isPresent();
+    }
+    return event instanceof BusinessEvent
+        || (event instanceof Corrected corrected
+            && target(corrected)
+                .filter(entry -> entry.what() instanceof BusinessEvent)
+                .isPresent());
+  }
+
+  void validate(JournalEvent event) {
+    if (event instanceof Corrected corrected) {
+      validateWithdrawal(corrected, target(corrected).orElseThrow());
+    } else if (event instanceof InterestDeclared interest) {
+      meeting(interest.meeting()).ifPresent(meeting -> validateInterest(interest, meeting));
+    } else if (event instanceof ItemRaised raised && raised.meeting().isEmpty()) {
+      validateForNextMeeting(raised);
+    } else {
+      ((BusinessEvent) event)
+          .namedMeeting()
+          .flatMap(this::meeting)
+          .ifPresent(meeting -> validate(event, meeting));
+    }
+  }
+
+  private void validate(JournalEvent event, MeetingStatus meeting) {
+    if (event instanceof ItemRaised raised) {
+      requireMember();
+      validateDetails(raised, raised.business(), BusinessSitting.rules(bodyFile, meeting));
+      validatePublicity(
+          raised, raised.inPublic(), raised.caseId(), BusinessSitting.rules(bodyFile, meeting));
+    } else if (event instanceof BusinessEvent.OfItem of) {
+      BusinessAgenda.of(bodyFile)
+          .item(of.meeting(), of.item())
+          .ifPresentOrElse(
+              item -> validate(event, item, meeting),
+              () ->
+                  result.addViolation(
+                      Reason.integrity("item", "That item is not on this meeting’s agenda.")));
+    } else {
+      requireBusinessUnit();
+      new PublicMeetingValidator(bodyFile, meeting, proposal, result).validate(event);
+    }
+  }
+
+  private void validate(JournalEvent event, BusinessItem item, MeetingStatus meeting) {
+    if (event instanceof ItemChanged changed) {
+      requireBusinessUnitOr(item.wasRaisedBy(person()), "the person who added this item");
+      validateChange(changed, item, BusinessSitting.rules(bodyFile, meeting));
+    } else if (event instanceof ItemClosed closed) {
+      validateOutcome(closed, item, meeting);
+    } else if (event instanceof MotionPut motion) {
+      requireBusinessUnitOrChair(meeting);
+      requireOpen(item);
+      requireUnderWay(meeting);
+      TextAnswers.require(
+          result, motion, BusinessEvent.WORDING, FieldKind.NARRATIVE, "the wording of the motion");
+      new MotionValidator(BusinessSitting.of(bodyFile, meeting, item, times().eventTime()), result)
+          .validate(motion);
+    } else if (event instanceof PaperAttached paper) {
+      requireMember();
+      new AttachmentValidator(authority, person(), result).validate(paper, item.papers());
+    } else {
+      requireBusinessUnit();
+      requireAttended(meeting);
+    }
+  }
+
+  /** Anyone may cause a case to be listed, by taking a step in it. */
+  private void validateForNextMeeting(ItemRaised raised) {
+    if (raised.caseId().isEmpty() && !MeetingRecorders.mayRaiseItems(person(), authority)) {
+      result.addViolation(
+          Reason.authority("Only members of a group and the business unit can raise an item."));
+    }
+    Constitution rules = Objects.requireNonNull(framework.bodies().get(bodyFile.body()));
+    validateDetails(raised, raised.business(), rules);
+    if (raised.inPublic()) {
+      validatePublicity(raised, true, raised.caseId(), rules);
+    }
+  }
+
+  private void validateDetails(JournalEvent event, Optional<String> business, Constitution rules) {
+    TextAnswers.require(result, event, BusinessEvent.TITLE, FieldKind.TEXT, "a title for the item");
+    TextAnswers.check(result, event, BusinessEvent.SUMMARY, FieldKind.NARRATIVE);
+    TextAnswers.check(result, event, BusinessEvent.EXEMPTION, FieldKind.NARRATIVE);
+    if (business.filter(kind -> !rules.business().containsKey(kind)).isPresent()) {
+      result.addViolation(
+          Reason.input("business", "Select one of this group’s kinds of business."));
+    }
+  }
+
+  private void validatePublicity(
+      JournalEvent event, boolean inPublic, Optional<String> caseId, Constitution rules) {
+    Optional<Rule> rule = rules.agenda().meetsInPublic();
+    if (inPublic && caseId.isPresent()) {
+      result.addViolation(
+          Reason.input("inPublic", "An item about a case cannot be taken in public."));
+    } else if (inPublic && rule.isEmpty()) {
+      result.addViolation(Reason.input("inPublic", "This group does not meet in public."));
+    } else if (!inPublic
+        && rule.isPresent()
+        && caseId.isEmpty()
+        && BusinessEvent.text(event, BusinessEvent.EXEMPTION).isBlank()) {
+      result.addViolation(
+          Reason.input(BusinessEvent.EXEMPTION, "Enter why the item is exempt.")
+              .withRule(rule.get()));
+    }
+  }
+
+  private void validateChange(ItemChanged changed, BusinessItem item, Constitution rules) {
+    validateDetails(changed, changed.business(), rules);
+    validatePublicity(changed, changed.inPublic(), item.caseId(), rules);
+    if (!changed.business().equals(item.details().business())
+        && !item.events(MotionPut.class).isEmpty()) {
+      result.addViolation(
+          Reason.integrity("business", "You cannot change the kind of business after a vote.")
+              .withRemedy("Add a new item and put the motion again."));
+    }
+    item.standing()
+        .filter(
+            standing -> changed.inPublic() && standing.publicity() == AgendaItem.Publicity.EXEMPT)
+        .ifPresent(
+            standing ->
+                result.addViolation(
+                    Reason.input(
+                            "inPublic",
+                            "The policy makes this item exempt, so it cannot be taken in public.")
+                        .withRule(standing.rule())));
+  }
+
+  private void validateOutcome(ItemClosed closed, BusinessItem item, MeetingStatus meeting) {
+    requireOpen(item);
+    TextAnswers.check(result, closed, BusinessEvent.NOTE, FieldKind.NARRATIVE);
+    if (closed.outcome() == ItemOutcome.REMOVED) {
+      validateRemoval(closed, item);
+    } else {
+      requireBusinessUnitOrChair(meeting);
+    }
+    if (closed.outcome() == ItemOutcome.NOTED || closed.outcome() == ItemOutcome.REFERRED) {
+      requireUnderWay(meeting);
+    }
+    boolean toAnother =
+        closed
+            .to()
+            .filter(to -> !to.equals(bodyFile.body()) && framework.body(to).isPresent())
+            .isPresent();
+    if (closed.outcome() == ItemOutcome.REFERRED && !toAnother) {
+      result.addViolation(Reason.input("to", "Select the group that the item is referred to."));
+    } else if (closed.outcome() != ItemOutcome.REFERRED && closed.to().isPresent()) {
+      result.addViolation(Reason.input("to", "Only name a group if the item is referred."));
+    }
+  }
+
+  private void validateRemoval(ItemClosed closed, BusinessItem item) {
+    requireBusinessUnitOr(
+        item.wasRaisedBy(person()) && item.caseId().isEmpty(), "the person who added this item");
+    TextAnswers.require(
+        result, closed, BusinessEvent.NOTE, FieldKind.NARRATIVE, "why the item is removed");
+    if (!item.events(MotionPut.class).isEmpty()) {
+      result.addViolation(Reason.integrity("outcome", "You cannot remove an item after a vote."));
+    }
+    item.standing()
+        .ifPresent(
+            standing ->
+                result.addViolation(
+                    Reason.of(
+                            standing.rule(),
+                            "outcome",
+                            "The policy puts “" + standing.name() + "” on this agenda.")
+                        .withRemedy(
+                            "If there is nothing to discuss, record it as noted at the meeting.")));
+  }
+
+  private void validateInterest(InterestDeclared interest, MeetingStatus meeting) {
+    if (!interest.person().equals(person())) {
+      requireBusinessUnitOrChair(meeting);
+    }
+    BusinessItem item =
+        BusinessAgenda.of(bodyFile).item(interest.meeting(), interest.item()).orElseThrow();
+    if (item.interests().contains(interest.person())) {
+      result.addViolation(
+          Reason.integrity("person", "That person has already declared an interest."));
+    }
+  }
+
+  private void validateWithdrawal(Corrected corrected, KnownEntry target) {
+    requireBusinessUnit();
+    JournalEvent event = target.what();
+    boolean withdrawable =
+        event instanceof ItemClosed
+            || event instanceof MotionPut
+            || event instanceof PaperAttached
+            || event instanceof QuestionReceived;
+    if (!withdrawable || !corrected.field().equals(Corrected.WITHDRAWN)) {
+      result.addViolation(
+          Reason.integrity(
+              "place", "You can only withdraw an outcome, a motion, a paper or a question."));
+    } else if (target.withdrawn()) {
+      result.addViolation(Reason.integrity("place", "That entry has already been withdrawn."));
+    } else if (event instanceof ItemClosed closed && isTakenUpLater(closed)) {
+      result.addViolation(
+          Reason.integrity(
+              "place",
+              "A later meeting has taken up this item, so its deferral cannot be withdrawn."));
+    }
+  }
+
+  private boolean isTakenUpLater(ItemClosed closed) {
+    return BusinessAgenda.of(bodyFile).all().stream()
+        .filter(item -> item.id().equals(closed.item()))
+        .dropWhile(item -> !item.meeting().equals(Optional.of(closed.meeting())))
+        .skip(1)
+        .anyMatch(item -> !item.entries().isEmpty());
+  }
+
+  private Optional<KnownEntry> target(Corrected corrected) {
+    return KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
+        .filter(entry -> entry.place() == corrected.place())
+        .findFirst();
+  }
+
+  private Optional<MeetingStatus> meeting(String id) {
+    Optional<MeetingStatus> meeting =
+        new MeetingReader(bodyFile, times().eventTime())
+            .read(id)
+            .filter(status -> !status.cancelled());
+    if (meeting.isEmpty()) {
+      result.addViolation(
+          Reason.integrity("meeting", "That meeting was cancelled or could not be found."));
+    }
+    return meeting;
+  }
+
+  private void requireOpen(BusinessItem item) {
+    if (item.closed().isPresent()) {
+      result.addViolation(
+          Reason.integrity("item", "This item already has an outcome.")
+              .withRemedy("If it is wrong, ask the business unit to withdraw it."));
+    }
+  }
+
+  private void requireUnderWay(MeetingStatus meeting) {
+    times().validateConclusionTime(meeting);
+    requireAttended(meeting);
+  }
+
+  private void requireAttended(MeetingStatus meeting) {
+    if (!meeting.attended()) {
+      result.addViolation(
+          Reason.integrity("attendance", "No attendance has been recorded for this meeting.")
+              .withRemedy("Record attendance first."));
+    }
+  }
+
+  private void requireMember() {
+    requireBusinessUnitOr(
+        MeetingRecorders.includes(person(), bodyFile.body(), authority), "a member of this group");
+  }
+
+  private void requireBusinessUnitOrChair(MeetingStatus meeting) {
+    requireBusinessUnitOr(
+        meeting.chair().equals(Optional.of(person())), "the chair of the meeting");
+  }
+
+  private void requireBusinessUnitOr(boolean permitted, String who) {
+    if (!permitted && !authority.isBusinessUnit(person())) {
+      result.addViolation(Reason.authority("Only the business unit or " + who + " can do this."));
+    }
+  }
+
+  private void requireBusinessUnit() {
+    if (!authority.isBusinessUnit(person())) {
+      result.addViolation(Reason.authority("Only the business unit can do this."));
+    }
+  }
+
+  private PersonId person() {
+    return proposal.by().person();
+  }
+
+  private MeetingTimeValidator times() {
+    return new MeetingTimeValidator(bodyFile, proposal, result);
+  }
+}

@@ -1,0 +1,31 @@
+package org.candour.engine.meetings;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.BusinessEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.validation.ValidationResult;
+
+/** Validates the text answers of ordinary business, which no framework defines. */
+final class TextAnswers {
+
+  private TextAnswers() {}
+
+  /** Requires an answer. {@code what} completes "Enter …". */
+  static void require(
+      ValidationResult result, JournalEvent event, String key, FieldKind kind, String what) {
+    if (BusinessEvent.text(event, key).isBlank()) {
+      result.addViolation(Reason.input(key, "Enter " + what + "."));
+    }
+    check(result, event, key, kind);
+  }
+
+  static void check(ValidationResult result, JournalEvent event, String key, FieldKind kind) {
+    Field field = new Field(key, Sentence.capitalise(key), Optional.empty(), kind, List.of(), true);
+    result.addViolation(Optional.ofNullable(event.answers().get(key)).flatMap(field::validate));
+  }
+}

@@ -1,0 +1,71 @@
+package org.candour.web.meetings.business;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import java.util.UUID;
+import org.candour.application.business.BusinessView;
+import org.candour.http.MaxBodySize;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+
+/** Adds an item of ordinary business to a meeting. */
+@Path("p/{partnership}/meetings/{body}/{meeting}/add-item")
+@Controller
+@RequestScoped
+public class AddItemController extends AbstractBusinessController {
+
+  @GET
+  public Response form(@Context SecurityContext security) {
+    return show(200, open(security), FormData.empty(), List.of());
+  }
+
+  @POST
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response add(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    BusinessView view = open(security);
+    FormData form = new FormData(sent);
+    List<FieldError> wrong = ItemFormPage.validate(view, form);
+    return wrong.isEmpty()
+        ? execute(
+            view,
+            ItemFormPage.add(form),
+            CommandOptionFields.options(form),
+            meetingUrl(view),
+            FlashMessage.ITEM_ADDED,
+            (status, reasons) -> show(status, view, form, ItemFormPage.atFields(reasons)))
+        : show(422, view, form, wrong);
+  }
+
+  private Response show(int status, BusinessView view, FormData form, List<FieldError> wrong) {
+    if (!view.contributes()) {
+      throw new NotFoundException();
+    }
+    return pages.show(
+        status,
+        "meetings/business/form.vm",
+        layout(view, "Add an item").failing(!wrong.isEmpty()),
+        new ItemFormPage(
+            caption(view),
+            "Add an item",
+            meetingUrl(view),
+            ItemFormPage.kinds(view.rules(), form),
+            ItemFormPage.parts(view, form),
+            true,
+            form,
+            UUID.randomUUID().toString(),
+            ErrorSummary.of(wrong)));
+  }
+}

@@ -1,0 +1,110 @@
+package org.candour.web.meetings.business;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.BadRequestException;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.business.BusinessView;
+import org.candour.application.command.BusinessCommand;
+import org.candour.application.command.CommandOptions;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.http.MaxBodySize;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.form.DateInput;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.jspecify.annotations.Nullable;
+
+/** The page for a public meeting's stream, questions from the public and publication. */
+@Path("p/{partnership}/meetings/{body}/{meeting}/public")
+@Controller
+@RequestScoped
+public class PublicPartController extends AbstractBusinessController {
+
+  private static final String TITLE = "Stream, public questions and publication";
+  private static final String TEMPLATE = "meetings/business/public.vm";
+
+  @GET
+  public Response show(
+      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
+    BusinessView view = openPublic(security);
+    return pages.show(
+        TEMPLATE,
+        layout(view, TITLE).withBanner(FlashMessage.textFor(done)),
+        PublicPartPage.of(view, FormData.empty(), List.of()));
+  }
+
+  @POST
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response record(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    BusinessView view = openPublic(security);
+    FormData form = new FormData(sent);
+    DateInput received = DateInput.read("happened", form);
+    if (received.errors().isPresent()) {
+      return showErrors(
+          422,
+          view,
+          form,
+          List.of(FieldError.input("happened", "The date received " + received.errors().get())));
+    }
+    CommandOptions options =
+        new CommandOptions(
+            received.when().isPresent() ? EntryBasis.REPORT : EntryBasis.ACT,
+            received.when(),
+            Optional.empty(),
+            ItemFormPage.given(form, "seen"),
+            form.key());
+    FlashMessage message =
+        form.is("do", "publish")
+            ? FlashMessage.MEETING_PUBLISHED
+            : form.is("do", "unpublish") ? FlashMessage.MEETING_UNPUBLISHED : FlashMessage.RECORDED;
+    return execute(
+        view,
+        command(form),
+        options,
+        meetingUrl(view) + "/public",
+        message,
+        (status, reasons) ->
+            showErrors(
+                status,
+                open(security),
+                form,
+                errors(reasons, "link", "asker", "question", "happened")));
+  }
+
+  private static BusinessCommand command(FormData form) {
+    return switch (form.text("do")) {
+      case "stream" -> new BusinessCommand.SetStream(form.text("link"));
+      case "question" ->
+          new BusinessCommand.RecordQuestion(form.text("asker"), form.text("question"));
+      case "respond" -> new BusinessCommand.AnswerQuestion(place(form), form.text("response"));
+      case "withdraw" -> new BusinessCommand.WithdrawBusinessEntry(place(form));
+      case "publish" -> new BusinessCommand.PublishMeeting(true);
+      case "unpublish" -> new BusinessCommand.PublishMeeting(false);
+      default -> throw new BadRequestException();
+    };
+  }
+
+  private Response showErrors(
+      int status, BusinessView view, FormData form, List<FieldError> wrong) {
+    return pages.show(
+        status, TEMPLATE, layout(view, TITLE).failing(true), PublicPartPage.of(view, form, wrong));
+  }
+
+  private BusinessView openPublic(SecurityContext security) {
+    return Optional.of(open(security))
+        .filter(BusinessView::meetsInPublic)
+        .orElseThrow(NotFoundException::new);
+  }
+}

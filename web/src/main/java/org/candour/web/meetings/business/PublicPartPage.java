@@ -1,0 +1,49 @@
+package org.candour.web.meetings.business;
+
+import java.util.List;
+import java.util.UUID;
+import org.candour.application.business.BusinessView;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.meetings.BusinessAgenda;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.Question;
+
+/**
+ * View model of a public meeting's stream, questions and publication.
+ *
+ * @param link the value of the stream field
+ * @param published when it was last published; empty if it is not on the public page
+ */
+public record PublicPartPage(
+    BusinessView business,
+    String caption,
+    String address,
+    String link,
+    Question.Parts received,
+    String published,
+    FormData form,
+    String key,
+    ErrorSummary errors) {
+
+  static PublicPartPage of(BusinessView view, FormData form, List<FieldError> wrong) {
+    return new PublicPartPage(
+        view,
+        AbstractBusinessController.caption(view),
+        AbstractBusinessController.meetingUrl(view) + "/public",
+        form.is("do", "stream") ? form.text("link") : view.stream().orElse(""),
+        Question.Parts.of("happened", form),
+        view.published().map(LondonTime::format).orElse(""),
+        form,
+        UUID.randomUUID().toString(),
+        ErrorSummary.of(wrong));
+  }
+
+  /** Returns the value of a question's response field. */
+  public String response(BusinessAgenda.Question question) {
+    return form.is("place", Long.toString(question.place())) && form.is("do", "respond")
+        ? form.text("response")
+        : question.response();
+  }
+}
