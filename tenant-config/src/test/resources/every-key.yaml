@@ -16,6 +16,7 @@ agencies:
 posts:
   manager: { name: Manager, agency: council, is: [business-unit] }
   director: { name: Director, agency: council }
+  author: { name: Author, per review: yes, rule: WS-A-01, not if: { works for: any agency } }
   contact: { name: Single point of contact, in every agency: no }
   reviewer: { name: Reviewer, rule: WS-A-01, not if: [{ works for: police, rule: WS-A-01, deputies only: no }, { rule: WS-A-01, says: Two seats., cites: "Handbook, Panel", level: refuse, assumed: A reading., also carries: [WS-K-01], fact: kind, is: b, words: Of kind b }, { all of: [{ fact: conflict }] }, { any of: [{ fact: conflict }] }, { none of: [{ fact: conflict }] }, { at least: 1, of: [{ fact: conflict }] }, { born: birth, on: since, from age: 1, under age: 18, words: A child }, { fact: years, more than: 3 }, { fact: years, at least: 3 }, { fact: years, less than: years }, { fact: birth, within: 40 years, before: since }], appointment asks: [conflict], appointed by: [manager] }
 appointment asks: { roles: { name: Roles, repeats: { role: { name: Role, takes: text } }, or none: None }, reason: { name: Why, takes: text, more than yes or no: yes, or none: None }, conflict: { name: Has a conflict of interest, hint: Any., takes: yes or no, personal: no }, kind: { name: Kind, one of: { a: A, b: B } }, birth: { name: Date of birth, takes: date }, since: { name: Since when, takes: date }, years: { name: Years of service, takes: number } }
@@ -272,6 +273,7 @@ reviews:
       impact: { duty: Impact, who: manager, rule: WS-A-01, for each: completed action, check after: 6 months }
       round: { duty: Round, who: manager, rule: WS-A-01, every: month, of: { first of: [aware, referral] }, until: later, from the last time: yes }
       rounds: { duty: Rounds, who: manager, rule: WS-A-01, limits: [{ rule: WS-A-01, every: month, of: referral, until: later, from the last time: no }] }
+      hire: { duty: Author hired, who: manager, rule: WS-A-01, appoints: author, answers: { clear: Clear }, asks: { able: { name: Able?, takes: yes or no } } }
       chase: { duty: Chased, who: manager, rule: WS-A-01, when: [{ figure: open actions, more than: 0, words: Some are open }, { figure: open actions, at least: 1 }, { figure: open actions, less than: 9 }] }
       longer: { duty: Longer, who: manager, rule: WS-A-01, within: 8 weeks, target: 6 weeks, of: planned last, extension: [{ by: manager, rule: WS-A-01, up to: 1 week }, { by: panel, rule: WS-A-01 }] }
       either:
@@ -328,6 +330,9 @@ examples:
       - { facts: { place: here, household: [{ name: Ann, kin: parent }, { kin: other }] } }
       - { facts: { household: none } }
       - { involve: [force] }
+      - { candidate: fay, amount: 5000, answer: clear, answers: { able: yes }, without: [able] }
+      - { choose: fay, reason: So. }
+      - { cost: invoice, amount: 100 }
       - { meet: panel, present: { ann: in the room, bob: remote }, against: [bob], abstains: [bob], silent: [bob], interests: [bob], casting vote: in favour, chair: ann, business: a case, votes: yes }
       - { do: notify, answer: told, agency: council, answers: { letter: yes }, without: [kind] }
       - { do: council-told, answer: told }

@@ -2875,6 +2875,73 @@ paths:
         "422": { $ref: "#/components/responses/Refused" }
         "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/your-reviews:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listYourReviews
+      tags: [cases]
+      summary: List the reviews to which the caller is appointed
+      description: >
+        A reviewer's home page. It is empty for anyone else.
+      responses:
+        "200":
+          description: The reviews, newest case first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/AssignedReviews" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/commission:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getCommission
+      tags: [cases]
+      summary: Get the candidates, reviewers, costs and written requests of a case
+      description: >
+        Lists the reviews that have or now need a reviewer. A reviewer is given no candidates, reasons or costs.
+      responses:
+        "200":
+          description: The reviews.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Commission" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+    post:
+      operationId: recordCommissionEntry
+      tags: [cases]
+      summary: Record a candidate, an appointment, a cost or a written request
+      description: >
+        Each is a journal entry. To withdraw a candidate, a cost or a message, send `correct` to the case with its
+        `place`. Maximum body size: 256 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/CommissionEntry" }
+            example: { do: record-cost, review: review-1, kind: budget, amount: "8000" }
+      responses:
+        "200":
+          description: The updated reviews.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Commission" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/cases/{reference}/shared-notes:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -6734,7 +6801,7 @@ components:
       required: [role, tasks, undatedTasks, approvals, liveReviews, reviewsPastLimit, overdueReturns, reviews, timeLimits, meetings, toDeclare, overdueActions]
       additionalProperties: false
       properties:
-        role: { type: string, description: "business-unit, scrutineer, chair, member or agency-contact." }
+        role: { type: string, description: "business-unit, scrutineer, chair, member, agency-contact or reviewer." }
         tasks: { type: array, description: "The first of the caller's deadlines. `getWork` has the full list.", items: { $ref: "#/components/schemas/WorkRow" } }
         undatedTasks: { type: array, items: { $ref: "#/components/schemas/OpenTask" } }
         approvals: { type: array, description: A chair's endorsements and individual decisions., items: { $ref: "#/components/schemas/OpenTask" } }
@@ -9131,6 +9198,12 @@ components:
             - relative-removed
             - scrutiny-noted
             - case-note-added
+            - candidate-recorded
+            - reviewer-appointed
+            - reviewer-removed
+            - cost-recorded
+            - reviewer-asked
+            - reviewer-replied
             - report-section-saved
             - report-submitted
             - report-signed-off
@@ -9658,6 +9731,200 @@ components:
         email: { type: string, maxLength: 200 }
         logo: { type: string, description: "A PNG or JPEG file of up to 1 MB, in Base64. Omit to keep the current logo." }
         removeLogo: { type: boolean }
+    AssignedReviews:
+      type: object
+      required: [reviews]
+      additionalProperties: false
+      properties:
+        reviews: { type: array, items: { $ref: "#/components/schemas/AssignedReview" } }
+    AssignedReview:
+      type: object
+      required: [reference, review, type, mustDeclare, requests, comments]
+      additionalProperties: false
+      properties:
+        reference: { type: string }
+        review: { type: string }
+        type: { type: string }
+        mustDeclare: { type: boolean }
+        requests: { type: integer, description: The number of written requests that await a reply. }
+        comments: { type: integer, format: int64, description: The number of comments on their drafts that await an answer. }
+        replyBy: { type: string, format: date }
+    Commission:
+      type: object
+      required: [reviews]
+      additionalProperties: false
+      properties:
+        reviews: { type: array, items: { $ref: "#/components/schemas/ReviewCommission" } }
+        link: { $ref: "#/components/schemas/HandedLink" }
+    ReviewCommission:
+      type: object
+      required: [review, step, role, yours, criteria, candidates, reviewers, requests]
+      additionalProperties: false
+      properties:
+        review: { type: string }
+        step: { type: string }
+        role: { type: string }
+        yours: { type: boolean, description: Whether the caller is its reviewer. }
+        criteria: { type: array, items: { $ref: "#/components/schemas/Ask" } }
+        candidates: { type: array, items: { $ref: "#/components/schemas/ReviewerCandidate" } }
+        reviewers: { type: array, items: { $ref: "#/components/schemas/AppointedReviewer" } }
+        costs: { $ref: "#/components/schemas/ReviewCosts" }
+        requests: { type: array, items: { $ref: "#/components/schemas/ReviewerRequest" } }
+    ReviewerCandidate:
+      type: object
+      required: [place, name, quote, notes, answers, fails]
+      additionalProperties: false
+      properties:
+        place: { type: integer, format: int64 }
+        name: { type: string }
+        address: { type: string }
+        quote: { type: string }
+        notes: { type: string }
+        answer: { type: string }
+        answers: { $ref: "#/components/schemas/AnswerMap" }
+        fails: { type: array, items: { type: string }, description: The ids of the criteria that they do not meet. }
+    AppointedReviewer:
+      type: object
+      required: [appointment, candidate, name, standing, from, whyChosen, whyEnded]
+      additionalProperties: false
+      properties:
+        appointment: { type: string }
+        candidate: { type: integer, format: int64 }
+        person: { type: string }
+        name: { type: string }
+        standing: { type: string, enum: [invited, active, ended] }
+        from: { type: string, format: date }
+        whyChosen: { type: string }
+        whyEnded: { type: string }
+    ReviewCosts:
+      type: object
+      description: Amounts are in pounds. The total is all invoices, plus what is committed but not yet invoiced, less credits.
+      required: [total, notYetInvoiced, overspend, lines]
+      additionalProperties: false
+      properties:
+        budget: { type: string }
+        total: { type: string }
+        notYetInvoiced: { type: string }
+        overspend: { type: string }
+        lines: { type: array, items: { $ref: "#/components/schemas/ReviewCost" } }
+    ReviewCost:
+      type: object
+      required: [place, day, kind, amount, description]
+      additionalProperties: false
+      properties:
+        place: { type: integer, format: int64 }
+        day: { type: string, format: date }
+        kind: { type: string, enum: [budget, commitment, invoice, credit] }
+        amount: { type: string }
+        commitment: { type: integer, format: int64 }
+        description: { type: string }
+    ReviewerRequest:
+      type: object
+      required: [asked]
+      additionalProperties: false
+      properties:
+        asked: { $ref: "#/components/schemas/ReviewerMessage" }
+        replyBy: { type: string, format: date }
+        reply: { $ref: "#/components/schemas/ReviewerMessage" }
+    ReviewerMessage:
+      type: object
+      required: [place, day, author, text]
+      additionalProperties: false
+      properties:
+        place: { type: integer, format: int64 }
+        day: { type: string, format: date }
+        author: { type: string }
+        text: { type: string }
+    CommissionEntry:
+      oneOf:
+        - $ref: "#/components/schemas/RecordCandidate"
+        - $ref: "#/components/schemas/AppointReviewer"
+        - $ref: "#/components/schemas/RemoveReviewer"
+        - $ref: "#/components/schemas/RecordCost"
+        - $ref: "#/components/schemas/AskReviewer"
+        - $ref: "#/components/schemas/ReplyAsReviewer"
+      discriminator:
+        propertyName: do
+        mapping:
+          record-candidate: "#/components/schemas/RecordCandidate"
+          appoint-reviewer: "#/components/schemas/AppointReviewer"
+          remove-reviewer: "#/components/schemas/RemoveReviewer"
+          record-cost: "#/components/schemas/RecordCost"
+          ask-reviewer: "#/components/schemas/AskReviewer"
+          reply-as-reviewer: "#/components/schemas/ReplyAsReviewer"
+    RecordCandidate:
+      description: Records a candidate with their quote. `answers` holds the criteria.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, name, quote]
+          properties:
+            do: { type: string, enum: [record-candidate] }
+            review: { type: string, maxLength: 200 }
+            name: { type: string, maxLength: 200 }
+            address: { type: string, maxLength: 200 }
+            quote: { type: string, maxLength: 200, description: "Pounds, such as 1200.50 or £1,200.50. Never negative." }
+            notes: { type: string, maxLength: 20000 }
+            answer: { type: string, maxLength: 200, description: "The response that describes them, if the appointing step lists responses." }
+            answers: { $ref: "#/components/schemas/AnswerMap" }
+    AppointReviewer:
+      description: Appoints a candidate to this review only, completes the appointing step and commits their quote. A reason is needed if they fail a criterion or another quote is lower.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, candidate]
+          properties:
+            do: { type: string, enum: [appoint-reviewer] }
+            review: { type: string, maxLength: 200 }
+            candidate: { type: integer, format: int64, minimum: 1 }
+            reason: { type: string, maxLength: 20000 }
+            answers: { $ref: "#/components/schemas/AnswerMap" }
+    RemoveReviewer:
+      description: Ends a reviewer's appointment and their access at once.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, appointment, reason]
+          properties:
+            do: { type: string, enum: [remove-reviewer] }
+            review: { type: string, maxLength: 200 }
+            appointment: { type: string, maxLength: 200 }
+            reason: { type: string, maxLength: 20000 }
+    RecordCost:
+      description: Records an amount. All but a budget need a description. An invoice can name the commitment that it draws on.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, kind, amount]
+          properties:
+            do: { type: string, enum: [record-cost] }
+            review: { type: string, maxLength: 200 }
+            kind: { type: string, enum: [budget, commitment, invoice, credit] }
+            amount: { type: string, maxLength: 200, description: "Pounds, such as 1200.50 or £1,200.50. Never negative." }
+            commitment: { type: integer, format: int64, minimum: 1 }
+            description: { type: string, maxLength: 200 }
+    AskReviewer:
+      description: Sends the reviewer a written request.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, text]
+          properties:
+            do: { type: string, enum: [ask-reviewer] }
+            review: { type: string, maxLength: 200 }
+            text: { type: string, maxLength: 20000 }
+            replyBy: { type: string, format: date }
+    ReplyAsReviewer:
+      description: Replies to a written request.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, request, text]
+          properties:
+            do: { type: string, enum: [reply-as-reviewer] }
+            review: { type: string, maxLength: 200 }
+            request: { type: integer, format: int64, minimum: 1 }
+            text: { type: string, maxLength: 20000 }
     SharedNotes:
       type: object
       required: [notes]

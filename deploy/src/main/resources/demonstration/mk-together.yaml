@@ -291,6 +291,15 @@
       actions:
         - { what: Add the lead professional's name to the template for multi-agency minutes., measure: 9 in 10 sampled minutes name the lead., agency: mkcc, by: T+15 }
         - { what: "Brief care co-ordinators on the lead role, and on how to hand it over.", measure: Every team has been briefed., agency: cnwl, by: T-2 }
+    - { by: grace-adeyemi, do: record-cost, review: review-1, kind: budget, amount: "8000", description: Agreed by the Review Group, basis: report, happened: T-9 }
+    - { by: grace-adeyemi, do: record-candidate, review: review-1, name: Miriam Aldous, address: miriam-aldous@example.org, quote: "5000", notes: "Former director of adult services in another region. Has written 6 reviews, 2 of them on self-neglect.", answers: { reviewer-independent: true, reviewer-qualified: true }, basis: report, happened: T-8 }
+    - { by: grace-adeyemi, do: record-candidate, review: review-1, name: Howard Teale, address: howard.teale@example.org, quote: "4200", notes: Retired last year from one of the agencies involved., answers: { reviewer-independent: false, reviewer-qualified: true }, basis: report, happened: T-8 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: best-value, answers: { best-value: "Miriam Aldous. The lower quote is from a candidate who is not independent." }, basis: report, happened: T-6 10:00 }
+    - { by: grace-adeyemi, do: appoint-reviewer, review: review-1, candidate: Miriam Aldous, reason: "She is independent of every agency, and knows the subject.", basis: report, happened: T-6 14:00 }
+    - { by: grace-adeyemi, do: record-cost, review: review-1, kind: invoice, amount: "3500", description: Legal advice on the parallel inquest, basis: report, happened: T-2 }
+    - { by: grace-adeyemi, do: ask-reviewer, review: review-1, text: Which method do you propose for this review?, basis: report, happened: T-5 }
+    - { by: miriam-aldous, do: reply-as-reviewer, review: review-1, text: "A systems review, with one event for practitioners. I would like to meet his sister first." }
+    - { by: grace-adeyemi, do: ask-reviewer, review: review-1, text: "Please read the agency returns and tell us which questions the terms of reference should ask. The Review Group will agree them at its next meeting.", replyBy: T+5 }
     - { by: grace-adeyemi, minutes: panel, part: other-business, text: The panel thanked the fire service for raising its concerns three times. }
     - { by: grace-adeyemi, minutes: panel }
 

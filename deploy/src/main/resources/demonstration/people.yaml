@@ -1,6 +1,7 @@
 # Fictional people and organisations. Posts and seats are ids from the partnership's framework; "declares" answers the
 # questions that an appointment asks. Organisations get the ids org-1, org-2 and so on, in this order. A person with
-# no post or seat is a contact for their agency or organisation.
+# no post or seat is a contact for their agency or organisation. A person with no agency is a reviewer, who gets their
+# role when a case script appoints them.
 
 - partnership: mk-together
   address: "Business Unit\n1 Example Boulevard\nMilton Keynes"
@@ -30,6 +31,7 @@
     - { id: fergus-bell, name: Fergus Bell, agency: icb, seats: [csp/health] }
     - { id: joanne-tranter, name: Joanne Tranter, agency: bucks-fire, seats: [csp/fire] }
     - { id: kwame-boateng, name: Kwame Boateng, agency: probation, seats: [csp/probation] }
+    - { id: miriam-aldous, name: Miriam Aldous }
 
 - partnership: dudley
   address: "Business Unit\n2 Example Street\nDudley"

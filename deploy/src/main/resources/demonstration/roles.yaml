@@ -30,3 +30,8 @@
   person: imran-qureshi
   picture: comparison
   waiting: has a panel's recommendation to agree or challenge, and can compare his 2 partnerships.
+- role: Independent reviewer
+  partnership: mk-together
+  person: miriam-aldous
+  picture: reviewer
+  waiting: has been appointed to one review. She has its returns to read and a written request to answer.

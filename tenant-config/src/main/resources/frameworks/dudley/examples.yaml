@@ -624,6 +624,14 @@ examples:
       - { when: { at: 2026-09-21, do: reviewers-commissioned }, then: { marked: { late: none } } }
       - { when: { at: 2026-09-22, do: reviewers-commissioned }, then: { marked: { late: [DU-H-12] } } }
 
+  reviewer-of-this-review:
+    name: The reviewer who is commissioned carries out the interviews
+    rules: [DU-R-02]
+    from: commissioned
+    given: [{ candidate: ann, amount: 6000 }, { choose: ann }, { do: first-meeting }]
+    when: { do: interviews, by: ann }
+    then: { steps: { interviews: met } }
+
   reviewers-in-place:
     name: The first meeting is four weeks from the day on which reviewers were really commissioned
     rules: [DU-H-13]

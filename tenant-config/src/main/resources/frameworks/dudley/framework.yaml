@@ -57,7 +57,20 @@ posts:
   business-manager: { name: DSPP Business Manager, is: business-unit }
   partnership-chair: { name: Independent Chair, is: independent-chair }
   sar-panel-chair: { name: Chair of the SAR Panel }
-  sar-reviewer: { name: Independent Reviewer }
+  sar-reviewer:
+    name: Independent Reviewer
+    per review: yes
+    rule: DU-R-02
+    says: Reviewers are commissioned for each Safeguarding Adult Review.
+    cites: Framework, Timescales
+    level: refuse
+  practice-reviewer:
+    name: Practice Review Author
+    per review: yes
+    rule: DU-R-01
+    says: The safeguarding partners commission and supervise the reviewers of local practice reviews.
+    cites: Framework, Child Safeguarding Practice Reviews
+    level: refuse
   quality-assurance-chair: { name: Chair of the Quality Assurance and Performance Sub Group }
   learning-coordinator: { name: Learning and Development Co-ordinator }
 
@@ -603,6 +616,7 @@ reviews:
         task: Commission a reviewer
         done: Reviewer commissioned
         who: safeguarding-partner
+        appoints: practice-reviewer
         stage: Review
         after: [{ rapid-review: cspr }, national-panel]
         rule: DU-I-02
@@ -1035,6 +1049,7 @@ reviews:
         done: Reviewers commissioned
         event: the reviewers were commissioned
         who: business-manager
+        appoints: sar-reviewer
         stage: Review
         milestone: Reviewers
         after: [{ sar-decision: [sar, discretionary-sar] }]

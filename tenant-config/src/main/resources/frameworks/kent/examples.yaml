@@ -723,6 +723,16 @@ examples:
 
 # After a practice review
 
+  candidates-and-the-six-points:
+    name: Each candidate is weighed against the six points, and the partners appoint one
+    rules: [KE-M-05, KE-R-01]
+    from: notified
+    given: [{ at: 2026-04-20, reach: reviewer-commissioned }, { candidate: ann, amount: 7000, answers: { knows-research: no } }]
+    rows:
+      - { when: { candidate: bob, amount: 6000, without: without-hindsight }, then: { refused: [KE-M-05] } }
+      - { when: { choose: ann, reason: She knows the subject best. }, then: { steps: { reviewer-commissioned: met } } }
+      - { when: { choose: ann, reason: She knows the subject best., by: partnership-manager }, then: { refused: [KE-B-04] } }
+
   six-points-about-a-reviewer:
     name: The partners consider each point about a reviewer, and no answer rules one out
     rules: [KE-M-05]

@@ -65,6 +65,13 @@ posts:
   detective-chief-inspector: { name: "Detective Chief Inspector, Protecting Vulnerable People", agency: kent-police }
   designated-doctor: { name: Designated Doctor, agency: icb }
   designated-nurse: { name: Designated Nurse, agency: icb }
+  independent-reviewer:
+    name: Independent Reviewer
+    per review: yes
+    rule: KE-R-01
+    says: The safeguarding partners commission and supervise the reviewers of local reviews.
+    cites: "Framework, Commissioning a reviewer"
+    level: refuse
 
 outside:
   national-panel: Child Safeguarding Practice Review Panel
@@ -595,6 +602,7 @@ reviews:
         task: Commission a reviewer
         done: Reviewer commissioned
         who: safeguarding-partner
+        appoints: independent-reviewer
         stage: Review
         after: [{ decision: lcspr }]
         rule: KE-B-04
@@ -633,6 +641,7 @@ reviews:
         asks:
           asked-in-writing:
             name: Was the request made in writing?
+            hint: Send it from “Reviewer and costs”, which keeps the request and the reply in the case.
             takes: yes or no
             personal: no
             for: asked
@@ -1004,6 +1013,7 @@ reviews:
         task: Commission a reviewer
         done: Reviewer commissioned
         who: safeguarding-partner
+        appoints: independent-reviewer
         stage: Review
         after: [{ decision: lcspr }]
         rule: KE-B-04
@@ -1031,6 +1041,7 @@ reviews:
         asks:
           asked-in-writing:
             name: Was the request made in writing?
+            hint: Send it from “Reviewer and costs”, which keeps the request and the reply in the case.
             takes: yes or no
             personal: no
             for: asked

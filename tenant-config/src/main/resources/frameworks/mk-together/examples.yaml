@@ -954,6 +954,76 @@ examples:
     from: scrutineer-agrees
     then: { steps: { reviewer: waits, terms-of-reference: waits } }
 
+  best-value-first:
+    name: The Review Group considers the quotes before the team appoints a candidate
+    rules: [MK-R-02, MK-R-03]
+    from: child-review-decided
+    given: [{ candidate: ann, amount: 5000 }]
+    rows:
+      - { then: { steps: { best-value: open, reviewer: waits } } }
+      - { when: { choose: ann }, then: { refused: [MK-B-09] } }
+      - { when: { do: best-value, without: best-value }, then: { refused: [MK-R-03] } }
+
+  candidates-are-independent:
+    name: A candidate who works for a partner agency, or is not independent, cannot be appointed
+    rules: [MK-B-09]
+    from: child-review-decided
+    given:
+      - { candidate: ann, amount: 5000 }
+      - { candidate: bob, amount: 5000, answers: { reviewer-independent: no } }
+      - { candidate: tvp, amount: 5000 }
+      - { do: best-value }
+    rows:
+      - { when: { choose: ann }, then: { steps: { reviewer: met } } }
+      - { when: { choose: bob, reason: He is free next week. }, then: { refused: [MK-B-09] } }
+      - { when: { choose: tvp }, then: { refused: [MK-B-09] } }
+
+  over-budget:
+    name: With a budget of £8,000, costs of £5,000 and £3,500 must be escalated
+    rules: [MK-R-05]
+    from: child-review-decided
+    given: [{ cost: budget, amount: 8000 }, { cost: commitment, amount: 5000 }]
+    rows:
+      - { when: { cost: invoice, amount: 3000 }, then: { steps: { overspend-escalated: not asked } } }
+      - { when: { cost: invoice, amount: 3500 }, then: { steps: { overspend-escalated: open }, tells: { overspend-escalated: [MK Together Safeguarding Partnership] } } }
+
+  no-more-until-escalated:
+    name: Nothing more is committed until the overspend has been escalated
+    rules: [MK-R-05]
+    from: child-review-decided
+    given: [{ cost: budget, amount: 8000 }, { cost: invoice, amount: 8500 }]
+    rows:
+      - { when: { cost: commitment, amount: 100 }, then: { refused: [MK-R-05] } }
+      - { when: { cost: budget, amount: 9000 }, then: { refused: [MK-R-05] } }
+      - { when: { cost: credit, amount: 500 }, then: { steps: { overspend-escalated: not asked } } }
+
+  a-greater-overspend:
+    name: A greater overspend is escalated again
+    rules: [MK-R-05]
+    from: child-review-decided
+    given: [{ cost: budget, amount: 8000 }, { cost: invoice, amount: 8500 }, { do: overspend-escalated }]
+    rows:
+      - { when: { cost: budget, amount: 9000 }, then: { steps: { overspend-escalated: met } } }
+      - { when: { cost: commitment, amount: 100 }, then: { steps: { overspend-escalated: open } } }
+
+  financial-risk-escalated:
+    name: A financial risk raised by the Review Group goes to the partnership
+    rules: [MK-R-04]
+    review: financial-risk
+    when: { refer: financial-risk, by: review-group/health, answers: { at-risk: 4000 } }
+    then: { steps: { financial-escalation: open } }
+
+  contributions-agreed-then-published:
+    name: The partnership agrees the contributions before they are published
+    rules: [MK-R-01, MK-P-06]
+    review: agency-contributions
+    given:
+      - { refer: agency-contributions }
+      - { do: contributions-proposed, answers: { contributions: [{ contributor: The council, contribution: 90000 }, { contributor: The police, contribution: 15000 }] } }
+    rows:
+      - { then: { steps: { contributions-agreed: open } } }
+      - { when: { do: contributions-published }, then: { refused: [MK-P-06] } }
+
   independent-reviewer:
     name: The reviewer is independent of every agency and has the experience
     rules: [MK-B-09]

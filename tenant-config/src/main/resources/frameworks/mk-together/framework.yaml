@@ -82,6 +82,14 @@ posts:
   detective-chief-inspector: { name: "Detective Chief Inspector, Thames Valley Police", agency: tvp }
   detective-inspector: { name: "Detective Inspector, Thames Valley Police", agency: tvp }
   mkuh-head-of-safeguarding: { name: "Head of Safeguarding, Milton Keynes University Hospital", agency: mkuh }
+  independent-reviewer:
+    name: Independent Reviewer
+    per review: yes
+    rule: MK-R-02
+    says: The MK Together Team runs the procurement of independent chairs and reviewers.
+    cites: Thresholds, MK Together Team
+    level: refuse
+    not if: { works for: any agency, rule: MK-B-09 }
 
 outside:
   national-panel: Child Safeguarding Practice Review Panel
@@ -259,6 +267,7 @@ bodies:
     agenda:
       training: { name: Training and workforce, rule: MK-D-18, also carries: MK-O-07, says: Training and workforce is a standing agenda item., cites: "Handbook, Training", level: refuse }
     duties:
+      yearly-contributions: { duty: Agency contributions agreed for the year, who: mk-together-team, opens: agency-contributions, rule: MK-R-01, at least: 1, in each: year }
       scrutiny-exercise:
         duty: Scrutiny exercise on themes from reviews
         who: safeguarding-scrutineer
@@ -1074,14 +1083,31 @@ reviews:
         cites: Thresholds, Appendix 1
         level: remind
         tells: [national-panel, lsp]
+      best-value:
+        duty: Quotes considered for best value
+        task: Consider the candidates and their quotes
+        done: Quotes considered for best value
+        who: review-group
+        stage: Review
+        when: { figure: candidates, at least: 1 }
+        after: [{ recommendation: lcspr }, outcome-to-review-group]
+        newly required: yes
+        rule: MK-R-03
+        says: The Review Group makes sure that best value for money is achieved when independent reviewers are procured.
+        cites: Handbook, Review terms of reference
+        level: refuse
+        assumed: The group considers the quotes before the MK Together Team appoints a reviewer.
+        asks:
+          best-value: { name: "Which candidate offers the best value, and why?", takes: text, rule: MK-R-03 }
       reviewer:
         duty: Reviewer appointed
         task: Appoint a reviewer
         done: Reviewer appointed
         event: the reviewer was appointed
         who: mk-together-team
+        appoints: independent-reviewer
         stage: Review
-        after: [{ recommendation: lcspr }, outcome-to-review-group]
+        after: [{ recommendation: lcspr }, outcome-to-review-group, best-value]
         rule: MK-B-09
         says: Statutory reviews are carried out by a suitably experienced and qualified person who is independent of the partnership.
         cites: Thresholds, Purpose of a statutory review
@@ -1090,6 +1116,20 @@ reviews:
         asks:
           reviewer-independent: { name: Is the reviewer independent of all the partnership's agencies?, takes: yes or no, personal: no, must be: yes, rule: MK-B-09 }
           reviewer-qualified: { name: Is the reviewer suitably experienced and qualified?, takes: yes or no, personal: no, must be: yes, rule: MK-B-09 }
+      overspend-escalated:
+        duty: Overspend escalated to the Safeguarding Partnership
+        task: Escalate the overspend to the Safeguarding Partnership
+        done: Overspend escalated to the Safeguarding Partnership
+        who: review-group
+        when: { figure: spent, more than: budget }
+        even when closed: yes
+        tells: mktsp
+        rule: MK-R-05
+        says: The Review Group escalates spending on a review that is outside its allocated budget.
+        cites: Handbook, Review terms of reference
+        level: refuse
+        assumed: Nothing more is committed, and the budget is not changed, until the overspend has been escalated.
+        notice says: A review has gone over its budget. The Review Group is escalating the extra spending to the partnership.
       terms-of-reference:
         decision: Terms of reference
         task: Agree the terms of reference
@@ -1504,18 +1544,41 @@ reviews:
         limits: [{ rule: MK-H-13, by: day 15, of: referral }]
       log-copied: { duty: Rapid review log copied, task: Send a copy of the rapid review log, done: Rapid review log sent, who: mk-together-team, after: [scrutineer], rule: MK-K-06, tells: [chair of review-group], limits: [{ rule: MK-H-13, by: day 15, of: referral }] }
       communications-and-legal: { duty: Communications and Legal teams notified, task: Notify the Communications and Legal teams, done: Communications and Legal teams notified, who: mk-together-team, after: [scrutineer], rule: MK-K-07, tells: [MKCC Communications, MKCC Legal], limits: [{ rule: MK-H-13, by: day 15, of: referral }] }
+      best-value:
+        duty: Quotes considered for best value
+        task: Consider the candidates and their quotes
+        done: Quotes considered for best value
+        who: review-group
+        stage: Review
+        when: { figure: candidates, at least: 1 }
+        after: [{ recommendation: sar }, outcome-to-review-group]
+        newly required: yes
+        rule: MK-R-03
+        asks:
+          best-value: { name: "Which candidate offers the best value, and why?", takes: text, rule: MK-R-03 }
       reviewer:
         duty: Reviewer appointed
         task: Appoint a reviewer
         done: Reviewer appointed
         event: the reviewer was appointed
         who: mk-together-team
+        appoints: independent-reviewer
         stage: Review
-        after: [{ recommendation: sar }, outcome-to-review-group]
+        after: [{ recommendation: sar }, outcome-to-review-group, best-value]
         rule: MK-B-09
         asks:
           reviewer-independent: { name: Is the reviewer independent of all the partnership's agencies?, takes: yes or no, personal: no, must be: yes, rule: MK-B-09 }
           reviewer-qualified: { name: Is the reviewer suitably experienced and qualified?, takes: yes or no, personal: no, must be: yes, rule: MK-B-09 }
+      overspend-escalated:
+        duty: Overspend escalated to the Safeguarding Partnership
+        task: Escalate the overspend to the Safeguarding Partnership
+        done: Overspend escalated to the Safeguarding Partnership
+        who: review-group
+        when: { figure: spent, more than: budget }
+        even when closed: yes
+        tells: mktsp
+        rule: MK-R-05
+        notice says: A review has gone over its budget. The Review Group is escalating the extra spending to the partnership.
       terms-of-reference:
         decision: Terms of reference
         task: Agree the terms of reference
@@ -1832,18 +1895,41 @@ reviews:
         asks:
           dasp-chair-on-panel: { name: Is the chair of the Domestic Abuse Strategic Partnership Board a member?, takes: yes or no, personal: no, must be: yes, rule: MK-A-28 }
           coordinator-on-panel: { name: Is the Domestic Abuse Co-ordinator a member?, takes: yes or no, personal: no, must be: yes, rule: MK-A-28 }
+      best-value:
+        duty: Quotes considered for best value
+        task: Consider the candidates and their quotes
+        done: Quotes considered for best value
+        who: review-group
+        stage: Review
+        when: { figure: candidates, at least: 1 }
+        after: [{ recommendation: dhr }, outcome-to-review-group]
+        newly required: yes
+        rule: MK-R-03
+        asks:
+          best-value: { name: "Which candidate offers the best value, and why?", takes: text, rule: MK-R-03 }
       reviewer:
         duty: Reviewer appointed
         task: Appoint a reviewer
         done: Reviewer appointed
         event: the reviewer was appointed
         who: mk-together-team
+        appoints: independent-reviewer
         stage: Review
-        after: [{ recommendation: dhr }, outcome-to-review-group]
+        after: [{ recommendation: dhr }, outcome-to-review-group, best-value]
         rule: MK-B-09
         asks:
           reviewer-independent: { name: Is the reviewer independent of all the partnership's agencies?, takes: yes or no, personal: no, must be: yes, rule: MK-B-09 }
           reviewer-qualified: { name: Is the reviewer suitably experienced and qualified?, takes: yes or no, personal: no, must be: yes, rule: MK-B-09 }
+      overspend-escalated:
+        duty: Overspend escalated to the Safeguarding Partnership
+        task: Escalate the overspend to the Safeguarding Partnership
+        done: Overspend escalated to the Safeguarding Partnership
+        who: review-group
+        when: { figure: spent, more than: budget }
+        even when closed: yes
+        tells: mktsp
+        rule: MK-R-05
+        notice says: A review has gone over its budget. The Review Group is escalating the extra spending to the partnership.
       terms-of-reference:
         decision: Terms of reference
         task: Agree the terms of reference
@@ -2240,6 +2326,92 @@ reviews:
         level: refuse
         options: { found: Modifiable factors identified, none-found: No modifiable factors identified }
         if they disagree: not set
+
+  financial-risk:
+    name: Financial risk
+    concept: risk
+    rule: MK-R-04
+    says: The Review Group escalates financial risks to the Safeguarding Partnership.
+    cites: Handbook, Review terms of reference
+    level: refuse
+    matter: yes
+    reference prefix: FRISK
+    register: Financial risks
+    columns: [at-risk]
+    next agenda: [financial-escalation]
+    referral:
+      rule: MK-R-04
+      by: [review-group, mk-together-team]
+      asks:
+        financial-risk: { name: "What is the risk, and what would reduce it?", takes: text, rule: MK-R-04 }
+        at-risk: { name: Amount at risk, takes: money, personal: no, rule: MK-R-04 }
+        costly-reviews: { name: Reviews concerned, hint: Enter their references with commas between. This gives no one access to them., takes: cases }
+    steps:
+      financial-escalation:
+        decision: Escalated financial risk
+        task: Consider the financial risk
+        done: Financial risk considered
+        who: mktsp
+        rule: MK-R-04
+        options: { funded: Extra funding agreed, managed: To be managed within the budget }
+        if they disagree: not set
+        asks:
+          extra-funding: { name: Extra funding, takes: money, personal: no, for: funded, rule: MK-R-04 }
+          financial-direction: { name: The partnership's direction, takes: text, rule: MK-R-04 }
+
+  agency-contributions:
+    name: Agency contributions
+    concept: funding
+    rule: MK-R-01
+    says: Partner agencies fund the partnership. The Safeguarding Partnership agrees their contributions, and the MK Together Team manages the budget.
+    cites: Handbook, Funding
+    level: refuse
+    assumed: Contributions are agreed once a year.
+    matter: yes
+    reference prefix: FUND
+    register: Agency contributions
+    columns: [financial-year]
+    next agenda: [contributions-agreed]
+    referral:
+      rule: MK-R-01
+      by: mk-together-team
+      asks:
+        financial-year: { name: Financial year, hint: "For example, 2027 to 2028", takes: short text, rule: MK-R-01 }
+    steps:
+      contributions-proposed:
+        duty: Contributions proposed
+        task: Propose each agency's contribution
+        done: Contributions proposed
+        who: mk-together-team
+        rule: MK-R-01
+        asks:
+          contributions:
+            name: Contributions
+            rule: MK-R-01
+            repeats:
+              contributor: { name: Agency, takes: short text }
+              contribution: { name: Amount, takes: money }
+      contributions-agreed:
+        decision: Agency contributions
+        task: Agree the contributions
+        done: Decision on the contributions recorded
+        who: mktsp
+        after: [contributions-proposed]
+        rule: MK-R-01
+        options: { agreed: Agreed, revise: { name: Send them back to be revised, reopens: contributions-proposed } }
+        if they disagree: not set
+      contributions-published:
+        duty: Contributions published in the annual report
+        task: Publish the contributions in the annual report
+        done: Contributions published in the annual report
+        who: mk-together-team
+        after: [{ contributions-agreed: agreed }]
+        rule: MK-P-06
+        says: Agency contributions are published in an annual report.
+        cites: Handbook, Funding
+        level: refuse
+        asks:
+          contributions-address: { name: Where is the annual report published?, takes: web address, rule: MK-P-06 }
 
   professional-difference:
     name: Professional difference

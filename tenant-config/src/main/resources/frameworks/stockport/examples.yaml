@@ -241,6 +241,15 @@ examples:
       - { when: { do: scr-publication }, then: { refused: [ST-G-02] } }
       - { when: { do: scr-commissioned, by: head-of-safeguarding }, then: { refused: [ST-B-04] } }
 
+  lead-is-appointed:
+    name: The chair appoints a candidate who works for none of the Board's agencies
+    rules: [ST-R-01, ST-B-04]
+    from: recommended
+    given: [{ decide: chair-decision, option: scr }, { candidate: ann, amount: 9000 }, { candidate: housing, amount: 9000 }]
+    rows:
+      - { when: { choose: ann }, then: { steps: { scr-commissioned: met } } }
+      - { when: { choose: housing }, then: { refused: [ST-B-04] } }
+
   independent-lead:
     name: Somebody independent leads a Serious Case Review
     rules: [ST-B-04]

@@ -49,6 +49,14 @@ posts:
   performance-manager: { name: SSCB Performance and Development Manager, agency: safeguarding-children-unit }
   service-director: { name: "Service Director, Children's Safeguarding and Prevention", agency: childrens-social-care }
   board-chair: { name: Independent Chair of the Safeguarding Children Board }
+  lead-reviewer:
+    name: Lead Reviewer
+    per review: yes
+    rule: ST-R-01
+    says: An independent review is commissioned for each Serious Case Review.
+    cites: Policy, Serious Case Reviews
+    level: refuse
+    not if: { works for: any agency, rule: ST-B-04 }
 
 outside:
   national-panel: SCR National Panel
@@ -467,6 +475,7 @@ reviews:
         done: Independent review commissioned
         event: the independent review was commissioned
         who: board-chair
+        appoints: lead-reviewer
         stage: Review
         after: [{ chair-decision: scr }]
         rule: ST-B-04
@@ -476,7 +485,7 @@ reviews:
         level: refuse
         assumed: A person who works for one of the Board's agencies is not independent.
         asks:
-          lead: { name: Who will lead the review?, takes: short text, rule: ST-B-04 }
+          lead: { name: Who will lead the review?, takes: person, rule: ST-B-04 }
           lead-independent: { name: Is the lead reviewer independent of all the Board's agencies?, takes: yes or no, personal: no, must be: yes, rule: ST-B-04 }
         set by case: The policy does not set a deadline.
       scr-panel-agreed:

@@ -49,6 +49,7 @@ agencies:
 posts:
   business-manager: { name: Business manager, is: business-unit }
   independent-scrutineer: { name: Independent scrutineer, is: scrutineer }
+  independent-reviewer: { name: Independent reviewer, per review: yes, rule: NA-C-18 }
 
 outside:
   national-panel: Child Safeguarding Practice Review Panel
@@ -330,6 +331,7 @@ reviews:
         task: Appoint a reviewer
         done: Reviewer appointed
         who: safeguarding-partners
+        appoints: independent-reviewer
         stage: Review
         after: [{ decision: local-review }]
         rule: NA-C-18
@@ -572,6 +574,7 @@ reviews:
         task: Appoint a reviewer
         done: Reviewer appointed
         who: adults-board
+        appoints: independent-reviewer
         stage: Review
         after: [{ decision: adult-review }]
         rule: NA-A-07
@@ -711,6 +714,17 @@ reviews:
       family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [family-invited], rule: NA-D-09, for each: family member }
       practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: business-manager, after: [{ decision: full-review }], rule: NA-D-09, for each: practitioner }
       practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: business-manager, after: [practitioners-invited], rule: NA-D-09, for each: practitioner }
+      chair-appointed:
+        duty: Independent chair appointed
+        task: Appoint the independent chair
+        done: Independent chair appointed
+        who: business-manager
+        appoints: independent-reviewer
+        stage: Review
+        after: [{ decision: full-review }]
+        rule: NA-D-09
+        newly required: yes
+        set by case: Guidance does not set a deadline.
       report:
         duty: Report completed
         task: Complete the report
@@ -720,7 +734,7 @@ reviews:
         stage: Review
         clock: Report due
         milestone: Report
-        after: [{ decision: full-review }]
+        after: [{ decision: full-review }, chair-appointed]
         rule: NA-D-09
         says: An independent chair and a panel carry out the review, and family and friends are central to it.
         cites: Domestic abuse guidance

@@ -69,6 +69,14 @@ examples:
     given: [{ at: 2026-09-24 10:00, decide: decision, option: local-review, present: [safeguarding-partners/local-authority, safeguarding-partners/health, safeguarding-partners/police] }]
     then: { due: { NA-C-24: 2027-03-24 }, steps: { reviewer-appointed: open, report: waits } }
 
+  reviewer-chosen:
+    name: The partners appoint one of the candidates
+    rules: [NA-C-18]
+    from: decided
+    given: [{ candidate: ann, amount: 7500 }]
+    when: { choose: ann }
+    then: { steps: { reviewer-appointed: met } }
+
   days-before-publication:
     name: The report is with the national Panel at least 7 days before it is published
     rules: [NA-C-25]

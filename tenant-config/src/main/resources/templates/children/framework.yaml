@@ -43,6 +43,7 @@ agencies:
 posts:
   business-manager: { name: Business manager, is: business-unit }
   independent-scrutineer: { name: Independent scrutineer, is: scrutineer }
+  independent-reviewer: { name: Independent reviewer, per review: yes, rule: NA-C-18 }
 
 outside:
   national-panel: Child Safeguarding Practice Review Panel
@@ -277,6 +278,7 @@ reviews:
         task: Appoint a reviewer
         done: Reviewer appointed
         who: safeguarding-partners
+        appoints: independent-reviewer
         stage: Review
         after: [{ decision: local-review }]
         rule: NA-C-18

@@ -16,6 +16,7 @@ import org.candour.application.casemigration.CaseMigrationService;
 import org.candour.application.casemigration.DryRunService;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cdi.SingletonBean;
+import org.candour.application.commission.CommissionService;
 import org.candour.application.documents.DocumentService;
 import org.candour.application.erasure.ErasureService;
 import org.candour.application.files.AttachmentSearch;
@@ -194,6 +195,10 @@ public class Casework {
 
   public LetterheadService letterhead() {
     return new LetterheadService(queries);
+  }
+
+  public CommissionService commissions() {
+    return new CommissionService(runner, queries);
   }
 
   public SharedNoteService sharedNotes() {

@@ -257,7 +257,8 @@ class AgencyRepresentativeAccessTest {
             Set.of(),
             true,
             Eligibility.unrestricted(),
-            Optional.empty()));
+            Optional.empty(),
+            false));
     return new Framework(
         f.partnership(),
         f.name(),

@@ -75,6 +75,7 @@ public record DutyBuilder(Step.Obligation step) {
         StepLabels.NONE,
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -114,6 +115,7 @@ public record DutyBuilder(Step.Obligation step) {
             StepLabels.NONE,
             Optional.empty(),
             Optional.empty(),
-            Optional.of(returns)));
+            Optional.of(returns),
+            Optional.empty()));
   }
 }

@@ -141,6 +141,7 @@ public final class Northshire {
               StepLabels.NONE,
               Optional.empty(),
               Optional.of(new MeetingTask(kind, "what-next")),
+              Optional.empty(),
               Optional.empty()));
     }
     return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.with(plain, steps));

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.config.body.BodyParser;
 import org.candour.config.body.EligibilityParser;
 import org.candour.config.error.FrameworkError.Kind;
@@ -186,7 +187,18 @@ final class FrameworkRootParser {
         tags(section),
         inEvery(section),
         new EligibilityParser(context).eligibility(section),
-        context.rules().optionalRule(section));
+        context.rules().optionalRule(section),
+        perReview(section));
+  }
+
+  private boolean perReview(YamlSection section) {
+    boolean perReview = section.flag("per review", false);
+    if (perReview) {
+      Stream.of("agency", "in every agency", "is", "appointment asks", "appointed by")
+          .filter(section::peek)
+          .forEach(key -> section.reportError(Kind.NOT_TOGETHER, "per review", key));
+    }
+    return perReview;
   }
 
   private boolean inEvery(YamlSection section) {

@@ -13,6 +13,7 @@ import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.CalendarEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.CommentEvent;
+import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
@@ -204,6 +205,24 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
               Map.entry(ReadKind.SUBJECT_ACCESS, new Fallback(DECEMBER_26, ReadKind.EXPORT)),
               Map.entry(ReadKind.FILE, fallbackTo(ReadKind.PAPER)),
               Map.entry(FieldKind.CHRONOLOGY, fallbackTo(FieldKind.GROUP)),
+              Map.entry(
+                  CommissionEvent.CandidateRecorded.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  CommissionEvent.ReviewerAppointed.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  CommissionEvent.ReviewerRemoved.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  CommissionEvent.CostRecorded.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  CommissionEvent.ReviewerAsked.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  CommissionEvent.ReviewerReplied.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
               Map.entry(FieldKind.MONEY, new Fallback(DECEMBER_26, FieldKind.TEXT)),
               Map.entry(FieldKind.PERSON, new Fallback(DECEMBER_26, FieldKind.TEXT)),
               Map.entry(FieldKind.CASES, new Fallback(DECEMBER_26, FieldKind.TEXT)),

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import org.candour.application.journal.AppointmentRowMapper;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.RuleId;
 import org.candour.domain.tenancy.PartnershipId;
@@ -66,6 +67,9 @@ public final class JsonSerialisation {
 
   /** Converts a role to its JSON form: the kind, with the post or the body and seat. */
   public static Map<String, Object> holding(Holding holding) {
+    if (holding instanceof HoldsReviewRole role) {
+      return holding(new HoldsPost(role.post()));
+    }
     Map<String, Object> sent = new LinkedHashMap<>();
     sent.put("kind", AppointmentRowMapper.kind(holding));
     AppointmentRowMapper.body(holding).ifPresent(body -> sent.put("body", body));

@@ -255,7 +255,8 @@ public record PeopleResponse(
         kind(appointment),
         appointment.agency(),
         what.filter(w -> post),
-        AppointmentRowMapper.body(appointment.holding()),
+        AppointmentRowMapper.body(appointment.holding())
+            .filter(body -> kind(appointment) != Kind.POST),
         what.filter(w -> !post),
         FrameworkNames.holding(view.framework(), appointment.holding()),
         appointment.from(),
@@ -268,7 +269,7 @@ public record PeopleResponse(
 
   private static Kind kind(Appointment appointment) {
     return switch (AppointmentRowMapper.kind(appointment.holding())) {
-      case "post" -> Kind.POST;
+      case "post", "review" -> Kind.POST;
       case "seat" -> Kind.SEAT;
       case "deputy" -> Kind.DEPUTY;
       default -> Kind.AGENCY;

@@ -10,10 +10,12 @@ import java.util.stream.Collectors;
 import org.candour.api.business.BusinessCommandParser;
 import org.candour.api.cases.AccessCommandParser;
 import org.candour.api.cases.CaseCommandParser;
+import org.candour.api.commission.CommissionCommandParser;
 import org.candour.api.documents.CommentCommandParser;
 import org.candour.api.filter.CommandOptionsParser;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.meetings.MeetingCommandParser;
+import org.candour.api.view.FrameworkAnswerParsers;
 import org.candour.application.Casework;
 import org.candour.application.business.BusinessView;
 import org.candour.application.cases.CaseView;
@@ -22,6 +24,7 @@ import org.candour.application.command.BusinessCommand;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.CommentCommand;
+import org.candour.application.command.CommissionCommand;
 import org.candour.application.command.MeetingCommand;
 import org.candour.application.command.NewMeetingCommand;
 import org.candour.application.command.Outcome;
@@ -35,6 +38,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.commission.Commission;
 
 /**
  * Runs the script of one demo case, line by line.
@@ -103,6 +107,8 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
       actions.run(user, line, this);
     } else if (CommentCommandParser.names().contains(line.path("do").asText())) {
       onDraft(user, line);
+    } else if (CommissionCommandParser.names().contains(line.path("do").asText())) {
+      onCommission(user, line);
     } else if (AccessCommandParser.names().contains(line.path("do").asText())) {
       onAccess(user, JsonRequest.of(line));
     } else {
@@ -142,6 +148,27 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     CommentCommand command = CommentCommandParser.read(json, review, document);
     json.validate();
     requireSuccess(casework.documents().execute(user, reference(), command, CommandOptions.now()));
+  }
+
+  /** A script names a candidate, and replies to the oldest request that is still open. */
+  private void onCommission(TenantUser user, ObjectNode line) {
+    Commission before =
+        Commission.in(
+            casework.cases().view(user, reference()).orElseThrow().history(),
+            line.path("review").asText());
+    before.candidates().stream()
+        .filter(candidate -> candidate.name().equals(line.path("candidate").asText()))
+        .findFirst()
+        .ifPresent(candidate -> line.put("candidate", candidate.place()));
+    if (line.path("do").asText().equals("reply-as-reviewer")) {
+      line.put("request", before.unanswered().get(0).asked().place());
+    }
+    JsonRequest json = JsonRequest.of(line);
+    CommissionCommand command =
+        CommissionCommandParser.read(json, FrameworkAnswerParsers.asks(framework), true);
+    CommandOptions options = CommandOptionsParser.of(json);
+    json.validate();
+    requireSuccess(casework.commissions().execute(user, reference(), command, options));
   }
 
   private void onAccess(TenantUser user, JsonRequest json) {

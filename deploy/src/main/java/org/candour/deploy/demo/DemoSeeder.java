@@ -88,22 +88,22 @@ public class DemoSeeder {
   }
 
   private List<String> seed(PartnershipId partnership) {
-    appoint(partnership, holders(partnership));
+    addPeople(partnership);
     List<String> stoppedEarly = runScripts(partnership);
     addContactDetails(partnership, holders(partnership));
     return stoppedEarly;
+  }
+
+  void addPeople(PartnershipId partnership) {
+    appoint(partnership, holders(partnership));
+    nameReviewers(partnership);
   }
 
   /**
    * Gives each user an example email address and telephone number, and adds one pending invitation.
    */
   private void addContactDetails(PartnershipId partnership, List<InitialAppointment> holders) {
-    Set<String> running = provisioner.framework(partnership).businessUnitPosts();
-    InitialAppointment manager =
-        holders.stream()
-            .filter(holder -> holder.holding().filter(running::contains).isPresent())
-            .findFirst()
-            .orElseThrow();
+    InitialAppointment manager = manager(partnership);
     TenantUser by = new TenantUser(partnership, manager.person());
     Map<PersonId, String> names = new LinkedHashMap<>();
     holders.forEach(holder -> names.put(holder.person(), holder.name()));
@@ -133,6 +133,27 @@ public class DemoSeeder {
             Optional.empty(),
             Map.of(),
             true));
+  }
+
+  private InitialAppointment manager(PartnershipId partnership) {
+    Set<String> running = provisioner.framework(partnership).businessUnitPosts();
+    return holders(partnership).stream()
+        .filter(holder -> holder.holding().filter(running::contains).isPresent())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Gives each reviewer an account, so that a script can appoint them without an invitation. */
+  private void nameReviewers(PartnershipId partnership) {
+    TenantUser by = new TenantUser(partnership, manager(partnership).person());
+    for (DemoUser user : DemoUser.all()) {
+      if (user.partnership().equals(partnership) && user.holds().isEmpty()) {
+        execute(
+            by,
+            new PersonCommand.NamePerson(
+                user.person(), user.name(), Optional.of(user.person().value() + "@example.org")));
+      }
+    }
   }
 
   /** Appoints the administrators first, then has one of them make all other appointments. */

@@ -43,6 +43,9 @@ record DemoUser(
                     .map(s -> seat(person, name, agency, "deputy", s)))
             .flatMap(s -> s)
             .map(h -> withDeclarations(h, personNode.path("declares")));
+    if (agency.isEmpty()) {
+      return new DemoUser(partnership, person, name, List.of());
+    }
     List<InitialAppointment> roles = held.toList();
     InitialAppointment contact =
         new InitialAppointment(

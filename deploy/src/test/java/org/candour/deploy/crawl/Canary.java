@@ -8,6 +8,7 @@ import static org.candour.deploy.crawl.Canary.Audience.only;
 import static org.candour.deploy.crawl.Role.ACCESS_APPROVER;
 import static org.candour.deploy.crawl.Role.ACTION_OWNER;
 import static org.candour.deploy.crawl.Role.ARBITER;
+import static org.candour.deploy.crawl.Role.AUTHOR;
 import static org.candour.deploy.crawl.Role.BLIND_READER;
 import static org.candour.deploy.crawl.Role.CONFLICTED;
 import static org.candour.deploy.crawl.Role.DECIDER;
@@ -85,6 +86,14 @@ enum Canary {
   REPORT_TEXT(OVERSIGHT.and(DECIDER), REVIEWERS),
   COMMENT_ON_REPORT(OVERSIGHT.and(DECIDER), REVIEWERS),
 
+  // The reviewer and the costs
+  CANDIDATE(OVERSIGHT.and(DECIDER), REVIEWERS.without(AUTHOR)),
+  REASON_FOR_CHOICE(OVERSIGHT.and(DECIDER), REVIEWERS.without(AUTHOR)),
+  REVIEWER_REMOVAL_REASON(OVERSIGHT, REVIEWERS.without(AUTHOR)),
+  COST(OVERSIGHT, REVIEWERS.without(AUTHOR)),
+  REQUEST_TO_REVIEWER(REVIEWERS),
+  REVIEWER_REPLY(REVIEWERS),
+
   // Meetings
   JOINING_LINK(only(UNIT, DECIDER), OVERSIGHT.and(MEMBERS)),
   MEETING_FILE(OVERSIGHT.and(DECIDER)),
@@ -134,7 +143,7 @@ enum Canary {
 
     /** The same, and those whom the review has reached or who were granted access. */
     static final Audience REVIEWERS =
-        OVERSIGHT.and(DECIDER, ENDORSER, ARBITER, GRANTED, ACCESS_APPROVER, BLIND_READER);
+        OVERSIGHT.and(AUTHOR, DECIDER, ENDORSER, ARBITER, GRANTED, ACCESS_APPROVER, BLIND_READER);
 
     /** The agencies that were only asked for information. */
     static final Audience ASKED = only(RESPONDENT, DRAFTER, MANAGER, NOT_INVOLVED);

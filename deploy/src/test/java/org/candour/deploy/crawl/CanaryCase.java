@@ -84,6 +84,16 @@ final class CanaryCase {
     appoint(people.get(role), appointment);
   }
 
+  /** Gives a role to a user from outside the partnership, who has no appointment in it yet. */
+  void castWithoutAppointment(Role role) {
+    cast(role, users.strangerTo(partnership, taken));
+  }
+
+  /** Gives a role to the user who has it in another case of the same partnership. */
+  void castAsIn(CanaryCase other, Role role) {
+    people.put(role, other.people.get(role));
+  }
+
   /** Adds a person who takes part in the story and never signs in. */
   JsonNode addExtra(String person, String appointment) {
     name(person, person);

@@ -22,6 +22,7 @@ import static org.candour.deploy.crawl.Role.UNDECLARED;
 import static org.candour.deploy.crawl.Role.UNIT;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -308,6 +309,81 @@ final class CanaryScenarios {
     JsonNode draft = opened.post(UNIT, opened.api() + "/drafts", "{}");
     opened.remember("draft", draft.at("/draft/draft").asText());
     return opened;
+  }
+
+  /**
+   * Two reviews in one partnership. One has a reviewer who replaced another; the reviewers of the
+   * second review must see nothing of the first.
+   */
+  CanaryCase withReviewers() {
+    String partnership = openPartnership();
+    CanaryCase other = new CanaryCase(users, partnership);
+    other.cast(UNIT, FOUNDER_ID);
+    other.castAs(
+        DECIDER,
+        "'kind': 'seat', 'agency': 'care-board', 'body': 'safeguarding-partners', 'seat': 'health'");
+    List<Role> reviewers = List.of(Role.AUTHOR, Role.REPLACED_AUTHOR, Role.OTHER_AUTHOR);
+    reviewers.forEach(other::castWithoutAppointment);
+    decideOnReview(other);
+    appointReviewer(other, Role.OTHER_AUTHOR);
+    appointReviewer(other, Role.REPLACED_AUTHOR);
+
+    CanaryCase subject = new CanaryCase(users, partnership);
+    other.roles().forEach(role -> subject.castAsIn(other, role));
+    decideOnReview(subject);
+    onCommission(
+        subject,
+        UNIT,
+        "'do': 'remove-reviewer', 'appointment': '%s', 'reason': '$REVIEWER_REMOVAL_REASON'",
+        appointReviewer(subject, Role.REPLACED_AUTHOR).at("/reviewers/0/appointment").asText());
+    appointReviewer(subject, Role.AUTHOR);
+    onCommission(
+        subject,
+        UNIT,
+        "'do': 'record-cost', 'kind': 'invoice', 'amount': '90', 'description': '$COST'");
+    JsonNode asked =
+        onCommission(subject, UNIT, "'do': 'ask-reviewer', 'text': '$REQUEST_TO_REVIEWER'");
+    onCommission(
+        subject,
+        Role.AUTHOR,
+        "'do': 'reply-as-reviewer', 'request': %s, 'text': '$REVIEWER_REPLY'",
+        asked.at("/requests/0/asked/place").asText());
+    return subject;
+  }
+
+  private static void decideOnReview(CanaryCase subject) {
+    CanarySteps steps = new CanarySteps(subject);
+    steps.refer(UNIT, TEMPLATE_REFERRAL, "council");
+    steps.complete("panel-notified");
+    steps.callMeeting("safeguarding-partners", "decision", NO_SECRET);
+    steps.attend(Map.of("@DECIDER", "health"));
+    steps.decide("local-review", Map.of(), NO_SECRET);
+  }
+
+  private static JsonNode appointReviewer(CanaryCase subject, Role role) {
+    JsonNode candidates =
+        onCommission(
+                subject,
+                UNIT,
+                "'do': 'record-candidate', 'name': 'Test reviewer', 'address': '@%s@example.org', 'quote': '5000', 'notes': '$CANDIDATE'",
+                role)
+            .path("candidates");
+    return onCommission(
+        subject,
+        DECIDER,
+        "'do': 'appoint-reviewer', 'candidate': %s, 'reason': '$REASON_FOR_CHOICE'",
+        candidates.path(candidates.size() - 1).path("place").asText());
+  }
+
+  private static JsonNode onCommission(
+      CanaryCase subject, Role role, String fields, Object... values) {
+    return subject
+        .post(
+            role,
+            subject.caseUrl() + "/commission",
+            "{'review': 'review-1', " + fields + "}",
+            values)
+        .at("/reviews/0");
   }
 
   /** Four schools under one agency. An officer of that agency represents none of them. */

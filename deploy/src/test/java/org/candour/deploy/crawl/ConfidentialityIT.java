@@ -125,6 +125,11 @@ class ConfidentialityIT {
   }
 
   @Test
+  void between_the_reviewers_of_two_reviews() {
+    crawl(scenarios.withReviewers(), Role.AUTHOR, Role.REPLACED_AUTHOR, Role.OTHER_AUTHOR);
+  }
+
+  @Test
   void between_schools_of_one_agency() {
     crawl(scenarios.schools(), Role.DRAFTER);
   }

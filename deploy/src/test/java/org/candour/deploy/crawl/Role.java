@@ -11,6 +11,12 @@ enum Role {
   ENDORSER,
   /** Hears the escalation of a disagreement. */
   ARBITER,
+  /** The reviewer who is appointed to this review. */
+  AUTHOR,
+  /** The reviewer of another case, who was also appointed to this one until they were replaced. */
+  REPLACED_AUTHOR,
+  /** The reviewer of another case, who has never had a part in this one. */
+  OTHER_AUTHOR,
   /** Asked for access and was granted it. */
   GRANTED,
   /** A member of the deciding body, which the framework also names to answer access requests. */

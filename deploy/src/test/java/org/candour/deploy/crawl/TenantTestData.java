@@ -258,6 +258,11 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("show", "");
     all.put("case", file.path("reference").asText());
     all.put("letter", "referrer");
+    all.put("quote", "100");
+    all.put("amount", "100");
+    all.put("candidate", "2");
+    all.put("reply-as-reviewer:request", "2");
+    all.put("/reviewer:entry", "2");
     post(unit, aCase + "/notes", "{'note': 'note-1', 'text': 'For me.', 'by': '2099-01-01'}");
     all.put("note", "note-1");
     post(unit, aCase + "/entries", "{'do': 'add-relative', 'details': {'relationship': 'mother'}}");

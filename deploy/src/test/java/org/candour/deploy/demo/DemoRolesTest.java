@@ -41,6 +41,10 @@ class DemoRolesTest {
                 casework.lists().meetings(user).stream()
                     .filter(meeting -> meeting.startsAt().start().isAfter(casework.now()))
                     .toList();
+            case "reviewer" ->
+                casework.commissions().assignedTo(user).orElseThrow().stream()
+                    .filter(review -> review.requests() > 0)
+                    .toList();
             default -> tasks(casework, user);
           };
       assertThat(waiting).as(role.title()).isNotEmpty();

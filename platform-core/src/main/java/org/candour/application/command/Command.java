@@ -18,6 +18,7 @@ public sealed interface Command
         CaseCommand,
         CaseMigrationCommand,
         CommentCommand,
+        CommissionCommand,
         DutyCommand,
         ErasureCommand,
         FileCommand,

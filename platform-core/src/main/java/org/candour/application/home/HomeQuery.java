@@ -71,7 +71,9 @@ record HomeQuery(RequestContext request, WorkListQueries lists, AccessScope to) 
         to.everyCase() ? Optional.empty() : meetings.stream().findFirst().map(ahead::details),
         request.caller().inBusinessUnit() ? overdueActions() : List.of(),
         chair ? timeliness() : Optional.empty(),
-        contact ? BusinessUnitContact.find(request, Optional.empty()) : Optional.empty());
+        contact || role == PrimaryRole.REVIEWER
+            ? BusinessUnitContact.find(request, Optional.empty())
+            : Optional.empty());
   }
 
   private LocalDate today() {

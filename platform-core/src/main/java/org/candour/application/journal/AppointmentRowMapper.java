@@ -6,6 +6,7 @@ import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Deputises;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.engine.people.AppointmentStatus;
@@ -13,6 +14,7 @@ import org.candour.engine.people.AppointmentStatus;
 /** Maps appointments and holdings to and from database rows. */
 public final class AppointmentRowMapper {
   private static final String POST = "post";
+  private static final String REVIEW_ROLE = "review";
   private static final String SEAT = "seat";
   private static final String DEPUTY = "deputy";
   private static final String AGENCY = "agency";
@@ -56,6 +58,7 @@ public final class AppointmentRowMapper {
     String held = what.orElse("");
     return switch (kind) {
       case POST -> new HoldsPost(held);
+      case REVIEW_ROLE -> new HoldsReviewRole(held, body.orElse(""));
       case SEAT -> new HoldsSeat(body.orElse(""), held);
       case DEPUTY -> new Deputises(body.orElse(""), held);
       default -> new WorksFor(agency);
@@ -64,13 +67,19 @@ public final class AppointmentRowMapper {
 
   /** Returns the holding's kind: {@code post}, {@code seat}, {@code deputy} or {@code agency}. */
   public static String kind(Holding holding) {
+    if (holding instanceof HoldsReviewRole) {
+      return REVIEW_ROLE;
+    }
     return holding instanceof HoldsPost
         ? POST
         : holding instanceof HoldsSeat ? SEAT : holding instanceof Deputises ? DEPUTY : AGENCY;
   }
 
-  /** Returns the body id, for a seat. */
+  /** Returns the body id for a seat, or the commission for a role in one review. */
   public static Optional<String> body(Holding holding) {
+    if (holding instanceof HoldsReviewRole role) {
+      return Optional.of(role.commission());
+    }
     if (holding instanceof HoldsSeat seat) {
       return Optional.of(seat.body());
     }
@@ -79,6 +88,9 @@ public final class AppointmentRowMapper {
 
   /** Returns the post or seat id. */
   public static Optional<String> postOrSeat(Holding holding) {
+    if (holding instanceof HoldsReviewRole role) {
+      return Optional.of(role.post());
+    }
     if (holding instanceof HoldsPost post) {
       return Optional.of(post.post());
     }

@@ -71,6 +71,9 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
     if (CommentNotifier.handles(row.about())) {
       return CommentNotifier.render(row, loaded);
     }
+    if (ReviewerNotifier.handles(row.about())) {
+      return ReviewerNotifier.render(row, caseRow.reference(), loaded);
+    }
     if (ReportNotifier.handles(row.about())) {
       return ReportNotifier.render(row, caseRow.reference(), loaded);
     }

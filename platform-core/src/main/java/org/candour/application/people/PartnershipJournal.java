@@ -69,7 +69,7 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
     return data.journal(JournalSubject.ofPartnership(p.value()), Ids.ofPartnership(p));
   }
 
-  Roster roster() {
+  public Roster roster() {
     return Engine.roster(journal().entries(), Instant.MAX);
   }
 

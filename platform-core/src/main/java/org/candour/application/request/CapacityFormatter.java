@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Deputises;
 import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
@@ -35,6 +36,9 @@ public final class CapacityFormatter {
   private static Stream<String> post(Appointment appointment, Framework framework) {
     if (appointment.holding() instanceof HoldsPost post) {
       return Stream.of(framework.register().postName(post.post()));
+    }
+    if (appointment.holding() instanceof HoldsReviewRole role) {
+      return Stream.of(framework.register().postName(role.post()));
     }
     if (appointment.holding() instanceof HoldsSeat seat) {
       return seatName(framework, seat.body(), seat.seat());

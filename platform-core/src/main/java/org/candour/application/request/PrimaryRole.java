@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.domain.body.Register;
 import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
@@ -29,7 +30,10 @@ public enum PrimaryRole {
   /** Holds any other post or seat, or deputises for a member. */
   MEMBER,
   /** Works for an agency and holds no post or seat. */
-  AGENCY_CONTACT;
+  AGENCY_CONTACT,
+
+  /** Holds only appointments to single reviews. */
+  REVIEWER;
 
   /** Derives the role from the person's current appointments. */
   static PrimaryRole of(PersonId person, Authority authority, Framework framework) {
@@ -42,6 +46,9 @@ public enum PrimaryRole {
     List<Appointment> held = authority.appointments().heldBy(person, authority.day());
     if (held.stream().allMatch(appointment -> appointment.holding() instanceof WorksFor)) {
       return AGENCY_CONTACT;
+    }
+    if (held.stream().allMatch(appointment -> appointment.holding() instanceof HoldsReviewRole)) {
+      return REVIEWER;
     }
     return chairs(authority.postsOf(person), framework, authority.day()) ? CHAIR : MEMBER;
   }

@@ -41,9 +41,16 @@ public sealed interface Exclusion {
    */
   record WorksForOne(String tag, String label, Optional<Rule> rule, boolean deputiesOnly)
       implements Exclusion {
+    /** Used in place of a tag, to exclude the staff of every agency. */
+    public static final String ANY_AGENCY = "any agency";
+
     @Override
     public RuleDescription describe(Vocabulary vocabulary) {
-      return said(RuleDescription.of("works for this type of organisation: " + label));
+      return said(
+          RuleDescription.of(
+              tag.equals(ANY_AGENCY)
+                  ? "works for " + label
+                  : "works for this type of organisation: " + label));
     }
   }
 }

@@ -8,6 +8,7 @@ import org.candour.domain.rule.Rule;
  * An office that people hold for a period. Rules refer to posts, never to individuals.
  *
  * @param inEvery whether every agency must have its own holder, such as a single point of contact
+ * @param perReview whether a step appoints its holder for one review only
  */
 public record Post(
     String id,
@@ -16,7 +17,8 @@ public record Post(
     Set<String> tags,
     boolean inEvery,
     Eligibility eligibility,
-    Optional<Rule> rule) {
+    Optional<Rule> rule,
+    boolean perReview) {
   /** Tag of the business unit's posts. */
   private static final String BUSINESS_UNIT = "business-unit";
 
@@ -29,7 +31,7 @@ public record Post(
 
   /** Creates a post with no rule and no eligibility conditions. */
   public Post(String id, String name, Optional<String> agency, Set<String> tags) {
-    this(id, name, agency, tags, false, Eligibility.unrestricted(), Optional.empty());
+    this(id, name, agency, tags, false, Eligibility.unrestricted(), Optional.empty(), false);
   }
 
   /** Returns whether the post belongs to the business unit, which runs the partnership. */

@@ -3,6 +3,10 @@ package org.candour.domain.body;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.rule.Sentence;
 
 /**
@@ -24,7 +28,17 @@ public record Register(List<Agency> agencies, List<Post> posts) {
   }
 
   public String agencyName(String id) {
+    if (id.equals(Appointment.NO_AGENCY)) {
+      return "No agency";
+    }
     return agency(id).map(Agency::name).orElseGet(() -> Sentence.ofId(id));
+  }
+
+  /** Returns whether an appointment is to a post that is filled review by review. */
+  public boolean isPerReview(Holding holding) {
+    return holding instanceof HoldsReviewRole
+        || (holding instanceof HoldsPost held
+            && post(held.post()).filter(Post::perReview).isPresent());
   }
 
   public String postName(String id) {

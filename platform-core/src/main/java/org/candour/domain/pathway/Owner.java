@@ -101,7 +101,10 @@ public sealed interface Owner {
     }
   }
 
-  /** The holder of a post. */
+  /**
+   * The holder of a post. For a post that is held per review this means its holder in any review,
+   * and the engine's {@code ReviewRoles} narrows that to one.
+   */
   record HolderOf(String post, String name) implements Owner {
     @Override
     public String said() {
@@ -115,7 +118,9 @@ public sealed interface Owner {
 
     @Override
     public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
-      return in.appointments().postsOf(person, day).contains(post);
+      return in.appointments().postsOf(person, day).contains(post)
+          || in.appointments().reviewRolesOf(person, day).stream()
+              .anyMatch(role -> role.post().equals(post));
     }
   }
 

@@ -199,6 +199,14 @@ public record ReviewType(
         .map(PathwayQuestion::field);
   }
 
+  /** Returns the step that appoints the review's own reviewer, if it has one. */
+  public Optional<Step.Obligation> appointingStep() {
+    return steps.stream()
+        .filter(step -> step instanceof Step.Obligation duty && duty.appoints().isPresent())
+        .map(Step.Obligation.class::cast)
+        .findFirst();
+  }
+
   /** Returns a step's email settings, or the defaults. */
   public StepMailSettings mails(String step) {
     return mails.getOrDefault(step, StepMailSettings.defaults());

@@ -8,6 +8,7 @@ import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
+import org.candour.domain.criteria.RecordFigure;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.rule.Rule;
@@ -81,6 +82,18 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
     return named && duty.tells().isEmpty();
   }
 
+  /** Returns whether the step applies only while this figure meets a test. */
+  default boolean dependsOn(RecordFigure figure) {
+    return guard().onlyWhen().stream().flatMap(Criterion::figures).anyMatch(figure::equals);
+  }
+
+  /** Returns whether the quotes or the costs of the review open this step. */
+  default boolean concernsCosts() {
+    return dependsOn(RecordFigure.CANDIDATES)
+        || dependsOn(RecordFigure.SPENT)
+        || dependsOn(RecordFigure.BUDGET);
+  }
+
   /** Returns whether any outcome ends the review. */
   default boolean mayClose() {
     if (this instanceof Decision decision) {
@@ -126,6 +139,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
    * @param doneOn the fact that dates a duty completed by the referral; while it is unknown, the
    *     date of the referral is used
    * @param requests the step whose returns it requests; sending that request completes it
+   * @param appoints the post that it fills for this review only
    */
   record Obligation(
       String id,
@@ -144,7 +158,8 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       StepLabels labels,
       Optional<PublicationRules> publishes,
       Optional<MeetingTask> meetingTask,
-      Optional<String> requests)
+      Optional<String> requests,
+      Optional<String> appoints)
       implements Step {
     public Obligation {
       limits = List.copyOf(limits);
@@ -209,6 +224,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
           false,
           Optional.empty(),
           StepLabels.NONE,
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty());

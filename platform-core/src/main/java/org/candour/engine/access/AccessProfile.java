@@ -36,6 +36,7 @@ public record AccessProfile(
     Set<String> parties = new TreeSet<>();
     parties.add(Parties.person(person));
     authority.postsOf(person).forEach(post -> parties.add(Parties.post(post)));
+    appointments.reviewRolesOf(person, day).forEach(role -> parties.add(Parties.commission(role)));
     if (!authority.isScrutineer(person)) {
       // A scrutineer represents no agency, whichever one employs them.
       AgencyPartyCodes agencyPartyCodes = new AgencyPartyCodes(frameworks, all, authority, person);

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.Seat;
+import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
@@ -22,6 +23,7 @@ import org.candour.engine.access.Parties.Party;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.LazyList;
+import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.participants.CaseParticipants;
@@ -168,7 +170,14 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
   private Stream<Party> parties(Involvement concern, AgencyParties agencies) {
     Owner owner = concern.owner();
     if (owner instanceof Owner.HolderOf holderOf) {
-      return Stream.of(post(holderOf.post(), concern));
+      Party party = post(holderOf.post(), concern);
+      return new ReviewRoles(caseFile, concern.review())
+          .holdings(holderOf.post()).stream()
+              .map(
+                  holding ->
+                      holding instanceof HoldsReviewRole role
+                          ? new Party(Parties.commission(role), party.why(), Optional.empty())
+                          : party);
     }
     if (owner instanceof Owner.OfAgency ofAgency) {
       return agencies.of(ofAgency.agency(), concern);

@@ -30,6 +30,12 @@ public enum Audience {
   DELIBERATION,
   /** Full readers, those who monitor the action plan, and the agency that owns the action. */
   ACTION,
+  /**
+   * Full readers other than the reviewer, and the owner of the step that appoints the reviewer. The
+   * reviewer sees that an appointment was made or ended, without the reason.
+   */
+  COMMISSIONERS,
+
   /** The audience of the referral, step or action that the file is attached to. */
   ATTACHMENT,
   /** The audience of the entry that this one corrects or confirms. */

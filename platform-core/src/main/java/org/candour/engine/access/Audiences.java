@@ -13,6 +13,7 @@ import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.CalendarEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.CommentEvent;
+import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
@@ -54,6 +55,8 @@ public final class Audiences {
                   CommentEvent.DraftCirculated.class,
                   CommentEvent.DraftCommented.class,
                   CommentEvent.CommentAnswered.class,
+                  CommissionEvent.ReviewerAsked.class,
+                  CommissionEvent.ReviewerReplied.class,
                   ReportEvent.ReportSectionSaved.class,
                   ReportEvent.ReportSubmitted.class,
                   ReportEvent.ReportSignedOff.class,
@@ -117,6 +120,13 @@ public final class Audiences {
                   FamilyEvent.RelativeAdded.class,
                   FamilyEvent.FamilyMemberChanged.class,
                   FamilyEvent.RelativeRemoved.class)),
+          Map.entry(
+              Audience.COMMISSIONERS,
+              List.of(
+                  CommissionEvent.CandidateRecorded.class,
+                  CommissionEvent.ReviewerAppointed.class,
+                  CommissionEvent.ReviewerRemoved.class,
+                  CommissionEvent.CostRecorded.class)),
           Map.entry(Audience.ATTACHMENT, List.of(FileEvent.FileAttached.class)),
           Map.entry(
               Audience.AMENDED_ENTRY,

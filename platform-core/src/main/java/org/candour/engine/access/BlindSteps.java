@@ -13,6 +13,7 @@ import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.CommentEvent;
+import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -169,6 +170,8 @@ record BlindSteps(CaseReader reader, Assessment whole) {
       boolean unattributed =
           event instanceof ScrutinyNoted
               || event instanceof NoteEvent
+              || event instanceof CommissionEvent.ReviewerAsked
+              || event instanceof CommissionEvent.ReviewerReplied
               || event instanceof ReportEvent
               || event instanceof CommentEvent
               || (event instanceof Recommended recommended && recommended.step().isEmpty())

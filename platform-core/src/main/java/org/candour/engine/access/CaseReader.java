@@ -16,6 +16,7 @@ import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.AccessManagementRights;
@@ -209,12 +210,31 @@ final class CaseReader {
 
   boolean holds(Owner owner, ReviewStatus review) {
     return caseFile
-        .frameworks()
-        .version(review.version())
-        .filter(
-            version ->
-                owner.isHeldBy(
-                    person, authority.day(), authority.seats(version, assessment.facts())))
+            .frameworks()
+            .version(review.version())
+            .filter(
+                version ->
+                    owner.isHeldBy(
+                        person, authority.day(), authority.seats(version, assessment.facts())))
+            .isPresent()
+        && new ReviewRoles(caseFile, review).admits(owner, person, authority);
+  }
+
+  /** Whether they are the reviewer, who must not read rival quotes or what the review costs. */
+  boolean isReviewer(String review) {
+    return !audits
+        && assessment
+            .review(review)
+            .filter(found -> new ReviewRoles(caseFile, found).isReviewer(person, authority))
+            .isPresent();
+  }
+
+  /** Whether the step that appoints the reviewer has come to them. */
+  boolean appointsReviewer(String review) {
+    return assessment
+        .review(review)
+        .flatMap(found -> found.type().appointingStep())
+        .filter(step -> hasTask(new ReviewStepKey(review, step.id())))
         .isPresent();
   }
 }

@@ -19,6 +19,7 @@ import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
 import org.candour.domain.journal.CommentEvent;
+import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
@@ -33,6 +34,7 @@ import org.candour.domain.journal.Verdict;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
@@ -106,6 +108,9 @@ final class EntryFilter {
   private Disclosure disclosure(List<JournalEntry> journal, int index) {
     JournalEvent event = journal.get(index).what();
     boolean reads = reader.reads(reviewOf(event));
+    if (isAboutCosts(event) && reader.isReviewer(reviewOf(event))) {
+      return Disclosure.REDACTED;
+    }
     return switch (Audiences.of(event)) {
       case REVIEW -> Disclosure.wholeIf(reads);
       case REFERRAL ->
@@ -117,6 +122,7 @@ final class EntryFilter {
       case DELIBERATION -> Disclosure.wholeIf(reads || isShared(event) || wasPresent(event));
       case ACTION -> action(event);
       case CONTACT -> reasonFor(reader.handlesContacts(), reads, event);
+      case COMMISSIONERS -> commission((CommissionEvent) event, reads);
       case ATTACHMENT -> Disclosure.wholeIf(reads || seesFile((FileAttached) event));
       case AMENDED_ENTRY -> amendment(event);
       case CASE_STATUS -> reads ? Disclosure.WHOLE : Disclosure.REDACTED;
@@ -127,6 +133,24 @@ final class EntryFilter {
       case AUDITORS -> reasonFor(reader.audits(), reads, event);
       case MEETING, AGENDA_ITEM, MEETING_PAPERS -> Disclosure.HIDDEN; // not in a case's journal
     };
+  }
+
+  private Disclosure commission(CommissionEvent event, boolean reads) {
+    if (!reader.isReviewer(event.review())) {
+      return Disclosure.wholeIf(reads || reader.appointsReviewer(event.review()));
+    }
+    return event instanceof CommissionEvent.ReviewerAppointed
+            || event instanceof CommissionEvent.ReviewerRemoved
+        ? Disclosure.REDACTED
+        : Disclosure.HIDDEN;
+  }
+
+  /** Whether it belongs to a step that the quotes or the costs opened, and so may repeat them. */
+  private boolean isAboutCosts(JournalEvent event) {
+    return ReviewStepKey.from(event)
+        .flatMap(key -> assessment.review(key.review()).flatMap(r -> r.type().step(key.step())))
+        .filter(Step::concernsCosts)
+        .isPresent();
   }
 
   private static Disclosure reasonFor(boolean manages, boolean reads, JournalEvent event) {

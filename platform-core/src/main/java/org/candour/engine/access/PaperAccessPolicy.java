@@ -17,6 +17,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.validation.Authority;
@@ -56,6 +57,8 @@ public record PaperAccessPolicy(
     List<Paper.Access> applicable =
         paper.seenBy().stream()
             .filter(access -> access.who().isHeldBy(person, authority.day(), seats))
+            .filter(
+                access -> new ReviewRoles(caseFile, review).admits(access.who(), person, authority))
             .toList();
     if (paper.seenBy().isEmpty()
         || applicable.stream().anyMatch(access -> permits(access, person))) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.tenancy.PersonId;
 
 /**
@@ -93,6 +94,11 @@ public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<Per
    */
   static String fallback(String agency, String body, int version) {
     return fallback(agency) + "/" + body + "@" + version;
+  }
+
+  /** The code for the reviewer who was appointed to one review. */
+  static String commission(HoldsReviewRole role) {
+    return "commission:" + role.commission();
   }
 
   static String person(PersonId person) {

@@ -19,6 +19,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.ReviewJournalIndex;
+import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.participants.AgencyStandIns;
@@ -101,7 +102,10 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
     }
     Authority authority = authority();
     Owner.ResolutionContext seats = authority.seats(version.get(), whole.facts());
-    return peopleMatching(person -> recipient.isHeldBy(person, authority.day(), seats));
+    return peopleMatching(
+        person ->
+            recipient.isHeldBy(person, authority.day(), seats)
+                && new ReviewRoles(caseFile, review).admits(recipient, person, authority));
   }
 
   private Stream<PersonId> peopleMatching(Predicate<PersonId> condition) {

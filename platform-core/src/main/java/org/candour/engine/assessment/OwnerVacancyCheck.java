@@ -2,13 +2,17 @@ package org.candour.engine.assessment;
 
 import java.time.LocalDate;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.Chair;
 import org.candour.domain.body.SeatResolver;
 import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.pathway.Owner;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class OwnerVacancyCheck {
   private final Owner.ResolutionContext seats;
   private final LocalDate day;
+  private final Function<String, List<Holding>> holdings;
   private final Map<String, Optional<String>> cache = new HashMap<>();
 
   /**
@@ -27,8 +32,29 @@ public final class OwnerVacancyCheck {
    * @param seats the appointments on that day, and the bodies of the version that the duty uses
    */
   public OwnerVacancyCheck(Owner.ResolutionContext seats, LocalDate day) {
+    this(seats, day, post -> inAnyReview(post, seats));
+  }
+
+  /**
+   * Creates the check for one review.
+   *
+   * @param holdings the appointments that fill each post in that review
+   */
+  public OwnerVacancyCheck(
+      Owner.ResolutionContext seats, LocalDate day, Function<String, List<Holding>> holdings) {
     this.seats = seats;
     this.day = day;
+    this.holdings = holdings;
+  }
+
+  private static List<Holding> inAnyReview(String post, Owner.ResolutionContext seats) {
+    return seats.appointments().all().stream()
+        .map(Appointment::holding)
+        .filter(
+            holding ->
+                holding.equals(new HoldsPost(post))
+                    || (holding instanceof HoldsReviewRole role && role.post().equals(post)))
+        .toList();
   }
 
   /**
@@ -47,6 +73,10 @@ public final class OwnerVacancyCheck {
    * filled.
    */
   private boolean isFilled(Owner owner) {
+    if (owner instanceof Owner.HolderOf holder) {
+      return holdings.apply(holder.post()).stream()
+          .anyMatch(holding -> !seats.appointments().to(holding, day).isEmpty());
+    }
     if (owner instanceof Owner.OfBody ofBody) {
       Body body = seats.bodies().get(ofBody.body());
       return body == null
@@ -67,9 +97,7 @@ public final class OwnerVacancyCheck {
 
   /** A cheap pre-filter for appointments that could make their holder the owner. */
   private static boolean mayBe(Appointment appointment, Owner owner) {
-    if (owner instanceof Owner.HolderOf holderOf) {
-      return appointment.holding() instanceof HoldsPost held && held.post().equals(holderOf.post());
-    }
+
     return !(owner instanceof Owner.OfAgency ofAgency)
         || appointment.agency().equals(ofAgency.agency());
   }

@@ -10,8 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.candour.domain.criteria.RecordFigure;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
+import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
@@ -29,6 +31,7 @@ import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.commission.Commission;
 import org.candour.engine.validation.KnownEntry;
 
 /** The effective entries of one review, indexed by step. */
@@ -77,6 +80,9 @@ public final class ReviewJournalIndex {
 
   /** Returns the id of the review that an event belongs to, if any. */
   public static Optional<String> reviewOf(JournalEvent event) {
+    if (event instanceof CommissionEvent commissionEvent) {
+      return Optional.of(commissionEvent.review());
+    }
     if (event instanceof AgenciesNamed agenciesNamed) {
       return Optional.of(agenciesNamed.review());
     }
@@ -113,6 +119,13 @@ public final class ReviewJournalIndex {
                 .forEach(step -> since.put(step, known.place())));
     taken.forEach(
         known -> afterSentBack(type, known).forEach(s -> since.merge(s, known.place(), Math::max)));
+    long overspent = Commission.of(all, id()).costs().lastRiseInOverspend();
+    if (overspent > 0) {
+      // Escalating one overspend does not cover a greater one.
+      type.steps().stream()
+          .filter(step -> step.dependsOn(RecordFigure.BUDGET))
+          .forEach(step -> since.merge(step.id(), overspent, Math::max));
+    }
     if (since.isEmpty()) {
       return this;
     }

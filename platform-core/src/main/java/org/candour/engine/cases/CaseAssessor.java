@@ -21,6 +21,7 @@ import org.candour.engine.assessment.OpenedByMistake;
 import org.candour.engine.assessment.OwnerVacancyCheck;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewJournalIndex;
+import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepReader;
 import org.candour.engine.assessment.StepStatus;
@@ -170,7 +171,8 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
                         framework, type, review, index, caseFile.calendar(), about, silent, ended));
     List<StepStatus> all = steps.all();
     Optional<ReviewEnding> closed = steps.closed();
-    return new ReviewStatus(
+    ReviewStatus status =
+        new ReviewStatus(
             review.id(),
             type,
             review.version(),
@@ -181,12 +183,16 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
             List.of(),
             closed,
             type.isOfCase() ? closed : closed.or(() -> ReviewEnding.byLastStep(all)),
-            new Prohibitions(type, index.facts()).all())
-        .owedBy(responsible(framework, index));
+            new Prohibitions(type, index.facts()).all());
+    return status.owedBy(responsible(framework, index, status));
   }
 
-  private OwnerVacancyCheck responsible(Framework framework, CaseJournalIndex index) {
+  private OwnerVacancyCheck responsible(
+      Framework framework, CaseJournalIndex index, ReviewStatus review) {
     Authority then = Authority.at(about, caseFile.frameworks(), caseFile.appointments());
-    return new OwnerVacancyCheck(then.seats(framework, index.facts()), then.day());
+    return new OwnerVacancyCheck(
+        then.seats(framework, index.facts()),
+        then.day(),
+        new ReviewRoles(caseFile, review)::holdings);
   }
 }

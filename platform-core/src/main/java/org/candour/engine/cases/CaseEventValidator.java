@@ -9,6 +9,7 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
 import org.candour.domain.journal.CommentEvent;
+import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
@@ -78,6 +79,8 @@ public final class CaseEventValidator {
           .ifPresent(key -> checkSeparationOfDuties(key, context, caseFile, result));
     }
     MatterValidator.validateClosing(event, context, result);
+    (event instanceof FileAttached file ? file.of() : ReviewStepKey.from(event))
+        .ifPresent(key -> CommissionValidator.checkOwnReview(key, context, caseFile, result));
     dispatch(event, context, caseFile, readership, result);
   }
 
@@ -99,6 +102,8 @@ public final class CaseEventValidator {
       CorrectionEventValidator.validate(correctionEvent, context, caseFile, result);
     } else if (event instanceof ScrutinyEvent scrutinyEvent) {
       ScrutinyValidator.validate(scrutinyEvent, context, caseFile, result);
+    } else if (event instanceof CommissionEvent commissionEvent) {
+      CommissionValidator.validate(commissionEvent, context, caseFile, result);
     } else if (event instanceof FamilyEvent familyEvent) {
       FamilyValidator.validate(familyEvent, context, caseFile, result);
     } else if (event instanceof ContactEvent contactEvent) {

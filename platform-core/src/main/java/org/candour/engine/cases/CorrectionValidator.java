@@ -8,6 +8,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
@@ -122,6 +123,19 @@ final class CorrectionValidator {
       result.addViolation(
           Reason.integrity("field", "A record of contact cannot be changed.")
               .withRemedy("Withdraw it and record it again."));
+      return;
+    }
+    if (event instanceof CommissionEvent.ReviewerAppointed
+        || event instanceof CommissionEvent.ReviewerRemoved) {
+      result.addViolation(
+          Reason.integrity("place", "A reviewer’s appointment cannot be corrected in the history.")
+              .withRemedy("End the appointment, or make a new one."));
+      return;
+    }
+    if (event instanceof CommissionEvent && event.answers().containsKey(corrected.field())) {
+      result.addViolation(
+          Reason.integrity("field", "The answers in this entry cannot be changed.")
+              .withRemedy("Withdraw the entry and record it again."));
       return;
     }
     if (event instanceof ReportEvent) {

@@ -15,6 +15,7 @@ import org.candour.engine.assessment.AskedAgencies;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.commission.Commission;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates recording a duty as done. Lateness is flagged, never refused. */
@@ -39,9 +40,17 @@ final class ObligationValidator {
     requireNotYetRecorded(stepDone, status, caseFile, result);
     context.checkTiming(isPerAgency(step) ? status.owedBy(stepDone.agency()) : status, result);
     context.checkNotBlocked(stepDone.review(), status, stepDone.answer().orElse(""), result);
-    validateAnswer(stepDone, step, result);
+
     new StepItemsValidator(context, caseFile, result)
         .validate(stepDone.review(), step, stepDone.answer().orElse(""));
+    validateAnswer(stepDone.answer(), step, result);
+    if (step.appoints().isPresent()
+        && Commission.in(caseFile.journal(), stepDone.review()).current().isEmpty()) {
+      result.addNewRequirement(
+          Reason.input("step", "“" + step.name() + "” is completed by appointing a candidate.")
+              .withRemedy("Record the candidates under “Reviewer and costs”, then appoint one."),
+          Commission.UNNAMED);
+    }
     ReferralValidator.AnswerSetValidator.validate(
         step.items().toValidate(step.asks(), stepDone.answers()),
         stepDone.answer().orElse(""),
@@ -133,12 +142,11 @@ final class ObligationValidator {
                     || e.what() instanceof ProgressEvent.SittingPlanned);
   }
 
-  private static void validateAnswer(
-      StepDone stepDone, Step.Obligation step, ValidationResult result) {
+  static void validateAnswer(
+      Optional<String> answer, Step.Obligation step, ValidationResult result) {
     String options = step.answers().stream().map(Option::label).collect(Collectors.joining(", "));
     boolean known =
-        stepDone
-            .answer()
+        answer
             .map(a -> step.answers().stream().anyMatch(o -> o.id().equals(a)))
             .orElse(step.answers().isEmpty());
     if (!known) {

@@ -8,25 +8,34 @@ import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.validation.Authority;
 
 /** Who writes one document of a review, and who is asked to comment on it, at present. */
 public record DocumentRoles(
-    ReviewDocument document, Authority authority, Owner.ResolutionContext seats) {
+    ReviewDocument document,
+    Authority authority,
+    Owner.ResolutionContext seats,
+    ReviewRoles reviewRoles) {
 
   public static DocumentRoles of(
       CaseFile caseFile, Assessment assessment, ReviewStatus review, ReviewDocument document) {
     Authority authority =
         Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
     Framework framework = caseFile.frameworks().version(review.version()).orElseThrow();
-    return new DocumentRoles(document, authority, authority.seats(framework, assessment.facts()));
+    return new DocumentRoles(
+        document,
+        authority,
+        authority.seats(framework, assessment.facts()),
+        new ReviewRoles(caseFile, review));
   }
 
   /** Whether the step at which the document is attached is theirs. */
   public boolean isAuthor(PersonId person) {
     return !document.isPerAgency()
-        && document.step().owner().isHeldBy(person, authority.day(), seats);
+        && document.step().owner().isHeldBy(person, authority.day(), seats)
+        && reviewRoles.admits(document.step().owner(), person, authority);
   }
 
   /** Whether they may attach versions, circulate them and answer comments. */

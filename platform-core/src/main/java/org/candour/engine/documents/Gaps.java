@@ -11,6 +11,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.commission.Commission;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -52,6 +53,7 @@ public final class Gaps {
                                 .noneMatch(flag.says()::equals))
                     .filter(
                         flag -> supplied(known, assessment, entries).noneMatch(flag.says()::equals))
+                    .filter(flag -> !isNamedSince(flag, known, entries))
                     .map(
                         flag ->
                             new Gap(known.entry(), ReviewStepKey.from(known.what()), flag.says())))
@@ -91,5 +93,12 @@ public final class Gaps {
     }
     return question.isAnswered(known.what().answers())
         || (question.isDocument() && documents.approved(question.field().id()).isPresent());
+  }
+
+  private static boolean isNamedSince(EntryFlag flag, KnownEntry known, List<KnownEntry> entries) {
+    return flag.says().equals(Commission.UNNAMED)
+        && ReviewStepKey.from(known.what())
+            .filter(key -> !Commission.of(entries, key.review()).engagements().isEmpty())
+            .isPresent();
   }
 }

@@ -9,6 +9,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -65,7 +66,9 @@ public record AssignedTask(String review, String step, Offer.Act act) {
                                     owner ->
                                         owner instanceof Owner.ByAgency
                                             ? responsibleParty(step, person, authority)
-                                            : owner.isHeldBy(person, authority.day(), seats))))
+                                            : owner.isHeldBy(person, authority.day(), seats)
+                                                && new ReviewRoles(caseFile, review)
+                                                    .admits(owner, person, authority))))
         .orElse(false);
   }
 

@@ -25,6 +25,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.EscalationPosition;
 import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.assessment.ReviewJournalIndex;
+import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -129,10 +130,23 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
                         InvolvementKind.AGENDA,
                         review,
                         framework));
+    ReviewRoles roles = new ReviewRoles(caseFile, review);
+    Stream<Involvement> reviewer =
+        roles.post().filter(post -> roles.hasNamedReviewer()).stream()
+            .map(post -> new Owner.HolderOf(post, framework.register().postName(post)))
+            .map(
+                post ->
+                    new Involvement(
+                        post,
+                        "been appointed to this review",
+                        InvolvementKind.REVIEWING,
+                        review,
+                        framework));
     return Stream.of(
             referred,
             named,
             sits,
+            reviewer,
             commenters(review, framework),
             owners(review, framework),
             keepers(review, framework))

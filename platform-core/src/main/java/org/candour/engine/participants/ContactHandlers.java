@@ -5,6 +5,8 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewRoles;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.validation.Authority;
 
@@ -16,20 +18,24 @@ public record ContactHandlers(CaseFile caseFile, Assessment assessment, Authorit
 
   public boolean includes(PersonId person) {
     return authority.isBusinessUnit(person)
-        || (!authority.isScrutineer(person) && (isLead(person) || ownsContactStep(person)));
+        || (!authority.isScrutineer(person)
+            && (isLead(person)
+                || assessment.reviews().stream().anyMatch(review -> hasRoleIn(review, person))));
   }
 
   public boolean isLead(PersonId person) {
     return Contacts.lead(caseFile.journal()).equals(Optional.of(person));
   }
 
-  private boolean ownsContactStep(PersonId person) {
-    return assessment.reviews().stream()
-        .flatMap(review -> review.steps().stream())
-        .filter(step -> step.step().items().people().isPresent() && CaseParticipants.isActive(step))
-        .anyMatch(
-            step ->
-                step.step().owner() instanceof Owner.HolderOf role
-                    && authority.postsOf(person).contains(role.post()));
+  private boolean hasRoleIn(ReviewStatus review, PersonId person) {
+    ReviewRoles roles = new ReviewRoles(caseFile, review);
+    return (roles.hasNamedReviewer() && roles.isReviewer(person, authority))
+        || review.steps().stream()
+            .filter(
+                step -> step.step().items().people().isPresent() && CaseParticipants.isActive(step))
+            .anyMatch(
+                step ->
+                    step.step().owner() instanceof Owner.HolderOf role
+                        && roles.admits(role, person, authority));
   }
 }

@@ -11,6 +11,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -102,7 +103,9 @@ public record PendingTask(
         .frameworks()
         .version(version)
         .map(framework -> authority.seats(framework, assessment.facts()))
-        .map(seats -> owner.isHeldBy(person, authority.day(), seats))
+        .filter(seats -> owner.isHeldBy(person, authority.day(), seats))
+        .flatMap(seats -> assessment.review(review))
+        .map(status -> new ReviewRoles(caseFile, status).admits(owner, person, authority))
         .orElse(false);
   }
 }

@@ -10,6 +10,7 @@ import org.candour.domain.body.Seat;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Deputises;
 import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
@@ -26,6 +27,8 @@ public record AppointmentValidator(Nomination nomination, ValidationResult resul
     new EligibilityValidator(nomination, result).validateDeclarations();
     if (proposed().holding() instanceof HoldsPost holds) {
       post(holds.post());
+    } else if (proposed().holding() instanceof HoldsReviewRole role) {
+      reviewRole(role);
     } else if (proposed().holding() instanceof HoldsSeat holds) {
       seat(holds.body(), holds.seat(), this::member);
     } else if (proposed().holding() instanceof Deputises holds) {
@@ -50,7 +53,8 @@ public record AppointmentValidator(Nomination nomination, ValidationResult resul
   }
 
   private void validateAgency() {
-    if (!framework().agencies().containsKey(proposed().agency())) {
+    if (!(proposed().holding() instanceof HoldsReviewRole)
+        && !framework().agencies().containsKey(proposed().agency())) {
       result.addViolation(unknown("agency"));
     }
   }
@@ -97,6 +101,16 @@ public record AppointmentValidator(Nomination nomination, ValidationResult resul
     eligible()
         .validate(otherPost.eligibility(), otherPost.rule(), "the role of " + otherPost.name());
     validateLinkedSeats(otherPost);
+  }
+
+  /** A review can follow an older version than today's, so the post may no longer be listed. */
+  private void reviewRole(HoldsReviewRole role) {
+    framework()
+        .register()
+        .post(role.post())
+        .ifPresent(
+            post ->
+                eligible().validate(post.eligibility(), post.rule(), "the role of " + post.name()));
   }
 
   /** A post holder also takes the post's seats, so their eligibility rules apply too. */

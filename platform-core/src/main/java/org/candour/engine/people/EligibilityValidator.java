@@ -96,10 +96,16 @@ record EligibilityValidator(Nomination nomination, ValidationResult result) {
 
   private void worksFor(Exclusion.WorksForOne worksForOne, Optional<Rule> rule, String what) {
     boolean works =
-        agencies()
-            .anyMatch(
-                agency ->
-                    nomination.framework().register().tagsOf(agency).contains(worksForOne.tag()));
+        worksForOne.tag().equals(Exclusion.WorksForOne.ANY_AGENCY)
+            ? hasAgencyRole()
+            : agencies()
+                .anyMatch(
+                    agency ->
+                        nomination
+                            .framework()
+                            .register()
+                            .tagsOf(agency)
+                            .contains(worksForOne.tag()));
     if (works) {
       result.addViolation(
           AppointmentValidator.refusal(
@@ -120,5 +126,14 @@ record EligibilityValidator(Nomination nomination, ValidationResult result) {
     return Stream.concat(
         nomination.appointments().agenciesOf(proposed.person(), proposed.from()).stream(),
         Stream.of(proposed.agency()));
+  }
+
+  /** A place on the partnership's own list of reviewers does not make a person agency staff. */
+  private boolean hasAgencyRole() {
+    Appointment proposed = nomination.proposed();
+    return Stream.concat(
+            nomination.appointments().heldBy(proposed.person(), proposed.from()).stream(),
+            Stream.of(proposed))
+        .anyMatch(held -> !nomination.framework().register().isPerReview(held.holding()));
   }
 }

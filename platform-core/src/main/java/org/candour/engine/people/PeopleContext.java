@@ -5,7 +5,9 @@ import java.time.LocalDate;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AppointmentEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
@@ -85,6 +87,9 @@ record PeopleContext(
     if (before.founding()) {
       return checkMayBootstrap();
     }
+    if (commissionsReviewer()) {
+      return Optional.empty();
+    }
     Set<String> by = current.appointers(holding);
     boolean permitted = by.isEmpty() ? isBusinessUnit() : by.stream().anyMatch(posts()::contains);
     boolean reports = isBusinessUnit() && proposal.basis() == EntryBasis.REPORT;
@@ -131,7 +136,7 @@ record PeopleContext(
             .anyMatch(post -> posts().contains(post) && isAppointingPost(post));
     return before.founding()
         ? checkMayBootstrap()
-        : isBusinessUnit() || appoints
+        : isBusinessUnit() || appoints || commissionsReviewer()
             ? Optional.empty()
             : Optional.of(
                 Reason.authority("Only the business unit can manage people.")
@@ -141,5 +146,17 @@ record PeopleContext(
   /** Returns whether the holder of this post may make any appointment. */
   private boolean isAppointingPost(String post) {
     return current.appointing().contains(post);
+  }
+
+  /**
+   * Whether the proposal appoints a reviewer to one review. No command on people can do that: it
+   * accompanies an entry in the case, where the caller's authority is checked.
+   */
+  private boolean commissionsReviewer() {
+    return proposal.what().stream()
+        .anyMatch(
+            event ->
+                event instanceof AppointmentEvent.Appointed appointed
+                    && appointed.holding() instanceof HoldsReviewRole);
   }
 }

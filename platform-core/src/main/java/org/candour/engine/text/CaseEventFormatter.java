@@ -5,6 +5,7 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.CommentEvent;
+import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.ErasureEvent;
@@ -45,6 +46,9 @@ final class CaseEventFormatter {
     }
     if (event instanceof CommentEvent commentEvent) {
       return new CommentEntryFormatter(names).text(commentEvent);
+    }
+    if (event instanceof CommissionEvent commissionEvent) {
+      return new CommissionEntryFormatter(names).text(commissionEvent);
     }
     if (event instanceof NoteEvent) {
       return EntryText.of("Case note added");

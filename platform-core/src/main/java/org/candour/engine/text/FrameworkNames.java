@@ -6,6 +6,7 @@ import org.candour.domain.body.Seat;
 import org.candour.domain.body.appointment.Deputises;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.form.Field;
@@ -14,6 +15,7 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.CommentEvent;
+import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.rule.Sentence;
@@ -25,7 +27,7 @@ public final class FrameworkNames {
   public static String agency(Framework framework, String id) {
     return Optional.ofNullable(framework.agencies().get(id))
         .map(Agency::name)
-        .orElseGet(() -> Sentence.ofId(id));
+        .orElseGet(() -> framework.register().agencyName(id));
   }
 
   public static String body(Framework framework, String id) {
@@ -53,6 +55,11 @@ public final class FrameworkNames {
       case CommentEvent.DraftCommented.WHERE -> "Page or paragraph";
       case CommentEvent.DraftCommented.TEXT -> "Comment";
       case CommentEvent.CommentAnswered.REPLY -> "Answer";
+      case CommissionEvent.NAME -> "Candidate’s name";
+      case CommissionEvent.ADDRESS -> "Candidate’s email address";
+      case CommissionEvent.NOTES -> "Experience and interests";
+      case CommissionEvent.DESCRIPTION -> "What it is for";
+      case CommissionEvent.MESSAGE -> "Message";
       case ReportEvent.ReportSectionSaved.TEXT -> "Text";
       case AttachedFile.NAME -> "File";
       case AttachedFile.HASH -> "SHA-256 of the file";
@@ -64,6 +71,9 @@ public final class FrameworkNames {
   public static String holding(Framework framework, Holding holding) {
     if (holding instanceof HoldsPost post) {
       return framework.register().postName(post.post());
+    }
+    if (holding instanceof HoldsReviewRole role) {
+      return framework.register().postName(role.post()) + ", for one review";
     }
     if (holding instanceof HoldsSeat seat) {
       return seat(framework, seat.body(), seat.seat());

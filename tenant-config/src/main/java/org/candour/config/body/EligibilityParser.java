@@ -35,6 +35,10 @@ public final class EligibilityParser {
     Optional<Rule> rule = context.rules().optionalRule(section);
     boolean deputies = section.flag("deputies only", false);
     Optional<YamlNode.Text> tag = section.optionalText("works for");
+    if (tag.filter(text -> text.text().equals(Exclusion.WorksForOne.ANY_AGENCY)).isPresent()) {
+      return new Exclusion.WorksForOne(
+          Exclusion.WorksForOne.ANY_AGENCY, "one of the partnership’s agencies", rule, deputies);
+    }
     return tag.isPresent()
         ? new Exclusion.WorksForOne(
             context.names().check(SymbolKind.TAG, tag.get()),

@@ -169,7 +169,8 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
       return new ExampleCommand.Reach(
           id(step(section, "reach", review)), readers.texts(section, "taking"));
     }
-    return new NonReviewActionParser(readers).parse(section);
+    return CommissionActions.parse(readers, section, review)
+        .orElseGet(() -> new NonReviewActionParser(readers).parse(section));
   }
 
   private ExampleCommand refer(YamlSection section) {

@@ -64,6 +64,9 @@ record ExampleActionRunner(ExampleRun run, Example example) {
       run.came(occur.occasion(), occur.on().orElseGet(run::today));
       return EngineReply.empty();
     }
+    if (command instanceof ExampleCommand.Commissioning) {
+      return CommissionActions.run(this, action);
+    }
     if (command instanceof ExampleCommand.Access access) {
       return new AccessActionRunner(access).of(this, action);
     }

@@ -12,6 +12,7 @@ import org.candour.domain.body.MeetingProgramme;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.frequency.Occurrences;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.quorum.vote.Ballot;
 
 /**
@@ -156,4 +157,17 @@ sealed interface ExampleCommand {
    * @param taking the option, outcome or answer to choose, by step
    */
   record Reach(String step, Map<String, String> taking) implements ExampleCommand {}
+
+  /** An action on a review's candidates, reviewer or costs. */
+  sealed interface Commissioning extends ExampleCommand {}
+
+  /** Records a candidate, who meets every criterion unless the answers say otherwise. */
+  record Propose(String name, long pence, Optional<String> answer, Answers answers)
+      implements Commissioning {}
+
+  /** Appoints the candidate with this name, who can then act under it. */
+  record Choose(String name, Optional<String> reason) implements Commissioning {}
+
+  /** Records a budget or a cost. */
+  record Spend(CommissionEvent.CostKind kind, long pence) implements Commissioning {}
 }

@@ -23,6 +23,7 @@ import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -309,7 +310,19 @@ final class ExampleRun {
     EventTime happened = action.happened().orElse(new AtInstant(now));
     EntryBasis basis = action.happened().isPresent() ? EntryBasis.REPORT : EntryBasis.ACT;
     Actor actor = new Actor(ExamplePeople.person(by), "somebody");
-    return new Proposal(events, happened, now, actor, basis, action.why());
+    return new Proposal(
+        events, happened, now, actor, basis, action.why(), appointsByDefault(events));
+  }
+
+  /** An example need not name a reviewer: the post's default holder then acts. */
+  private boolean appointsByDefault(List<JournalEvent> events) {
+    return events.size() == 1
+        && events.get(0) instanceof ProgressEvent.StepDone done
+        && status()
+            .review(done.review())
+            .flatMap(review -> review.type().appointingStep())
+            .filter(step -> step.id().equals(done.step()))
+            .isPresent();
   }
 
   /** Returns a member of the business unit, who records on behalf of others. */

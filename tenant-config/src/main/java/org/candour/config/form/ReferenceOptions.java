@@ -48,6 +48,7 @@ public record ReferenceOptions(Map<?, ?> root) {
               Stream.of(new PolicyFormOption("every agency", "Every organisation", "")),
               all("tags", "every ", name -> "Each of " + name, "Each organisation separately"));
       case REFERRAL -> Stream.of(new PolicyFormOption(REFERRAL, "The referral", ""));
+      case "any agency" -> Stream.of(new PolicyFormOption(kind, "Any of your organisations", ""));
       case "dates" -> facts("date");
       case "numbers" -> facts("number");
       case "steps" -> steps(at, part, "", "Steps");

@@ -26,6 +26,7 @@ public final class SemanticChecks {
           new OnlyWhoAnsweredCheck(),
           new RequestStepCheck(),
           new StepItemsCheck(),
+          new AppointingStepCheck(),
           new DeadlineAnchorCheck(),
           new InvalidRecurrenceCheck(),
           new UnreachableQuorumCheck(),

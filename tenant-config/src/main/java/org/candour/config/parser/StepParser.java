@@ -107,7 +107,12 @@ final class StepParser {
         labels.labels(section),
         inReview ? publication(section, common) : Optional.empty(),
         inReview ? meetingTask(section, common.owner()) : Optional.empty(),
-        inReview ? section.optionalText("requests").map(steps::check) : Optional.empty());
+        inReview ? section.optionalText("requests").map(steps::check) : Optional.empty(),
+        inReview
+            ? section
+                .optionalText("appoints")
+                .map(post -> context.names().check(SymbolKind.POST, post))
+            : Optional.empty());
   }
 
   /**

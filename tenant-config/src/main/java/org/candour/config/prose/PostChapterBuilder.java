@@ -25,7 +25,10 @@ record PostChapterBuilder(FrameworkDisplayNames displayNames) {
     post.rule()
         .filter(
             otherRule ->
-                post.inEvery() || post.agency().isPresent() || eligible.all().findAny().isEmpty())
+                post.perReview()
+                    || post.inEvery()
+                    || post.agency().isPresent()
+                    || eligible.all().findAny().isEmpty())
         .ifPresent(otherRule -> clauses.addStatement(otherRule, "Eligibility", who(post)));
   }
 
@@ -35,6 +38,9 @@ record PostChapterBuilder(FrameworkDisplayNames displayNames) {
   }
 
   private String who(Post post) {
+    if (post.perReview()) {
+      return "The " + post.name() + " is appointed to one review at a time, and needs no agency.";
+    }
     if (post.inEvery()) {
       return "Every agency should have its own "
           + post.name()

@@ -233,6 +233,17 @@ final class StepChapterBuilder {
           "When",
           duty.requests().map(this::stepName),
           "It is completed by sending agencies the request for ");
+      duty.appoints()
+          .ifPresent(
+              post ->
+                  clauses
+                      .forKey("appoints")
+                      .addStatement(
+                          rule,
+                          "When",
+                          "It is completed by appointing a candidate as "
+                              + displayNames.register().postName(post)
+                              + ", for this review only. Its yes or no questions are asked about each candidate."));
       if (!duty.tells().isEmpty()) {
         clauses
             .forKey("tells")

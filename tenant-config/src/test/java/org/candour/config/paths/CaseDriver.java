@@ -22,11 +22,13 @@ import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AttendanceEvent;
+import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
@@ -36,6 +38,7 @@ import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
@@ -51,6 +54,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.commission.Candidate;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.validation.Proposal;
@@ -168,6 +172,29 @@ final class CaseDriver {
       journal.addAll(admitted.entries());
     }
     return ruling;
+  }
+
+  /** Records a candidate who meets every criterion, and appoints them. */
+  CaseDriver appointsReviewer() {
+    Step.Obligation step =
+        Engine.assess(caseFile(), now, now)
+            .review(REVIEW)
+            .orElseThrow()
+            .type()
+            .appointingStep()
+            .orElseThrow();
+    Map<String, Value> answers = new HashMap<>();
+    Candidate.criteria(step, Facts.none())
+        .forEach(criterion -> answers.put(criterion.field().id(), new Value.YesNo(true)));
+    answers.put(CommissionEvent.NAME, new Value.Text("Invented Reviewer"));
+    CommissionEvent.CandidateRecorded recorded =
+        new CommissionEvent.CandidateRecorded(
+            REVIEW, step.id(), step.answers().stream().map(Option::id).findFirst(), 0, answers);
+    does(recorded);
+    return does(
+        new Candidate(journal.size(), recorded)
+            .appointment(step, false, "commission-1", Map.of())
+            .toArray(JournalEvent[]::new));
   }
 
   /** Submits the events and fails the test, with the reasons, if they are refused. */

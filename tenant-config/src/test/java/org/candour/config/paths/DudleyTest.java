@@ -113,7 +113,10 @@ class DudleyTest {
     String early = path.refused(path.done("reviewer-commissioned"));
     assertTrue(early.contains("DU-I-02"), early);
     path.by("business-manager").does(path.answers("national-panel", "endorses", Map.of()));
-    path.by("social-worker").does(path.done("reviewer-commissioned"));
+    String unnamed = path.by("social-worker").refused(path.done("reviewer-commissioned"));
+    assertTrue(unnamed.contains("appointing a candidate"), unnamed);
+    path.appointsReviewer();
+    assertEquals(State.MET, path.step("reviewer-commissioned").state());
   }
 
   @Test

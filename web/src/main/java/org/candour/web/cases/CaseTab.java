@@ -4,6 +4,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import org.candour.application.cases.CaseView;
+import org.candour.application.commission.CommissionView;
+import org.candour.application.request.PrimaryRole;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.engine.assessment.StepStatus;
@@ -13,6 +15,7 @@ import org.candour.web.common.Link;
 enum CaseTab {
   OVERVIEW("Overview", "", view -> true, "/steps", "/timeline", "/known"),
 
+  WORKSPACE("Your review", "/reviewer", view -> isReviewer(view) && CommissionView.appliesTo(view)),
   RETURNS("Returns", "/returns", view -> !view.isLimited()),
 
   FAMILY("Family and chronology", "/family", view -> !view.isLimited()),
@@ -20,6 +23,10 @@ enum CaseTab {
   MEETINGS("Meetings", "/meetings", view -> !view.isLimited()),
 
   REPORT("Report", "/report", CaseTab::hasDocuments),
+  REVIEWER(
+      "Reviewer and costs",
+      "/reviewer",
+      view -> !isReviewer(view) && CommissionView.appliesTo(view)),
   DOCUMENTS("Documents", "/documents", view -> true, "/files", "/papers", "/letters"),
 
   ACTIONS("Actions", "/actions", view -> true),
@@ -87,5 +94,9 @@ enum CaseTab {
     return !view.isLimited()
         && (view.caller().scrutineer()
             || view.history().stream().anyMatch(entry -> entry.what() instanceof ScrutinyEvent));
+  }
+
+  private static boolean isReviewer(CaseView view) {
+    return view.caller().role() == PrimaryRole.REVIEWER;
   }
 }

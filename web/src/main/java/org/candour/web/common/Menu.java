@@ -37,6 +37,7 @@ record Menu(String base, MenuSection current) {
               meetings,
               actions);
       case MEMBER -> List.of(home, meetings, cases, actions);
+      case REVIEWER -> List.of(link("Your reviews", MenuSection.WORK), meetings);
       case AGENCY_CONTACT -> List.of(link("Requests", MenuSection.WORK), actions);
     };
   }

@@ -23,6 +23,8 @@ public final class PartnershipLinks {
               Link.to("Integrations", base + "/callbacks"));
       case SCRUTINEER -> List.of(people, calendar);
       case CHAIR, MEMBER -> List.of(people, Link.to("Policy", base + "/policy"), calendar);
+      case REVIEWER ->
+          List.of(Link.to("Policy", base + "/policy"), Link.to("Your cases", base + "/cases"));
       case AGENCY_CONTACT ->
           List.of(Link.to("Refer a case", base + "/refer"), Link.to("Your cases", base + "/cases"));
     };

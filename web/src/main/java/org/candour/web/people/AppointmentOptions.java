@@ -17,7 +17,8 @@ import org.candour.web.form.Question.Pick;
 
 /**
  * The searchable list of roles to which a person can be appointed. Seats that come with a post are
- * omitted, because the post holder sits in them automatically.
+ * omitted, because the post holder sits in them automatically. So are posts that are filled in a
+ * review.
  */
 record AppointmentOptions(Framework framework) {
   private static final String POST = "post:";
@@ -28,7 +29,9 @@ record AppointmentOptions(Framework framework) {
   /** Returns all roles, with searchable labels. */
   List<Pick> all() {
     List<Pick> all = new ArrayList<>();
-    framework.posts().values().forEach(post -> all.add(pick(POST + post.id(), post.name())));
+    framework.posts().values().stream()
+        .filter(post -> !post.perReview())
+        .forEach(post -> all.add(pick(POST + post.id(), post.name())));
     framework.bodies().values().forEach(constitution -> all.addAll(seats(constitution.body())));
     all.add(pick(AGENCY, "Agency contact (works for the organisation and responds for it)"));
     return all;

@@ -113,6 +113,7 @@ public record HomePage(
       case BUSINESS_UNIT, SCRUTINEER -> "worklist/manager.vm";
       case CHAIR, MEMBER -> "worklist/member.vm";
       case AGENCY_CONTACT -> "worklist/requests.vm";
+      case REVIEWER -> "worklist/reviewer.vm";
     };
   }
 
@@ -120,6 +121,7 @@ public record HomePage(
     return switch (role) {
       case CHAIR -> "Overview";
       case AGENCY_CONTACT -> "Your requests";
+      case REVIEWER -> "Your reviews";
       case BUSINESS_UNIT, SCRUTINEER, MEMBER -> "Home";
     };
   }
@@ -165,7 +167,7 @@ public record HomePage(
                   "Look at the meetings ahead",
                   base + "/meetings",
                   " and accept or send apologies."));
-      case AGENCY_CONTACT -> List.of();
+      case AGENCY_CONTACT, REVIEWER -> List.of();
     };
   }
 

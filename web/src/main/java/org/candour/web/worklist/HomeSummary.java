@@ -21,7 +21,7 @@ public record HomeSummary(String headline, String detail) {
   static HomeSummary of(HomeView view, int attention) {
     return switch (view.caller().role()) {
       case BUSINESS_UNIT, SCRUTINEER -> new HomeSummary(nextLimit(view), lateness(view.reviews()));
-      case CHAIR, MEMBER, AGENCY_CONTACT -> personal(view, attention);
+      case CHAIR, MEMBER, AGENCY_CONTACT, REVIEWER -> personal(view, attention);
     };
   }
 

@@ -18,6 +18,7 @@ import org.candour.application.command.TenantUser;
 import org.candour.application.home.HomeView;
 import org.candour.application.request.Caller;
 import org.candour.application.request.ListRows;
+import org.candour.application.request.PrimaryRole;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -55,8 +56,14 @@ public class WorkController {
   private Response home(TenantUser user) {
     HomeView view = casework.home().view(user).orElseThrow(NotFoundException::new);
     HomePage page = HomePage.of(view, attention.all(view.caller(), view.pending()));
-    return pages.show(
-        page.template(), Page.of(view.caller(), MenuSection.WORK, page.title()), page);
+    Page frame = Page.of(view.caller(), MenuSection.WORK, page.title());
+    return view.caller().role() == PrimaryRole.REVIEWER
+        ? pages.show(
+            page.template(),
+            frame,
+            ReviewerHomePage.of(
+                page, view, casework.commissions().assignedTo(user).orElse(List.of())))
+        : pages.show(page.template(), frame, page);
   }
 
   private Response tasks(Caller caller, ListRows.WorkFilter filter, int page) {

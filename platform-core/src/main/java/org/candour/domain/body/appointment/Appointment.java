@@ -23,6 +23,9 @@ public record Appointment(
     Optional<LocalDate> until,
     Optional<Instant> left) {
 
+  /** The agency of an appointment that is held on behalf of none. */
+  public static final String NO_AGENCY = "";
+
   /** Creates an appointment that runs to the end of its last day. */
   public Appointment(
       PersonId person, String agency, Holding holding, LocalDate from, Optional<LocalDate> until) {

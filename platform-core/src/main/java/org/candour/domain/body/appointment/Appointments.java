@@ -83,7 +83,17 @@ public final class Appointments {
   public Set<String> agenciesOf(PersonId person, LocalDate day) {
     Set<String> agencies = new HashSet<>();
     heldBy(person, day).forEach(appointment -> agencies.add(appointment.agency()));
+    agencies.remove(Appointment.NO_AGENCY);
     return Collections.unmodifiableSet(agencies);
+  }
+
+  /** Returns the roles in single reviews that a person holds on a day. */
+  public List<HoldsReviewRole> reviewRolesOf(PersonId person, LocalDate day) {
+    return heldBy(person, day).stream()
+        .map(Appointment::holding)
+        .filter(HoldsReviewRole.class::isInstance)
+        .map(HoldsReviewRole.class::cast)
+        .toList();
   }
 
   /**

@@ -1,4 +1,5 @@
 package org.candour.domain.body.appointment;
 
 /** The role that an appointment gives a person. */
-public sealed interface Holding permits HoldsPost, HoldsSeat, Deputises, WorksFor {}
+public sealed interface Holding
+    permits HoldsPost, HoldsReviewRole, HoldsSeat, Deputises, WorksFor {}

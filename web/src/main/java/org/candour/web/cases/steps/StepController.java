@@ -21,8 +21,10 @@ import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.ProgressCommand;
+import org.candour.application.commission.CommissionView;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.commission.Commission;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
@@ -87,6 +89,9 @@ public class StepController {
     if (elsewhere.isPresent()) {
       return PageResponses.redirectTo(elsewhere.get());
     }
+    if (act.equals(DO) && appointsReviewer(view)) {
+      return PageResponses.redirectTo(CaseHeader.url(view.caller(), reference) + "/reviewer");
+    }
     MultivaluedMap<String, String> chosen = new MultivaluedHashMap<>();
     chosen.putSingle("option", option);
     answeredByReport(view).forEach(id -> chosen.putSingle(FormAnswers.ANSWER + id, "yes"));
@@ -97,6 +102,17 @@ public class StepController {
             new FormData(chosen),
             List.of(FieldError.input("option", "Choose one of the answers")))
         : show(200, view, new FormData(chosen), List.of());
+  }
+
+  /** Whether the step is done by appointing a candidate, which has its own tab. */
+  private boolean appointsReviewer(CaseView view) {
+    return CommissionView.appliesTo(view)
+        && Commission.in(view.history(), review).current().isEmpty()
+        && view.assessment()
+            .review(review)
+            .flatMap(found -> found.type().appointingStep())
+            .filter(duty -> duty.id().equals(step))
+            .isPresent();
   }
 
   /** Returns the questions that the signed-off report answers, if this step sends one. */

@@ -45,6 +45,7 @@ public class StaticFileServlet extends HttpServlet {
           "documents",
           "family",
           "report",
+          "commission",
           "meetings",
           "policy");
 

@@ -1,0 +1,365 @@
+package org.candour.deploy.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.candour.api.json.JsonSerialisation;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.CommissionCommand;
+import org.candour.application.command.CommissionCommand.AppointReviewer;
+import org.candour.application.command.CommissionCommand.RecordCandidate;
+import org.candour.application.command.CommissionCommand.RecordCost;
+import org.candour.application.command.CommissionCommand.RemoveReviewer;
+import org.candour.application.command.CommissionCommand.ReplyAsReviewer;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.PersonCommand;
+import org.candour.application.command.ProgressCommand;
+import org.candour.application.command.TenantUser;
+import org.candour.application.commission.AssignedReview;
+import org.candour.application.commission.CommissionView;
+import org.candour.application.crypto.IssuedInvitationLink;
+import org.candour.application.files.AttachmentService;
+import org.candour.application.files.FileKeys;
+import org.candour.application.files.FileStorageConfig;
+import org.candour.application.packs.PackService;
+import org.candour.application.packs.PackWorkTrigger;
+import org.candour.application.people.AccountProfile;
+import org.candour.application.request.Caller;
+import org.candour.application.request.ListRows;
+import org.candour.application.request.PrimaryRole;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.config.calendar.BankHolidays;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.CommissionEvent.CostKind;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.commission.Candidate;
+import org.candour.engine.commission.Commission;
+import org.candour.engine.commission.Costs;
+import org.candour.engine.documents.Gaps;
+import org.candour.proof.ByteString;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Each test takes its own copy of the demo's review that has a reviewer. */
+@Tag("database")
+class ReviewerAppointmentTest {
+  private static final Instant START = Instant.parse("2026-06-10T09:00:00Z");
+  private static final PartnershipId MK = new PartnershipId("mk-together");
+  private static final TenantUser MANAGER = who("grace-adeyemi");
+  private static final TenantUser REVIEWER = who("miriam-aldous");
+  private static final String REVIEW = "review-1";
+  private static final AtomicLong MILLIS = new AtomicLong();
+  private static final InstantSource CLOCK = () -> START.plusMillis(MILLIS.getAndIncrement());
+
+  private static InstallationFixture installation;
+  private static Casework casework;
+  private static DemoDocuments documents;
+  private static Framework framework;
+
+  private String reference;
+
+  @BeforeAll
+  static void start() throws Exception {
+    installation = InstallationFixture.start();
+    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
+    FileStorageConfig storage =
+        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
+    casework = new Casework(installation.store(), cache, CLOCK);
+    documents =
+        new DemoDocumentGenerator(
+            new AttachmentService(installation.store(), cache, CLOCK, storage),
+            new PackService(installation.store(), cache, CLOCK, storage, new PackWorkTrigger()));
+    PartnershipProvisioner provisioner =
+        new PartnershipProvisioner(installation.store(), InstallationFixture.TEXTS, CLOCK);
+    provisioner.open(MK);
+    new DemoSeeder(null, provisioner, casework, documents, CLOCK).addPeople(MK);
+    framework = provisioner.framework(MK);
+  }
+
+  @AfterAll
+  static void stop() {
+    installation.close();
+  }
+
+  @BeforeEach
+  void openReview() {
+    reference = runScript(line -> true);
+  }
+
+  /** Runs the script as far as its lines are wanted, and returns the case's reference. */
+  private static String runScript(Predicate<JsonNode> wanted) {
+    JsonNode script =
+        DemoDataFiles.read(MK.value())
+            .valueStream()
+            .filter(one -> one.toString().contains("appoint-reviewer"))
+            .findFirst()
+            .orElseThrow();
+    DemoScriptRunner runner =
+        new DemoScriptRunner(
+            casework,
+            documents,
+            MK,
+            framework,
+            new DemoScriptDates(
+                LondonTime.dayOf(START), BankHolidays.of(framework.bankHolidays())));
+    runner.run(
+        JsonSerialisation.MAPPER
+            .createArrayNode()
+            .addAll(script.path("lines").valueStream().takeWhile(wanted).toList()));
+    return runner.reference();
+  }
+
+  private static String reviewWithoutCandidates() {
+    return runScript(line -> !line.path("do").asText().equals("record-cost"));
+  }
+
+  private static TenantUser who(String person) {
+    return new TenantUser(MK, new PersonId(person));
+  }
+
+  private Outcome<CommissionView> execute(TenantUser user, CommissionCommand command) {
+    return casework.commissions().execute(user, reference, command, CommandOptions.now());
+  }
+
+  private CommissionView done(TenantUser user, CommissionCommand command) {
+    return DemoScriptRunner.requireSuccess(execute(user, command));
+  }
+
+  private CommissionView.OfReview review(TenantUser user) {
+    return casework.commissions().view(user, reference).orElseThrow().review(REVIEW).orElseThrow();
+  }
+
+  private static String refusal(Outcome<?> outcome) {
+    assertThat(outcome).isInstanceOf(Outcome.Refused.class);
+    return ((Outcome.Refused<?>) outcome)
+        .reasons().stream().map(Reason::says).collect(Collectors.joining(" "));
+  }
+
+  private long addCandidate(String name, String address, long pence) {
+    Map<String, Value> criteria =
+        Map.of(
+            "reviewer-independent",
+            new Value.YesNo(true),
+            "reviewer-qualified",
+            new Value.YesNo(true));
+    done(
+        MANAGER,
+        new RecordCandidate(
+            REVIEW,
+            name,
+            Optional.of(address),
+            pence,
+            Optional.empty(),
+            Optional.empty(),
+            criteria));
+    List<Candidate> all = review(MANAGER).commission().candidates();
+    return all.get(all.size() - 1).place();
+  }
+
+  private static AppointReviewer appoint(long candidate) {
+    return new AppointReviewer(REVIEW, candidate, Optional.of("Available now."), Map.of(), true);
+  }
+
+  private void removeReviewer() {
+    done(
+        MANAGER,
+        new RemoveReviewer(
+            REVIEW,
+            review(MANAGER).commission().current().get(0).appointed().appointment(),
+            "She is unwell."));
+  }
+
+  private static RecordCost cost(CostKind kind, long pence, Optional<Long> commitment) {
+    return new RecordCost(REVIEW, kind, pence, commitment, Optional.of("Invented."));
+  }
+
+  private List<String> listedFor(TenantUser user) {
+    return casework.lists().cases(user, reference, 1).rows().stream()
+        .map(ListRows.CaseRow::reference)
+        .toList();
+  }
+
+  @Test
+  void the_reviewer_reads_this_review_and_no_other() {
+    assertThat(casework.cases().view(REVIEWER, reference).orElseThrow().reads(REVIEW)).isTrue();
+    assertThat(listedFor(REVIEWER)).containsExactly(reference);
+    Caller caller = casework.partnerships().resolveCaller(REVIEWER).orElseThrow();
+    assertThat(caller.role()).isEqualTo(PrimaryRole.REVIEWER);
+    assertThat(caller.agencies()).isEmpty();
+
+    reference = reviewWithoutCandidates();
+    assertThat(casework.cases().view(REVIEWER, reference)).isEmpty();
+    assertThat(listedFor(REVIEWER)).isEmpty();
+  }
+
+  @Test
+  void the_reviewer_sees_no_rival_quote_reason_or_cost() {
+    String history = casework.cases().view(REVIEWER, reference).orElseThrow().history().toString();
+    assertThat(history)
+        .contains("Which method do you propose")
+        .doesNotContain("Howard Teale", "lower quote", "knows the subject", "Legal advice");
+    assertThat(review(who("susan-bright")).commission().candidates()).hasSize(2);
+  }
+
+  @Test
+  void costs_over_budget_open_the_escalation_and_an_invoice_is_not_counted_twice() {
+    Costs costs = review(MANAGER).commission().costs();
+    assertThat(costs.overspend()).isEqualTo(50_000);
+    assertThat(review(MANAGER).stepsOpenedByFigures())
+        .extracting(Step::id)
+        .containsExactly("overspend-escalated");
+
+    Optional<Long> fee = costs.of(CostKind.COMMITMENT).findFirst().map(Costs.Line::place);
+    done(MANAGER, cost(CostKind.INVOICE, 200_000, fee));
+    assertThat(review(MANAGER).commission().costs().total()).isEqualTo(850_000);
+    assertThat(refusal(execute(MANAGER, cost(CostKind.CREDIT, 900_000, Optional.empty()))))
+        .contains("more than the total");
+    assertThat(refusal(execute(MANAGER, cost(CostKind.INVOICE, -1, Optional.empty()))))
+        .contains("more than £0");
+    assertThat(refusal(execute(REVIEWER, cost(CostKind.INVOICE, 1, Optional.empty()))))
+        .contains("Only the business unit");
+  }
+
+  @Test
+  void a_replacement_is_invited_without_an_agency_and_takes_over_the_open_request() {
+    removeReviewer();
+    assertThat(casework.cases().view(REVIEWER, reference)).isEmpty();
+    assertThat(listedFor(REVIEWER)).isEmpty();
+    done(MANAGER, cost(CostKind.CREDIT, 500_000, Optional.empty()));
+
+    IssuedInvitationLink link =
+        done(MANAGER, appoint(addCandidate("Ivo Lane", "ivo@example.org", 400_000)))
+            .link()
+            .orElseThrow();
+    assertThat(review(MANAGER).reviewers())
+        .extracting(CommissionView.Reviewer::standing)
+        .containsExactly(CommissionView.Standing.ENDED, CommissionView.Standing.INVITED);
+    TenantUser ivo = who("ivo");
+    DemoScriptRunner.requireSuccess(
+        casework.invitationAcceptance().acceptInvitation(ivo, AccountProfile.DEMO, link.secret()));
+
+    assertThat(casework.commissions().assignedTo(ivo).orElseThrow())
+        .extracting(AssignedReview::reference, AssignedReview::requests)
+        .containsExactly(tuple(reference, 1));
+    ReplyAsReviewer reply =
+        new ReplyAsReviewer(
+            REVIEW, review(ivo).commission().unanswered().get(0).asked().place(), "I will.");
+    assertThat(refusal(execute(MANAGER, reply))).contains("Only this review’s reviewer");
+    done(ivo, reply);
+    assertThat(refusal(execute(ivo, reply))).contains("not waiting for a reply");
+  }
+
+  @Test
+  void ending_an_appointment_withdraws_its_unused_invitation() {
+    removeReviewer();
+    IssuedInvitationLink link =
+        done(MANAGER, appoint(addCandidateWithinBudget("una@example.org"))).link().orElseThrow();
+    removeReviewer();
+    casework
+        .invitationAcceptance()
+        .acceptInvitation(who("una"), AccountProfile.DEMO, link.secret());
+    assertThat(casework.partnerships().resolveCaller(who("una"))).isEmpty();
+  }
+
+  private long addCandidateWithinBudget(String address) {
+    done(MANAGER, cost(CostKind.CREDIT, 500_000, Optional.empty()));
+    return addCandidate("Una Cole", address, 450_000);
+  }
+
+  @Test
+  void a_higher_quote_takes_a_reason_and_agency_staff_are_not_independent() {
+    casework
+        .people()
+        .execute(
+            MANAGER,
+            new PersonCommand.NamePerson(
+                new PersonId("tom-ferris"), "Tom Ferris", Optional.of("tom@example.org")),
+            CommandOptions.now());
+    long candidate = addCandidateWithinBudget("tom@example.org");
+    assertThat(
+            refusal(
+                execute(
+                    MANAGER,
+                    new AppointReviewer(REVIEW, candidate, Optional.empty(), Map.of(), true))))
+        .contains("another quote is lower");
+    assertThat(refusal(execute(MANAGER, appoint(candidate))))
+        .contains("one of the partnership’s agencies");
+    assertThat(review(MANAGER).reviewers()).hasSize(1);
+  }
+
+  @Test
+  void reporting_an_appointment_that_breaks_a_rule_invites_no_one() {
+    done(MANAGER, cost(CostKind.CREDIT, 500_000, Optional.empty()));
+    long notIndependent = review(MANAGER).commission().candidates().get(1).place();
+    CommandOptions report =
+        new CommandOptions(
+            EntryBasis.REPORT,
+            Optional.of(new AtInstant(START)),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    assertThat(
+            refusal(
+                casework
+                    .commissions()
+                    .execute(MANAGER, reference, appoint(notIndependent), report)))
+        .contains("independent");
+    assertThat(review(MANAGER).reviewers()).hasSize(1);
+  }
+
+  @Test
+  void an_older_client_completes_the_step_without_a_name_and_the_gap_is_shown_until_there_is_one() {
+    reference = reviewWithoutCandidates();
+    ProgressCommand.DoStep tick =
+        new ProgressCommand.DoStep(
+            REVIEW,
+            "reviewer",
+            Optional.empty(),
+            Optional.empty(),
+            Map.of(
+                "reviewer-independent",
+                new Value.YesNo(true),
+                "reviewer-qualified",
+                new Value.YesNo(true)));
+    assertThat(refusal(casework.cases().execute(MANAGER, reference, tick, CommandOptions.now())))
+        .contains("appointing a candidate");
+    DemoScriptRunner.requireSuccess(
+        casework
+            .cases()
+            .execute(MANAGER, reference, tick, CommandOptions.now().allowingGaps(true)));
+    assertThat(gaps()).contains(Commission.UNNAMED);
+    assertThat(casework.cases().view(REVIEWER, reference)).isEmpty();
+
+    done(MANAGER, appoint(addCandidate("Miriam Aldous", "miriam-aldous@example.org", 100)));
+    assertThat(gaps()).doesNotContain(Commission.UNNAMED);
+    assertThat(casework.cases().view(REVIEWER, reference)).isPresent();
+  }
+
+  private List<String> gaps() {
+    CaseView view = casework.cases().view(MANAGER, reference).orElseThrow();
+    return Gaps.in(view.assessment(), view.history()).stream().map(Gaps.Gap::description).toList();
+  }
+}

@@ -1,0 +1,290 @@
+package org.candour.engine.cases;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.RecordFigure;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.CommissionEvent;
+import org.candour.domain.journal.CommissionEvent.CandidateRecorded;
+import org.candour.domain.journal.CommissionEvent.CostKind;
+import org.candour.domain.journal.CommissionEvent.CostRecorded;
+import org.candour.domain.journal.CommissionEvent.ReviewerAppointed;
+import org.candour.domain.journal.CommissionEvent.ReviewerAsked;
+import org.candour.domain.journal.CommissionEvent.ReviewerRemoved;
+import org.candour.domain.journal.CommissionEvent.ReviewerReplied;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewRoles;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.commission.Candidate;
+import org.candour.engine.commission.Commission;
+import org.candour.engine.commission.Costs;
+import org.candour.engine.people.WorkEmailAddress;
+import org.candour.engine.validation.ValidationResult;
+
+/** Validates the candidates, appointment, costs and written requests of a review's reviewer. */
+record CommissionValidator(
+    CaseContext context,
+    ReviewRoles roles,
+    Step.Obligation step,
+    Commission commission,
+    ValidationResult result) {
+
+  static void validate(
+      CommissionEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
+    Optional<ReviewStatus> review = context.review(event.review(), result);
+    Optional<Step.Obligation> step = review.flatMap(found -> found.type().appointingStep());
+    if (step.isPresent()) {
+      new CommissionValidator(
+              context,
+              new ReviewRoles(caseFile, review.orElseThrow()),
+              step.get(),
+              Commission.in(caseFile.journal(), event.review()),
+              result)
+          .validate(event);
+    } else if (review.isPresent()) {
+      result.addViolation(
+          Reason.integrity("review", "The policy does not appoint a reviewer to this review."));
+    }
+  }
+
+  /** Refuses a reviewer's step if the caller is the reviewer only of another review. */
+  static void checkOwnReview(
+      ReviewStepKey key, CaseContext context, CaseFile caseFile, ValidationResult result) {
+    Optional<ReviewStatus> review = context.assessment().review(key.review());
+    review
+        .flatMap(found -> found.type().step(key.step()))
+        .map(Step::owner)
+        .filter(owner -> !context.isBusinessUnit() && context.holds(owner))
+        .filter(
+            owner ->
+                !new ReviewRoles(caseFile, review.orElseThrow())
+                    .admits(owner, context.proposal().by().person(), context.authority()))
+        .ifPresent(
+            owner ->
+                result.addViolation(
+                    Reason.authority("You have not been appointed to this review.")
+                        .withRemedy("Ask the business unit if you think this is wrong.")));
+  }
+
+  private void validate(CommissionEvent event) {
+    if (event instanceof CandidateRecorded candidate) {
+      validateCandidate(candidate);
+    } else if (event instanceof ReviewerAppointed appointed) {
+      validateAppointment(appointed);
+    } else if (event instanceof ReviewerRemoved removed) {
+      validateRemoval(removed);
+    } else if (event instanceof CostRecorded cost) {
+      validateCost(cost);
+    } else if (event instanceof ReviewerAsked asked) {
+      validateRequest(asked);
+    } else {
+      validateReply((ReviewerReplied) event);
+    }
+  }
+
+  private StepStatus status() {
+    return roles.review().step(step.id()).orElseThrow();
+  }
+
+  private boolean isReviewer() {
+    return roles.isReviewer(context.proposal().by().person(), context.authority());
+  }
+
+  private void requireCommissioner(String what) {
+    if (!context.isBusinessUnit() && (!context.holds(step.owner()) || isReviewer())) {
+      result.addViolation(
+          Reason.authority(
+              "Only the business unit or " + step.owner().said() + " can " + what + "."));
+    }
+  }
+
+  private void requireBusinessUnit(String what) {
+    if (!context.isBusinessUnit()) {
+      result.addViolation(Reason.authority("Only the business unit can " + what + "."));
+    }
+  }
+
+  private void requireLiveReview() {
+    if (roles.review().ended().isPresent() || status().state() == StepStatus.State.NOT_ASKED) {
+      result.addViolation(Reason.integrity("review", "This review does not need a reviewer now."));
+    }
+  }
+
+  private void validateCandidate(CandidateRecorded candidate) {
+    requireCommissioner("record a candidate");
+    requireLiveReview();
+    Map<String, Value> answers = new HashMap<>(candidate.answers());
+    requireLine(answers, CommissionEvent.NAME, "Name", "Enter the candidate’s name.");
+    if (answers.get(CommissionEvent.ADDRESS) instanceof Value.Text address
+        && !WorkEmailAddress.isValid(address.text())) {
+      result.addViolation(Reason.input(CommissionEvent.ADDRESS, WorkEmailAddress.WRONG));
+    }
+    result.addViolation(NarrativeCheck.optional(answers, CommissionEvent.NOTES));
+    requireAmount(candidate.pence(), true);
+    ObligationValidator.validateAnswer(candidate.answer(), step, result);
+    Stream.of(CommissionEvent.NAME, CommissionEvent.ADDRESS, CommissionEvent.NOTES)
+        .forEach(answers::remove);
+    // A candidate who fails a criterion is still recorded. It is their appointment that is refused.
+    List<PathwayQuestion> criteria =
+        Candidate.criteria(step, context.assessment().facts()).stream()
+            .map(
+                criterion ->
+                    new PathwayQuestion(
+                        criterion.field(), criterion.rule(), Set.of(), Optional.empty(), Set.of()))
+            .toList();
+    ReferralValidator.AnswerSetValidator.validate(
+        criteria, "", answers, context.assessment().facts(), result);
+  }
+
+  private void validateAppointment(ReviewerAppointed appointed) {
+    result.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name()));
+    requireLiveReview();
+    Optional<Candidate> found = commission.candidate(appointed.candidate());
+    if (found.isEmpty() || found.get().isErased()) {
+      result.addViolation(
+          Reason.integrity("candidate", "That is not one of this review’s candidates.")
+              .withRemedy("Record the candidate first."));
+      return;
+    }
+    Candidate candidate = found.get();
+    if (commission.isAppointed(candidate)) {
+      result.addViolation(Reason.integrity("candidate", "This candidate is already appointed."));
+    }
+    // The first appointment also completes the step, which validates these answers itself.
+    if (status().state() == StepStatus.State.MET) {
+      ReferralValidator.AnswerSetValidator.validate(
+          step.asks(),
+          candidate.recorded().answer().orElse(""),
+          candidate.answersTo(step, appointed.answers()),
+          context.assessment().facts(),
+          result);
+    }
+    Map<String, Value> answers = appointed.answers();
+    result.addViolation(
+        whyReasonIsNeeded(candidate)
+            .map(why -> NarrativeCheck.required(answers, CommissionEvent.REASON, why))
+            .orElseGet(() -> NarrativeCheck.optional(answers, CommissionEvent.REASON)));
+  }
+
+  private Optional<String> whyReasonIsNeeded(Candidate candidate) {
+    if (Candidate.criteria(step, context.assessment().facts()).stream()
+        .anyMatch(candidate::fails)) {
+      return Optional.of(
+          "Enter why this candidate was chosen although they do not meet every criterion.");
+    }
+    return commission.hasCheaperThan(candidate)
+        ? Optional.of("Enter why this candidate was chosen although another quote is lower.")
+        : Optional.empty();
+  }
+
+  private void validateRemoval(ReviewerRemoved removed) {
+    requireBusinessUnit("end a reviewer’s appointment");
+    if (commission.current(removed.appointment()).isEmpty()) {
+      result.addViolation(
+          Reason.integrity("appointment", "That appointment has ended, or is not in this review."));
+    }
+    result.addViolation(
+        NarrativeCheck.required(
+            removed.answers(), CommissionEvent.REASON, "Enter why the appointment is ending."));
+  }
+
+  private void validateCost(CostRecorded cost) {
+    if (context.proposal().what().stream().noneMatch(ReviewerAppointed.class::isInstance)) {
+      requireBusinessUnit("record a budget or a cost");
+    }
+    CostKind kind = cost.costKind();
+    requireAmount(cost.pence(), kind == CostKind.BUDGET);
+    if (kind != CostKind.BUDGET || cost.answers().containsKey(CommissionEvent.DESCRIPTION)) {
+      requireLine(
+          cost.answers(),
+          CommissionEvent.DESCRIPTION,
+          "What is it for?",
+          "Enter what the amount is for.");
+    }
+    Costs costs = commission.costs();
+    if (cost.commitment().isPresent()
+        && (kind != CostKind.INVOICE
+            || costs
+                .of(CostKind.COMMITMENT)
+                .noneMatch(line -> line.place() == cost.commitment().get()))) {
+      result.addViolation(
+          Reason.input(
+              "commitment",
+              "Only an invoice can be set against a commitment, which must be in this review."));
+    }
+    if (kind == CostKind.CREDIT && cost.pence() > costs.total()) {
+      result.addViolation(Reason.input("amount", "A credit must not be more than the total cost."));
+    }
+    if (kind == CostKind.COMMITMENT || kind == CostKind.BUDGET) {
+      requireOverspendEscalated();
+    }
+  }
+
+  /** An invoice records what is already owed, so only new decisions to spend have to wait. */
+  private void requireOverspendEscalated() {
+    roles.review().steps().stream()
+        .filter(open -> open.state() == StepStatus.State.OPEN)
+        .map(StepStatus::step)
+        .filter(open -> open.dependsOn(RecordFigure.BUDGET) && commission.costs().overspend() > 0)
+        .forEach(
+            open ->
+                result.addViolation(
+                    Reason.of(
+                            open.rule(),
+                            "The review is over budget, so you cannot commit more or change the budget yet.")
+                        .withRemedy("Complete “" + open.taskName() + "” first.")));
+  }
+
+  private void validateRequest(ReviewerAsked asked) {
+    requireCommissioner("send the reviewer a written request");
+    if (roles.holdings(step.appoints().orElseThrow()).isEmpty()) {
+      result.addViolation(
+          Reason.integrity("review", "This review has no reviewer.")
+              .withRemedy("Appoint one first."));
+    }
+    if (asked.by().filter(day -> day.isBefore(context.authority().day())).isPresent()) {
+      result.addViolation(
+          Reason.input("by", "The date for a reply must be today or in the future."));
+    }
+    result.addViolation(
+        NarrativeCheck.required(asked.answers(), CommissionEvent.MESSAGE, "Enter your request."));
+  }
+
+  private void validateReply(ReviewerReplied reply) {
+    if (!isReviewer()) {
+      result.addViolation(Reason.authority("Only this review’s reviewer can reply to a request."));
+    } else if (commission.request(reply.request()).filter(r -> r.reply().isEmpty()).isEmpty()) {
+      result.addViolation(Reason.integrity("request", "That request is not waiting for a reply."));
+    }
+    result.addViolation(
+        NarrativeCheck.required(reply.answers(), CommissionEvent.MESSAGE, "Enter your reply."));
+  }
+
+  private void requireAmount(long pence, boolean mayBeZero) {
+    if (pence < (mayBeZero ? 0 : 1)) {
+      result.addViolation(
+          Reason.input(
+              "amount",
+              mayBeZero ? "The amount must not be negative." : "The amount must be more than £0."));
+    }
+  }
+
+  private void requireLine(Map<String, Value> answers, String key, String label, String ifMissing) {
+    Field field = new Field(key, label, Optional.empty(), FieldKind.TEXT, List.of(), true);
+    result.addViolation(
+        answers.get(key) instanceof Value.Text text && !text.text().isBlank()
+            ? field.validate(text)
+            : Optional.of(Reason.input(key, ifMissing)));
+  }
+}

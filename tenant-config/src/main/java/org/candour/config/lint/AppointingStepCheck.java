@@ -1,0 +1,78 @@
+package org.candour.config.lint;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.config.error.FrameworkError;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+
+/**
+ * Reports {@code appoints} where it could not work, and a step for a per-review post in a review
+ * that never appoints to it.
+ */
+final class AppointingStepCheck implements SemanticChecks.Check {
+  @Override
+  public Stream<SemanticChecks.Violation> of(Framework framework) {
+    return StepTraversal.each(
+        framework,
+        (review, step) -> {
+          String path = StepTraversal.path(review, step);
+          return Stream.concat(
+              findConflict(framework, review, step).stream()
+                  .map(
+                      conflict ->
+                          new SemanticChecks.Violation(
+                              List.of(path + ".appoints", path),
+                              FrameworkError.Kind.NOT_TOGETHER,
+                              List.of("appoints", conflict))),
+              neverAppointed(framework, review, step).stream()
+                  .map(
+                      why ->
+                          new SemanticChecks.Violation(
+                              List.of(path + ".who", path),
+                              FrameworkError.Kind.NOBODY_OWNS,
+                              List.of(why))));
+        });
+  }
+
+  private static Optional<String> findConflict(Framework framework, ReviewType review, Step step) {
+    if (!(step instanceof Step.Obligation duty) || duty.appoints().isEmpty()) {
+      return Optional.empty();
+    }
+    String post = duty.appoints().get();
+    if (!framework.register().isPerReview(new HoldsPost(post))) {
+      return Optional.of("a role without per review: yes");
+    }
+    if (duty.owner() instanceof Owner.ByAgency
+        || (duty.owner() instanceof Owner.HolderOf holder && holder.post().equals(post))) {
+      return Optional.of("who: " + duty.owner().name());
+    }
+    if (duty.byReferral()
+        || duty.meetingTask().isPresent()
+        || duty.requests().isPresent()
+        || duty.again().isPresent()
+        || !duty.tells().isEmpty()) {
+      return Optional.of("a task that repeats or is completed in another way");
+    }
+    return review
+        .appointingStep()
+        .filter(first -> !first.id().equals(duty.id()))
+        .map(first -> "another step that appoints, “" + first.name() + "”");
+  }
+
+  private static Optional<String> neverAppointed(
+      Framework framework, ReviewType review, Step step) {
+    return step.owner() instanceof Owner.HolderOf holder
+            && framework.register().isPerReview(new HoldsPost(holder.post()))
+            && !review
+                .appointingStep()
+                .flatMap(Step.Obligation::appoints)
+                .equals(Optional.of(holder.post()))
+        ? Optional.of("no step of this review appoints " + holder.said())
+        : Optional.empty();
+  }
+}
