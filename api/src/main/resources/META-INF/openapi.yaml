@@ -9049,7 +9049,7 @@ components:
         pages: { type: integer, description: "0 while it is being generated." }
     Pack:
       type: object
-      required: [number, title, marking, made, pages, parts]
+      required: [number, title, marking, made, pages, frontSheet, parts]
       additionalProperties: false
       properties:
         number: { type: integer }
@@ -9058,7 +9058,26 @@ components:
         made: { type: string, format: date-time }
         pages: { type: integer, description: "0 while it is being generated." }
         pdf: { $ref: "#/components/schemas/PackFile" }
+        frontSheet:
+          type: array
+          description: "The meeting, then for each case the person, incident, decision, returns and parallel proceedings. Empty for a pack that was created without a front sheet."
+          items: { $ref: "#/components/schemas/FrontSection" }
         parts: { type: array, items: { $ref: "#/components/schemas/PackPart" } }
+    FrontSection:
+      type: object
+      required: [lines]
+      additionalProperties: false
+      properties:
+        heading: { type: string }
+        lines: { type: array, items: { $ref: "#/components/schemas/FrontLine" } }
+    FrontLine:
+      type: object
+      required: [label, text, warning]
+      additionalProperties: false
+      properties:
+        label: { type: string }
+        text: { type: string }
+        warning: { type: boolean, description: "Whether the line is emphasised, as for a return that was not received." }
     PackNote:
       type: object
       required: [part]
@@ -9090,6 +9109,7 @@ components:
         reference: { type: string, description: "The case reference. Absent for a part that belongs to the meeting itself." }
         file: { type: string, description: "The id of an attached file, which can be downloaded from the files of the case or meeting." }
         notPrinted: { type: string, description: Why that file is not in the PDF. }
+        remarks: { type: string, description: "How the printed pages differ from that file, such as a simplified layout or omitted comments." }
         note: { type: string, description: The caller's private note on the part. }
         passages: { type: array, items: { $ref: "#/components/schemas/Passage" } }
     Passage:

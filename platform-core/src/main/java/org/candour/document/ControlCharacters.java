@@ -13,17 +13,25 @@ public final class ControlCharacters {
 
   /**
    * Replaces every kind of line break with a line feed, and any other control character except a
-   * tab with a space. Word's non-breaking hyphen becomes a hyphen.
+   * tab with a space, unless one is next to it. Word's non-breaking hyphen becomes a hyphen.
    */
   public static String toWhitespace(String text) {
     if (text.chars().noneMatch(ControlCharacters::isReplaced)) {
       return text;
     }
-    StringBuilder out = new StringBuilder(text.replace("\r\n", "\n"));
-    for (int i = 0; i < out.length(); i++) {
-      char c = out.charAt(i);
-      if (isReplaced(c)) {
-        out.setCharAt(i, isLineBreak(c) ? '\n' : c == WORD_NON_BREAKING_HYPHEN ? '-' : ' ');
+    String lines = text.replace("\r\n", "\n");
+    StringBuilder out = new StringBuilder(lines.length());
+    for (int i = 0; i < lines.length(); i++) {
+      char c = lines.charAt(i);
+      if (!isReplaced(c)) {
+        out.append(c);
+      } else if (isLineBreak(c)) {
+        out.append('\n');
+      } else if (c == WORD_NON_BREAKING_HYPHEN) {
+        out.append('-');
+      } else if ((out.isEmpty() || !Character.isWhitespace(out.charAt(out.length() - 1)))
+          && !(i + 1 < lines.length() && lines.charAt(i + 1) == ' ')) {
+        out.append(' ');
       }
     }
     return out.toString();

@@ -10,7 +10,9 @@ import org.candour.application.packs.PackCopyRow;
 import org.candour.application.packs.PackFailure;
 import org.candour.application.packs.PackView;
 import org.candour.document.pdf.Booklet.UnprintableReason;
+import org.candour.document.pdf.FrontSection;
 import org.candour.document.pdf.Passage;
+import org.candour.document.pdf.Remark;
 
 /**
  * A pack as visible to the caller.
@@ -25,8 +27,17 @@ public record PackResponse(
     Instant made,
     int pages,
     Optional<PackFileResponse> pdf,
+    List<FrontSectionResponse> frontSheet,
     List<PackPartResponse> parts)
     implements JsonResponse {
+
+  /** A group of lines on the front sheet. */
+  public record FrontSectionResponse(Optional<String> heading, List<FrontLineResponse> lines)
+      implements JsonResponse {}
+
+  /** A line on the front sheet. */
+  public record FrontLineResponse(String label, String text, boolean warning)
+      implements JsonResponse {}
 
   /** The progress of PDF generation. */
   public record PackFileResponse(
@@ -41,6 +52,7 @@ public record PackResponse(
    * @param reference the case reference; absent for a part about the meeting itself
    * @param file the ID of an attached file
    * @param notPrinted why that file is not included in the PDF
+   * @param remarks how the printed pages differ from that file
    * @param note the caller's private note on it
    */
   public record PackPartResponse(
@@ -52,6 +64,7 @@ public record PackResponse(
       Optional<String> reference,
       Optional<String> file,
       Optional<String> notPrinted,
+      Optional<String> remarks,
       Optional<String> note,
       List<PassageResponse> passages)
       implements JsonResponse {}
@@ -85,7 +98,16 @@ public record PackResponse(
                         file.parts(),
                         file.percent(),
                         file.failure().map(PackFailure::message))),
+        view.cover().frontSheet().stream().map(PackResponse::section).toList(),
         view.parts().stream().map(PackResponse::part).toList());
+  }
+
+  private static FrontSectionResponse section(FrontSection section) {
+    return new FrontSectionResponse(
+        nonEmpty(section.heading()),
+        section.lines().stream()
+            .map(line -> new FrontLineResponse(line.label(), line.text(), line.warning()))
+            .toList());
   }
 
   private static PackPartResponse part(PackView.Part part) {
@@ -98,6 +120,7 @@ public record PackResponse(
         nonEmpty(part.caseReference()),
         part.file().map(FileView::id),
         part.shown() ? part.place().unfit().map(UnprintableReason::words) : Optional.empty(),
+        nonEmpty(Remark.words(part.place().remarks())),
         nonEmpty(part.note()),
         passages(part));
   }

@@ -8,12 +8,14 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.files.ClamAvClient;
 import org.candour.application.files.FileKeys;
 import org.candour.application.files.FileStorageConfig;
 import org.candour.application.store.files.ChunkStore;
+import org.candour.document.convert.OfficeConverter;
 import org.candour.persistence.s3.S3ChunkStore;
 import org.eclipse.microprofile.config.Config;
 
@@ -43,10 +45,24 @@ public class FileStorageProducer {
           setting("scanner").map(FileStorageProducer::scanner),
           setting("largest")
               .map(megabytes -> Long.parseLong(megabytes) * MEGABYTE)
-              .orElse(FileStorageConfig.DEFAULT_MAX_SIZE));
+              .orElse(FileStorageConfig.DEFAULT_MAX_SIZE),
+          converter());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private Optional<OfficeConverter> converter() {
+    Duration timeLimit =
+        setting("converter.seconds")
+            .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)))
+            .orElse(OfficeConverter.DEFAULT_TIME_LIMIT);
+    Optional<String> program = setting("converter");
+    return program.isEmpty()
+        ? OfficeConverter.installed(timeLimit)
+        : program
+            .filter(path -> !path.equals("none"))
+            .map(path -> new OfficeConverter(Path.of(path), timeLimit));
   }
 
   private Optional<String> setting(String name) {

@@ -17,6 +17,8 @@ import java.util.Optional;
  * generated in the data directory, readable only by its owner.
  */
 public record FileSettings(Path key, Map<String, String> others) {
+  private static final String CONVERTER = "candour.files.converter";
+  private static final String CONVERTER_SECONDS = "candour.files.converter.seconds";
   private static final String KEY = "candour.files.key";
   private static final String LARGEST = "candour.files.largest";
   private static final String SCANNER = "candour.files.scanner";
@@ -31,6 +33,21 @@ public record FileSettings(Path key, Map<String, String> others) {
         .ifPresent(value -> others.put(LARGEST, value));
     matching(settings, SCANNER, ".+:[0-9]{1,5}", "a host and port, such as localhost:3310")
         .ifPresent(value -> others.put(SCANNER, value));
+    Optional<String> converter =
+        matching(
+            settings, CONVERTER, "none|/.+", "none, or the full path of LibreOffice's soffice");
+    if (converter
+        .filter(path -> !path.equals("none") && !Files.isExecutable(Path.of(path)))
+        .isPresent()) {
+      throw new StartupException(
+          CONVERTER
+              + " is "
+              + converter.get()
+              + ", which is not a program that this user can run.");
+    }
+    converter.ifPresent(value -> others.put(CONVERTER, value));
+    matching(settings, CONVERTER_SECONDS, "[1-9][0-9]?", "a number of seconds from 1 to 99")
+        .ifPresent(value -> others.put(CONVERTER_SECONDS, value));
     Optional<String> store =
         matching(settings, STORE, "https?://[^?# ]+[^/?# ]", "the URL of an S3 bucket");
     if (store.isPresent()) {

@@ -26,6 +26,8 @@ public final class SettingNames {
           "candour.db.url",
           "candour.db.user",
           "candour.demonstration",
+          "candour.files.converter",
+          "candour.files.converter.seconds",
           "candour.files.key",
           "candour.files.largest",
           "candour.files.scanner",

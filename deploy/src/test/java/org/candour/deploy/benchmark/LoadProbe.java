@@ -63,7 +63,7 @@ record LoadProbe(SmallHeapService running, TestApiClient bystander, String bysta
   }
 
   /** The heap in use before a collection includes garbage; after it, mostly live data. */
-  private static String heap(String log) {
+  static String heap(String log) {
     int before = 0;
     int after = 0;
     for (Matcher collection = COLLECTION.matcher(log); collection.find(); ) {

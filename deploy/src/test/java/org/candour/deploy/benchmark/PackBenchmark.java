@@ -18,33 +18,48 @@ import org.apache.pdfbox.pdmodel.PDPageContentStream;
 import org.apache.pdfbox.pdmodel.common.PDRectangle;
 import org.apache.pdfbox.pdmodel.font.PDType1Font;
 import org.apache.pdfbox.pdmodel.font.Standard14Fonts.FontName;
+import org.apache.poi.xwpf.usermodel.XWPFDocument;
+import org.apache.poi.xwpf.usermodel.XWPFTable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Benchmarks the wait from button press to PDF for a pack of about 300 pages with a long
- * chronology, attachments and scans. It is the first pack after startup, with a 512 MB heap. Run by
- * {@code deploy/measure packs}.
+ * chronology, ten Word files, PDFs and scans. It is the first pack after startup, with a 512 MB
+ * heap. Run by {@code deploy/measure packs}.
  */
 @DisplayName("Benchmark of packs")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
 class PackBenchmark {
   private static final int ENTRIES = 600;
-  private static final int FILES = 20;
+  private static final int FILES = 10;
+  private static final int WORD_FILES = 10;
+  private static final int PARAGRAPHS_OF_A_WORD_FILE = 90;
   private static final int PAGES_OF_A_FILE = 9;
   private static final int SCANS = 20;
   private static final int SCAN = 2_000_000;
 
   @Test
   void the_first_of_300_pages() throws Exception {
-    try (SmallHeapService running = SmallHeapService.start(Map.of())) {
+    measure("with LibreOffice", Map.of("CANDOUR_FILES_CONVERTER", "/usr/bin/soffice"));
+  }
+
+  @Test
+  void the_same_without_a_converter() throws Exception {
+    measure("without LibreOffice", Map.of("CANDOUR_FILES_CONVERTER", "none"));
+  }
+
+  private static void measure(String setUp, Map<String, String> environment) throws Exception {
+    try (SmallHeapService running = SmallHeapService.start(environment)) {
       SimulatedAgencyUser agency = SimulatedAgencyUser.asked(running.door());
       answers(agency);
       PageClient manager = running.manager();
       attaches(manager, agency.aCase() + "/files");
       double before = running.peakMemory();
       double worked = running.processorTime();
+      int logStart = Files.readString(running.gcLog()).length();
+      double converting = running.childProcessorTime();
       long begin = System.nanoTime();
       String pack = manager.send(agency.answer().replaceFirst("/steps/.*", "/packs"), Map.of());
       String page = awaitPack(manager, pack);
@@ -57,14 +72,18 @@ class PackBenchmark {
         assertTrue(pdf.getNumberOfPages() >= 300, pdf.getNumberOfPages() + " pages");
         System.out.printf(
             Locale.UK,
-            "a first pack of %d pages and %d MB: %.1f s, and %.1f s of processor time%n"
-                + "  memory of the service: %.0f MB before, %.0f MB at most%n",
+            "a first pack of %d pages and %d MB %s: %.1f s%n"
+                + "  processor time: %.1f s in the service, %.1f s in the converter%n"
+                + "  memory of the service: %.0f MB before, %.0f MB at most; %s%n",
             pdf.getNumberOfPages(),
             file.length >> 20,
+            setUp,
             seconds,
             worked,
+            running.childProcessorTime() - converting,
             before,
-            most);
+            most,
+            LoadProbe.heap(Files.readString(running.gcLog()).substring(logStart)));
       }
     }
   }
@@ -97,9 +116,31 @@ class PackBenchmark {
     for (int i = 0; i < FILES; i++) {
       manager.send(files, "files", "Notes " + i + ".pdf", notes, 303);
     }
+    SampleUpload word = SampleUpload.of(wordReturn());
+    for (int i = 0; i < WORD_FILES; i++) {
+      manager.send(files, "files", "Return " + i + ".docx", word, 303);
+    }
     SampleUpload scan = SampleUpload.of(scan());
     for (int i = 0; i < SCANS; i++) {
       manager.send(files, "files", "Scan " + i + ".jpg", scan, 303);
+    }
+  }
+
+  /** Returns about ten pages of prose and a table. */
+  private static byte[] wordReturn() throws IOException {
+    try (XWPFDocument word = new XWPFDocument()) {
+      for (int i = 0; i < PARAGRAPHS_OF_A_WORD_FILE; i++) {
+        word.createParagraph()
+            .createRun()
+            .setText("The health visitor called at the home and spoke to both parents. ".repeat(6));
+      }
+      XWPFTable table = word.createTable(40, 3);
+      table
+          .getRows()
+          .forEach(row -> row.getTableCells().forEach(cell -> cell.setText("Home visit")));
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      word.write(out);
+      return out.toByteArray();
     }
   }
 

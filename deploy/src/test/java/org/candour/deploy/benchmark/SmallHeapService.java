@@ -63,6 +63,14 @@ record SmallHeapService(RunningService service, DemoSignInClient door, Path gcLo
     return service.process().info().totalCpuDuration().orElseThrow().toMillis() / 1e3;
   }
 
+  /** Returns the CPU time of the programs that the service has run and waited for, in seconds. */
+  double childProcessorTime() throws IOException {
+    String status =
+        Files.readString(Path.of("/proc", Long.toString(service.process().pid()), "stat"));
+    String[] fields = status.substring(status.lastIndexOf(')') + 2).split(" ", -1);
+    return (Long.parseLong(fields[13]) + Long.parseLong(fields[14])) / 100.0; // cutime and cstime
+  }
+
   /** A connection to the service's database, for seeding it. */
   Connection connect() throws SQLException {
     Connection connection =

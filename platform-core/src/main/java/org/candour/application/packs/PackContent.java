@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.business.BusinessPassages;
@@ -26,6 +27,7 @@ import org.candour.application.request.Caller;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.Ids;
+import org.candour.document.pdf.FrontSection;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.journal.BusinessEvent.ItemChanged;
@@ -40,7 +42,7 @@ import org.candour.proof.ByteString;
  *
  * @param subject the subject id of the case or body
  * @param title the pack's title
- * @param about the details shown on the cover
+ * @param about the details shown on the cover of a pack that has no front sheet
  */
 record PackContent(
     Caller caller,
@@ -49,8 +51,12 @@ record PackContent(
     String subject,
     String title,
     List<Passage> about,
-    List<PackedPart> parts) {
+    List<PackedPart> parts,
+    FrontSheet frontSheet) {
   private static final String AGENDA = "agenda";
+
+  /** One review in the pack. */
+  record Review(List<PackedPart> parts, Supplier<Optional<CaseFrontSheet>> frontSheet) {}
 
   /** Assembles the content, or returns empty if the caller has no access. */
   static Optional<PackContent> of(RequestContext request, PackTarget target, Instant made) {
@@ -60,9 +66,8 @@ record PackContent(
             .map(view -> ofMeeting(request, ofMeeting, view, made))
         : request
             .open(((PackTarget.OfReview) target).reference())
-            .map(opened -> new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
             .flatMap(
-                view -> ofReview(request, view, ((PackTarget.OfReview) target).review(), made));
+                opened -> ofReview(request, opened, ((PackTarget.OfReview) target).review(), made));
   }
 
   /** Returns the subject id under which the packs are stored, or empty if there is no such case. */
@@ -73,20 +78,44 @@ record PackContent(
   }
 
   private static Optional<PackContent> ofReview(
-      RequestContext request, CaseView view, String review, Instant made) {
+      RequestContext request, RequestContext.OpenedCase opened, String review, Instant made) {
+    CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
     return view.assessment().reviews().stream()
         .filter(reviewStatus -> reviewStatus.review().equals(review) && view.reads(review))
         .findFirst()
         .map(
-            reviewStatus ->
-                new PackContent(
-                    request.caller(),
-                    Optional.of(view),
-                    Optional.empty(),
-                    view.id(),
-                    reviewStatus.type().name() + ": " + named(view.title(), view.reference()),
-                    about(view, reviewStatus),
-                    parts(request, view, reviewStatus, "", made)));
+            reviewStatus -> {
+              List<PackedPart> parts = parts(request, view, reviewStatus, "", made);
+              Review only = review(request, opened, review, Optional.empty(), parts, made);
+              return new PackContent(
+                  request.caller(),
+                  Optional.of(view),
+                  Optional.empty(),
+                  view.id(),
+                  reviewStatus.type().name() + ": " + named(view.title(), view.reference()),
+                  about(view, reviewStatus),
+                  parts,
+                  new FrontSheet(Optional.empty(), List.of(only)));
+            });
+  }
+
+  private static Review review(
+      RequestContext request,
+      RequestContext.OpenedCase opened,
+      String review,
+      Optional<String> decision,
+      List<PackedPart> parts,
+      Instant made) {
+    List<PackedPart> inFull = parts.stream().filter(part -> part.variant().isEmpty()).toList();
+    return new Review(
+        parts,
+        () -> {
+          CaseView then = new CaseViewBuilder(request).ofCase(opened, Optional.of(made));
+          return then.assessment()
+              .review(review)
+              .filter(status -> then.reads(review) && then.assessment().matter().isEmpty())
+              .map(status -> new CaseFrontSheet(then, status, made, decision, inFull));
+        });
   }
 
   private static String named(String title, String reference) {
@@ -130,12 +159,14 @@ record PackContent(
         .flatMap(found -> found.agenda().stream())
         .forEach(item -> parts.addAll(papers(request, of, item, made)));
     parts.addAll(files(request, of, made));
+    List<Review> reviews = new ArrayList<>();
     Set<String> seen = new LinkedHashSet<>();
     for (ItemStanding item : view.status().items()) {
       if (seen.add(item.caseId() + "/" + item.review())) {
-        parts.addAll(item(request, view, item, made));
+        item(request, view, item, made).ifPresent(reviews::add);
       }
     }
+    reviews.forEach(review -> parts.addAll(review.parts()));
     return new PackContent(
         request.caller(),
         Optional.empty(),
@@ -143,28 +174,27 @@ record PackContent(
         Ids.ofBody(of.body()),
         view.status().bodyName() + ", " + view.status().startsAt().words(),
         List.of(),
-        parts);
+        parts,
+        new FrontSheet(Optional.of(view), reviews));
   }
 
-  private static List<PackedPart> item(
+  private static Optional<Review> item(
       RequestContext request, MeetingView meeting, ItemStanding item, Instant made) {
-    return Optional.ofNullable(meeting.cases().get(item.caseId()))
-        .filter(MeetingView.CaseLabel::opens)
-        .flatMap(label -> request.open(label.reference()))
-        .map(opened -> new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
+    Optional<MeetingView.CaseLabel> label =
+        Optional.ofNullable(meeting.cases().get(item.caseId()))
+            .filter(MeetingView.CaseLabel::opens);
+    Optional<String> decision = label.map(MeetingView.CaseLabel::stepName);
+    return label
+        .flatMap(found -> request.open(found.reference()))
         .flatMap(
-            view ->
-                view.assessment()
-                    .review(item.review())
-                    .map(
-                        review ->
-                            parts(
-                                request,
-                                view,
-                                review,
-                                named(view.title(), view.reference()),
-                                made)))
-        .orElse(List.of());
+            opened -> {
+              CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+              String heading = named(view.title(), view.reference());
+              return view.assessment()
+                  .review(item.review())
+                  .map(review -> parts(request, view, review, heading, made))
+                  .map(parts -> review(request, opened, item.review(), decision, parts, made));
+            });
   }
 
   /** Builds the agenda: the framework's items, then the cases. */
@@ -249,6 +279,7 @@ record PackContent(
    */
   String audienceKey(PackLayout layout) {
     Map<String, PackedPart> visibleParts = byKey();
+    List<FrontSection> front = frontSheet.sections(layout);
     return ByteString.of(
             layout.slots().stream()
                 .map(PackLayout.Slot::key)
@@ -258,7 +289,7 @@ record PackContent(
                             + Optional.ofNullable(visibleParts.get(key))
                                 .map(part -> "=" + part.variant())
                                 .orElse("-"))
-                .collect(Collectors.joining("\n"))
+                .collect(Collectors.joining("\n", "", front.isEmpty() ? "" : front.toString()))
                 .getBytes(StandardCharsets.UTF_8))
         .sha256()
         .hex();

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.cdi.SingletonBean;
@@ -24,10 +25,12 @@ import org.candour.application.store.CaseRow;
 import org.candour.application.store.LeaseRepository;
 import org.candour.application.store.PendingWorkRepository;
 import org.candour.application.store.Store;
+import org.candour.document.convert.OfficeConverter;
 import org.candour.document.pdf.Booklet;
 import org.candour.document.pdf.Booklet.Body;
 import org.candour.document.pdf.Booklet.Printed;
 import org.candour.document.pdf.PdfPrinter;
+import org.candour.document.pdf.Remark;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**
@@ -48,6 +51,7 @@ public class PackPdfGenerator {
   private final QueryRunner queries;
   private final StoredFileService files;
   private final PackWorkTrigger trigger;
+  private final Optional<OfficeConverter> converter;
 
   @Inject
   public PackPdfGenerator(
@@ -60,6 +64,7 @@ public class PackPdfGenerator {
     this.queries = new QueryRunner(store, cache, clock);
     this.files = new StoredFileService(store, storage);
     this.trigger = trigger;
+    this.converter = storage.converter();
   }
 
   /** Lazy holder, so that the fonts are loaded only when the first pack is generated. */
@@ -168,19 +173,31 @@ public class PackPdfGenerator {
     if (found.isEmpty()) {
       return asked.failed(PackFailure.NO_ACCESS);
     }
-    PackContent content = found.get().generateAll();
+    PackContent content = found.get().content();
     Optional<PackLayout> before = pack.layout().map(PackLayout::read);
     List<PackedPart> parts = before.isPresent() ? List.of() : newParts(partnership, pack, content);
     if (PackLimits.excess(parts).isPresent()) { // an earlier release accepted the request
       return asked.failed(PackFailure.TOO_LARGE);
     }
+    Function<List<Booklet.Place>, PackCover> cover =
+        places ->
+            PackCover.of(
+                content,
+                pack,
+                found.get().creator(),
+                before.or(() -> Optional.of(PackLayout.of(parts, new Printed(0, places)))));
+    PackCover heading = PackCover.of(content, pack, found.get().creator(), before);
     Booklet booklet =
-        booklet(
-            found.get().cover(),
+        new Booklet(
+            heading.title(),
+            heading.says(),
+            heading.marking(),
+            heading.number(),
             before.map(PackLayout::frontPages).orElse(0),
             before
                 .map(layout -> withExistingLayout(partnership, layout, content))
-                .orElseGet(() -> withNewLayout(partnership, parts)));
+                .orElseGet(() -> withNewLayout(partnership, parts)),
+            cover.andThen(PackCover::frontSheet));
     Consumer<PdfPrinter.Progress> progress =
         reporter(partnership, asked, booklet.parts().size(), worker);
     progress.accept(new PdfPrinter.Progress(0, 0));
@@ -189,7 +206,7 @@ public class PackPdfGenerator {
         files.save(
             partnership,
             queries.now(),
-            out -> printed.add(PrinterHolder.PRINTER.print(booklet, out, progress)));
+            out -> printed.add(PrinterHolder.PRINTER.print(booklet, converter, out, progress)));
     PackLayout layout = before.orElseGet(() -> PackLayout.of(parts, printed.get(0)));
     if (before.isEmpty()
         && !store.inTransactionWithRetry(
@@ -210,7 +227,7 @@ public class PackPdfGenerator {
     return asked.made(content.audienceKey(layout), booklet.parts().size(), file);
   }
 
-  private record Found(PackContent generateAll, PackCover cover) {}
+  private record Found(PackContent content, String creator) {}
 
   private static Optional<Found> found(RequestContext request, PackRow pack) {
     String reference =
@@ -222,10 +239,10 @@ public class PackPdfGenerator {
             .orElse("");
     return PackContent.of(request, PackTarget.of(pack, reference), pack.made())
         .map(
-            content ->
-                new Found(
-                    content,
-                    PackCover.of(content, pack, PackViewBuilder.creatorName(request, pack))));
+            content -> {
+              content.frontSheet().load();
+              return new Found(content, PackViewBuilder.creatorName(request, pack));
+            });
   }
 
   private List<PackedPart> newParts(PartnershipId partnership, PackRow pack, PackContent content) {
@@ -236,12 +253,8 @@ public class PackPdfGenerator {
                 tx.repository(PackRepository.class).of(partnership, pack.subject(), pack.about())));
   }
 
-  private static Booklet booklet(PackCover cover, int front, List<Booklet.Part> parts) {
-    return new Booklet(cover.title(), cover.says(), cover.marking(), cover.number(), front, parts);
-  }
-
   private List<Booklet.Part> withNewLayout(PartnershipId partnership, List<PackedPart> parts) {
-    return parts.stream().map(part -> part(partnership, part, 0)).toList();
+    return parts.stream().map(part -> part(partnership, part, 0, true)).toList();
   }
 
   /** Lays the parts out on their existing pages. A file that is not printed has no pages. */
@@ -267,10 +280,17 @@ public class PackPdfGenerator {
             why ->
                 new Booklet.Part(
                     part.group(), part.title(), part.from(), new Body.Unprinted(why), 0))
-        .orElseGet(() -> part(partnership, part, place.pages()));
+        .orElseGet(
+            () ->
+                part(
+                    partnership,
+                    part,
+                    place.pages(),
+                    !place.remarks().contains(Remark.SIMPLIFIED)));
   }
 
-  private Booklet.Part part(PartnershipId partnership, PackedPart part, int pages) {
+  private Booklet.Part part(
+      PartnershipId partnership, PackedPart part, int pages, boolean convert) {
     Body body =
         part.file()
             .<Body>map(
@@ -278,7 +298,8 @@ public class PackPdfGenerator {
                     new Body.Attached(
                         file.file().type(),
                         file.file().length(),
-                        out -> files.writeTo(partnership, file.id(), out)))
+                        out -> files.writeTo(partnership, file.id(), out),
+                        convert))
             .orElseGet(() -> new Body.Written(part.passages()));
     return new Booklet.Part(part.group(), part.title(), part.from(), body, pages);
   }

@@ -14,6 +14,7 @@ import org.candour.application.packs.PackView.Progress;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.notes.NoteRepository;
 import org.candour.application.store.notes.OwnNoteRow;
+import org.candour.document.pdf.Booklet.Place;
 
 /** Builds a user's view of one pack. */
 record PackViewBuilder(
@@ -79,7 +80,7 @@ record PackViewBuilder(
         row.number(),
         last,
         row.made(),
-        PackCover.of(all, row, creatorName(request, row)),
+        PackCover.of(all, row, creatorName(request, row), laid),
         laid.map(PackLayout::pages).orElse(0),
         laid.map(this::parts).orElse(List.of()),
         copy()
@@ -122,8 +123,19 @@ record PackViewBuilder(
 
   /** Returns a blank part. Even the key is omitted, because it identifies a case. */
   private static Part withheldPart(PackLayout.Slot slot) {
+    Place place = slot.place();
     return new Part(
-        "", slot.place(), false, false, "", "", "", "", List.of(), Optional.empty(), "");
+        "",
+        new Place(place.first(), place.pages(), place.marks(), place.unfit()),
+        false,
+        false,
+        "",
+        "",
+        "",
+        "",
+        List.of(),
+        Optional.empty(),
+        "");
   }
 
   private String reference(PackedPart part) {

@@ -13,15 +13,19 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.text.Bidi;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import javax.imageio.ImageIO;
 import javax.imageio.stream.ImageOutputStream;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
+import org.apache.fontbox.ttf.CmapLookup;
 import org.apache.fontbox.ttf.GlyphData;
 import org.apache.fontbox.ttf.TTFParser;
 import org.apache.fontbox.ttf.TrueTypeFont;
 import org.apache.pdfbox.io.RandomAccessReadBuffer;
+import org.candour.document.ControlCharacters;
 
 /**
  * Writes a drawing as PNG. Text is drawn from the outlines of the bundled font, because a server
@@ -116,11 +120,31 @@ record PngWriter(Graphics2D canvas, TrueTypeFont normal, TrueTypeFont bold) {
     return path;
   }
 
+  private static boolean needsShaping(String words, CmapLookup letters) {
+    return Bidi.requiresBidi(words.toCharArray(), 0, words.length())
+        || words.codePoints().anyMatch(letter -> letters.getGlyphId(letter) == 0);
+  }
+
+  private static Shape outline(Drawing.Label label, ShapedText text) {
+    double scale = label.size() / (double) ShapedText.SIZE;
+    double left = label.x() - (label.centred() ? text.width() * scale / 2 : 0);
+    return new AffineTransform(scale, 0, 0, scale, left, label.y())
+        .createTransformedShape(text.outline());
+  }
+
   private Shape outline(Drawing.Label label) throws IOException {
     TrueTypeFont font = label.bold() ? bold : normal;
+    String words = ControlCharacters.toWhitespace(label.text()).replaceAll("\\s", " ");
+    if (needsShaping(words, font.getUnicodeCmapLookup())) {
+      Optional<ShapedText> shaped = ShapedText.of(words);
+      if (shaped.isPresent()) {
+        return outline(label, shaped.get());
+      }
+      words = "[cannot be printed]";
+    }
     Path2D text = new Path2D.Double();
     int advance = 0;
-    for (int codePoint : label.text().codePoints().toArray()) {
+    for (int codePoint : words.codePoints().toArray()) {
       int id = font.getUnicodeCmapLookup().getGlyphId(codePoint);
       GlyphData glyph = font.getGlyph().getGlyph(id);
       if (glyph != null) {

@@ -3,6 +3,7 @@ package org.candour.document.drawing;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.candour.document.ControlCharacters;
 
 /** Writes a drawing as SVG. It uses attributes only, which the Content Security Policy allows. */
 final class SvgWriter {
@@ -55,7 +56,8 @@ final class SvgWriter {
   }
 
   private static String escape(String text) {
-    return text.replace("&", "&amp;")
+    return ControlCharacters.toWhitespace(text)
+        .replace("&", "&amp;")
         .replace("<", "&lt;")
         .replace(">", "&gt;")
         .replace("\"", "&quot;");

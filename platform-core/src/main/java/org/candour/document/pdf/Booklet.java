@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Papers printed as one document: a cover, a table of contents and the parts, with every page
@@ -13,9 +15,28 @@ import java.util.Optional;
  * @param marking the protective marking, shown on every page
  * @param number the page number prefix, such as “Page”
  * @param front the fixed page count of the cover and contents; 0 means as many as needed
+ * @param frontSheet gives the front sheet, once the position of each part is known. If there is
+ *     one, it comes first, and the cover's text follows the contents.
  */
 public record Booklet(
-    String title, List<Passage> cover, String marking, String number, int front, List<Part> parts) {
+    String title,
+    List<Passage> cover,
+    String marking,
+    String number,
+    int front,
+    List<Part> parts,
+    Function<List<Place>, List<FrontSection>> frontSheet) {
+  /** Creates a booklet without a front sheet. */
+  public Booklet(
+      String title,
+      List<Passage> cover,
+      String marking,
+      String number,
+      int front,
+      List<Part> parts) {
+    this(title, cover, marking, number, front, parts, places -> List.of());
+  }
+
   public Booklet {
     cover = List.copyOf(cover);
     parts = List.copyOf(parts);
@@ -40,8 +61,17 @@ public record Booklet(
       }
     }
 
-    /** An attached file. */
-    record Attached(String type, long length, Source content) implements Body {}
+    /**
+     * An attached file.
+     *
+     * @param convert whether to use the converter, if there is one. A file that was first printed
+     *     without it must be printed so again, to fit its pages.
+     */
+    record Attached(String type, long length, Source content, boolean convert) implements Body {
+      public Attached(String type, long length, Source content) {
+        this(type, length, content, true);
+      }
+    }
 
     /** A file that is known not to be printable. It is listed in the contents and has no pages. */
     record Unprinted(UnprintableReason why) implements Body {}
@@ -62,11 +92,21 @@ public record Booklet(
    * @param first its first page; 0 if it has none
    * @param marks the page of each separately numbered location in it
    * @param unfit why its file could not be included; empty if it was
+   * @param remarks how the pages of its file differ from the file
    */
   public record Place(
-      int first, int pages, List<Integer> marks, Optional<UnprintableReason> unfit) {
+      int first,
+      int pages,
+      List<Integer> marks,
+      Optional<UnprintableReason> unfit,
+      Set<Remark> remarks) {
     public Place {
       marks = List.copyOf(marks);
+      remarks = Set.copyOf(remarks);
+    }
+
+    public Place(int first, int pages, List<Integer> marks, Optional<UnprintableReason> unfit) {
+      this(first, pages, marks, unfit, Set.of());
     }
   }
 
@@ -88,7 +128,10 @@ public record Booklet(
     LOCKED("It asks for a password."),
     DAMAGED("It is damaged."),
     LONG("It has too many pages."),
-    LARGE("It is too large.");
+    LARGE("It is too large."),
+    SLOW("It takes too long to print."),
+    INTERACTIVE("It is an interactive form or a portfolio, whose content is not on its pages."),
+    CONCEALED("It has hidden content that cannot be removed from its pages.");
 
     private final String words;
 

@@ -6,7 +6,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.candour.document.ControlCharacters;
 import org.candour.document.pdf.Booklet.Body;
 import org.candour.document.pdf.Booklet.Part;
 import org.candour.document.pdf.Booklet.Place;
@@ -18,18 +20,12 @@ import org.candour.document.pdf.Booklet.UnprintableReason;
  *
  * @param marking the protective marking, on every page
  */
-record BookletHtmlBuilder(String title, String marking, Typeface face) {
+record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
   /** The start of a placeholder link to a part, whose pages are in another segment. */
   static final String PART_LINK = "part://";
 
   /** The start of the URL of an image that is embedded in the markup. */
   static final String EMBEDDED_PNG = "data:image/png;base64,";
-
-  /**
-   * The byte order mark. It is invisible, arrives with pasted text and is not allowed in an
-   * accessible PDF.
-   */
-  private static final int BYTE_ORDER_MARK = 0xfeff;
 
   private static final String STYLES =
       """
@@ -64,6 +60,18 @@ record BookletHtmlBuilder(String title, String marking, Typeface face) {
       .entries { table-layout: fixed }
       .entries th, .entries td { font-size: 9pt; box-sizing: border-box }
       .number { text-align: right; width: 14mm; padding-right: 0 }
+      .remarks { border-left: 2pt solid #555; padding-left: 2mm; font-size: 9pt }
+      .front { font-size: 9.5pt; line-height: 1.3 }
+      .compact { font-size: 8pt; line-height: 1.2 }
+      .front h1 { font-size: 1.6em; margin: 0 0 2mm 0 }
+      .front h2, .front .question { font-size: 1.1em; margin: 3.5mm 0 1mm 0; color: #0f385c;
+        page-break-after: avoid }
+      .front h2.main { font-size: 1.5em; border-top: 1.5pt solid #0f385c; padding-top: 2mm }
+      .front h2.next { page-break-before: always }
+      .front th, .front td { padding: 0.6mm 2mm 0.6mm 0; border-bottom: 0.5pt solid #ccc }
+      .front .lines { table-layout: fixed }
+      .front .lines th { width: 34%; font-weight: normal; color: #444 }
+      .front .contents { page-break-before: auto }
       """;
 
   /** A complete HTML document with this body. */
@@ -75,7 +83,7 @@ record BookletHtmlBuilder(String title, String marking, Typeface face) {
         + "\"/><style>"
         + STYLES.replace("{marking}", cssString(marking))
         + "</style></head><body>"
-        + body
+        + scripts.replaceIn(body)
         + "</body></html>";
   }
 
@@ -140,20 +148,59 @@ record BookletHtmlBuilder(String title, String marking, Typeface face) {
   }
 
   private String warning(List<Passage> passages, String what) {
-    return passages.stream().flatMap(BookletHtmlBuilder::texts).allMatch(face::canRender)
+    return passages.stream().flatMap(BookletHtmlBuilder::texts).allMatch(scripts::canPrint)
         ? ""
         : "<p><strong>Some names or words here are in letters that cannot be printed. Read "
             + what
             + " on its page.</strong></p>";
   }
 
-  /** The cover and the contents, followed by this many blank pages. */
-  String front(Booklet booklet, List<Place> places, int blankPages) {
-    StringBuilder out = new StringBuilder("<h1>").append(escape(booklet.title())).append("</h1>");
+  /**
+   * The front sheet or cover and the contents, followed by this many blank pages.
+   *
+   * @param compact whether to use smaller type for a front sheet
+   */
+  String front(Booklet booklet, List<Place> places, int blankPages, boolean compact) {
+    List<FrontSection> sheet = booklet.frontSheet().apply(places);
     TextFlow cover = new TextFlow("h2", booklet.cover());
-    out.append(cover.html(0, cover.size()));
-    contents(out, booklet, places);
+    StringBuilder out = new StringBuilder("<h1>").append(escape(booklet.title())).append("</h1>");
+    if (sheet.isEmpty()) {
+      out.append(cover.html(0, cover.size()));
+      contents(out, booklet, places);
+    } else {
+      out.insert(0, compact ? "<div class=\"front compact\">" : "<div class=\"front\">");
+      frontSheet(out, sheet);
+      contents(out, booklet, places);
+      out.append(cover.html(0, cover.size())).append("</div>");
+    }
     return document(out + blankPages(blankPages));
+  }
+
+  private static void frontSheet(StringBuilder out, List<FrontSection> sheet) {
+    String mainStyle = " class=\"main\"";
+    for (FrontSection section : sheet) {
+      if (!section.heading().isEmpty()) {
+        out.append("<h2").append(section.main() ? mainStyle : "").append('>');
+        out.append(escape(section.heading())).append("</h2>");
+      }
+      mainStyle = section.main() ? " class=\"main next\"" : mainStyle;
+      out.append("<table class=\"lines\"><tbody>");
+      for (FrontSection.Line line : section.lines()) {
+        String text = escape(line.text());
+        out.append("<tr><th scope=\"row\">").append(escape(line.label())).append("</th><td>");
+        out.append(line.warning() ? "<strong>" + text + "</strong>" : text).append("</td></tr>");
+      }
+      out.append("</tbody></table>");
+    }
+  }
+
+  /** How the pages of an attached file differ from it; empty if they do not. */
+  static String remarks(Set<Remark> remarks) {
+    return remarks.isEmpty()
+        ? ""
+        : "<p class=\"remarks\">"
+            + Remark.words(remarks)
+            + " Open the file to see the original.</p>";
   }
 
   private static void contents(StringBuilder out, Booklet booklet, List<Place> places) {
@@ -177,6 +224,9 @@ record BookletHtmlBuilder(String title, String marking, Typeface face) {
               out.append("<br/>Not printed. ")
                   .append(unprintableReason.words())
                   .append(" Open the file."));
+      if (!places.get(i).remarks().isEmpty()) {
+        out.append("<br/>").append(Remark.words(places.get(i).remarks()));
+      }
       out.append("</td><td class=\"number\">");
       if (why.isEmpty()) {
         out.append("<a title=\"").append(escape(part.title())).append("\" href=\"");
@@ -188,13 +238,15 @@ record BookletHtmlBuilder(String title, String marking, Typeface face) {
   }
 
   /** A captioned empty page for each page of an attached file. */
-  static String attached(Part part, List<ImportedPage> pages) {
+  static String attached(Part part, List<ImportedPage> pages, Set<Remark> remarks) {
     StringBuilder out = new StringBuilder();
     for (int page = 0; page < pages.size(); page++) {
       out.append("<div class=\"sheet").append(pages.get(page).isLandscape() ? " lying\"" : "\"");
+      out.append(" id=\"").append(TextFlow.id(page)).append('"');
       if (page == 0) {
         out.append("><h2>").append(escape(part.title()));
-        out.append("</h2><p>").append(escape(part.from())).append("</p></div>");
+        out.append("</h2><p>").append(escape(part.from())).append("</p>");
+        out.append(remarks(remarks)).append("</div>");
       } else {
         out.append("><p>").append(escape(part.title())).append(", page ").append(page + 1);
         out.append(" of ").append(pages.size()).append("</p></div>");
@@ -228,11 +280,19 @@ record BookletHtmlBuilder(String title, String marking, Typeface face) {
         : Stream.of(((Passage.Words) passage).text());
   }
 
+  /**
+   * Returns whether this is a byte order mark or a variation selector. They arrive with pasted text
+   * and emoji, show nothing, and are not allowed in an accessible PDF.
+   */
+  static boolean isInvisible(int codePoint) {
+    return codePoint == 0xfeff || (codePoint >= 0xfe00 && codePoint <= 0xfe0f);
+  }
+
   /** Escapes text for HTML and XML and removes characters that XML does not allow. */
   static String escape(String text) {
     StringBuilder out = new StringBuilder(text.length() + 16);
     // a combining accent, as typed on a Mac, would be drawn beside its letter
-    Normalizer.normalize(LineBreaks.normalize(text), Normalizer.Form.NFC)
+    Normalizer.normalize(ControlCharacters.toWhitespace(text), Normalizer.Form.NFC)
         .codePoints()
         .filter(
             codePoint ->
@@ -241,7 +301,7 @@ record BookletHtmlBuilder(String title, String marking, Typeface face) {
                     || (codePoint >= ' ' && codePoint < 0xd800)
                     || (codePoint > 0xdfff && codePoint < 0xfffe)
                     || codePoint > 0xffff)
-        .filter(codePoint -> codePoint != BYTE_ORDER_MARK)
+        .filter(codePoint -> !isInvisible(codePoint))
         .forEach(
             codePoint -> {
               switch (codePoint) {

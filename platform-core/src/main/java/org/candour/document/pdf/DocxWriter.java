@@ -20,6 +20,7 @@ import org.apache.velocity.VelocityContext;
 import org.apache.velocity.app.VelocityEngine;
 import org.apache.velocity.app.event.EventCartridge;
 import org.apache.velocity.app.event.ReferenceInsertionEventHandler;
+import org.candour.document.ControlCharacters;
 
 /**
  * Writes a paper as an editable Word document (.docx): A4, British English, with real headings,
@@ -194,6 +195,6 @@ public final class DocxWriter {
   }
 
   private static List<String> lines(String text) {
-    return LineBreaks.normalize(text).lines().toList();
+    return ControlCharacters.toWhitespace(text).lines().toList();
   }
 }

@@ -16,20 +16,44 @@ import org.apache.pdfbox.util.Matrix;
  * A page of an attached file, or an image, as a graphic to draw on a booklet page.
  *
  * @param rotation the clockwise rotation in degrees that makes it upright
+ * @param mirrored whether it is flipped from left to right before it is rotated
  */
-record ImportedPage(PDXObject graphic, float width, float height, int rotation) {
+record ImportedPage(PDXObject graphic, float width, float height, int rotation, boolean mirrored) {
   /** The margins reserved for the protective marking, page number and caption, in points. */
   private static final float SIDE = 40;
 
   private static final float TOP = 92;
+  private static final float ABOVE_CAPTION = 66;
   private static final float BOTTOM = 48;
 
   static ImportedPage of(PDFormXObject page, int turn) {
-    return new ImportedPage(page, page.getBBox().getWidth(), page.getBBox().getHeight(), turn);
+    return new ImportedPage(
+        page, page.getBBox().getWidth(), page.getBBox().getHeight(), turn, false);
   }
 
-  static ImportedPage of(PDImageXObject picture, int turn) {
-    return new ImportedPage(picture, picture.getWidth(), picture.getHeight(), turn);
+  static ImportedPage of(PDImageXObject picture) {
+    return new ImportedPage(picture, picture.getWidth(), picture.getHeight(), 0, false);
+  }
+
+  ImportedPage rotated(int degrees) {
+    return new ImportedPage(graphic, width, height, degrees, mirrored);
+  }
+
+  ImportedPage stretched(double vertically) {
+    return new ImportedPage(graphic, width, (float) (height * vertically), rotation, mirrored);
+  }
+
+  /** Applies one of the eight orientations of TIFF and Exif. */
+  ImportedPage oriented(int orientation) {
+    int degrees =
+        switch (orientation) {
+          case 3, 4 -> 180;
+          case 6, 7 -> 90;
+          case 5, 8 -> 270;
+          default -> 0;
+        };
+    boolean flipped = orientation == 2 || orientation == 4 || orientation == 5 || orientation == 7;
+    return new ImportedPage(graphic, width, height, degrees, flipped);
   }
 
   private float uprightWidth() {
@@ -45,10 +69,10 @@ record ImportedPage(PDXObject graphic, float width, float height, int rotation) 
   }
 
   /** Draws it as large as will fit, marked as an artifact so that screen readers skip it. */
-  void drawOn(PDDocument booklet, PDPage page) throws IOException {
+  void drawOn(PDDocument booklet, PDPage page, float captionHeight) throws IOException {
     PDRectangle box = page.getMediaBox();
     float roomWide = box.getWidth() - 2 * SIDE;
-    float roomHigh = box.getHeight() - TOP - BOTTOM;
+    float roomHigh = box.getHeight() - Math.max(TOP, ABOVE_CAPTION + captionHeight) - BOTTOM;
     float scale = Math.min(roomWide / uprightWidth(), roomHigh / uprightHeight());
     try (PDPageContentStream draw =
         new PDPageContentStream(booklet, page, AppendMode.APPEND, true, true)) {
@@ -63,6 +87,9 @@ record ImportedPage(PDXObject graphic, float width, float height, int rotation) 
               SIDE + (roomWide - uprightWidth() * scale) / 2,
               BOTTOM + roomHigh - uprightHeight() * scale));
       draw.transform(upright());
+      if (mirrored) {
+        draw.transform(new Matrix(-1, 0, 0, 1, width, 0));
+      }
       if (graphic instanceof PDFormXObject form) {
         draw.drawForm(form);
       } else if (graphic instanceof PDImageXObject picture) {

@@ -3,9 +3,11 @@ package org.candour.document.pdf;
 import com.openhtmltopdf.util.XRLog;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.candour.document.convert.OfficeConverter;
 import org.candour.document.pdf.Booklet.Printed;
 
 /**
@@ -27,6 +29,7 @@ public final class PdfPrinter {
   }
 
   private final Typeface face = new Typeface();
+  private final OtherScripts scripts = new OtherScripts(face);
 
   /** Thrown when a part needs more pages than are reserved for it. */
   public static final class PageOverflowException extends IOException {
@@ -45,24 +48,37 @@ public final class PdfPrinter {
    */
   public record Progress(int parts, int percent) {}
 
+  /** Prints a booklet, with its Office files in a simplified layout. */
+  public Printed print(Booklet booklet, OutputStream out, Consumer<Progress> progress)
+      throws IOException {
+    return print(booklet, Optional.empty(), out, progress);
+  }
+
   /**
    * Prints a booklet and returns the pages of each part.
    *
+   * @param converter converts attached Office files
    * @param progress called after every segment of a few dozen pages
    * @throws PageOverflowException if a part needs more pages than are reserved for it
    */
-  public Printed print(Booklet booklet, OutputStream out, Consumer<Progress> progress)
+  public Printed print(
+      Booklet booklet,
+      Optional<OfficeConverter> converter,
+      OutputStream out,
+      Consumer<Progress> progress)
       throws IOException {
-    try (Typeface.Fonts fonts = face.load()) {
-      BookletHtmlBuilder markup = new BookletHtmlBuilder(booklet.title(), booklet.marking(), face);
-      return new PrintJob(markup, fonts, out).print(booklet, progress);
+    try (Typeface.Fonts fonts = face.load();
+        Attachments attachments = new Attachments(converter, scripts)) {
+      BookletHtmlBuilder markup =
+          new BookletHtmlBuilder(booklet.title(), booklet.marking(), scripts);
+      return new PrintJob(markup, fonts, out).print(booklet, attachments, progress);
     }
   }
 
   /** Prints a single generated paper as tagged text, without a cover. */
   public void print(GeneratedPaper paper, OutputStream out) throws IOException {
     try (Typeface.Fonts fonts = face.load()) {
-      new PrintJob(new BookletHtmlBuilder(paper.title(), paper.marking(), face), fonts, out)
+      new PrintJob(new BookletHtmlBuilder(paper.title(), paper.marking(), scripts), fonts, out)
           .print(paper);
     }
   }

@@ -1,11 +1,14 @@
 package org.candour.document.pdf;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -25,6 +28,7 @@ import org.candour.document.pdf.Booklet.UnprintableReason;
 import org.candour.document.pdf.PdfAssembler.Bookmark;
 import org.candour.document.pdf.PdfPrinter.PageOverflowException;
 import org.candour.document.pdf.PdfPrinter.Progress;
+import org.candour.document.text.DocumentText.Enclosure;
 
 /**
  * Prints one document, a segment at a time. The parts of a booklet are printed first, and the cover
@@ -36,6 +40,9 @@ final class PrintJob {
 
   private static final int BLANK_PAGES_PER_SEGMENT = 200;
 
+  /** The most attachments of one email that are printed. */
+  private static final int MAX_ENCLOSURES = 20;
+
   /** The cost of a part before its text, and of an attached file's bytes, for the progress bar. */
   private static final long PART_COST = 20_000;
 
@@ -44,7 +51,6 @@ final class PrintJob {
   private final BookletHtmlBuilder markup;
   private final Typeface.Fonts fonts;
   private final PdfAssembler pdf;
-  private final AttachmentPageImporter attachments = new AttachmentPageImporter();
   private boolean hasAttachedPages;
 
   PrintJob(BookletHtmlBuilder markup, Typeface.Fonts fonts, OutputStream out) throws IOException {
@@ -58,7 +64,8 @@ final class PrintJob {
     pdf.finish("Page", List.of());
   }
 
-  Printed print(Booklet booklet, Consumer<Progress> progress) throws IOException {
+  Printed print(Booklet booklet, Attachments attachments, Consumer<Progress> progress)
+      throws IOException {
     long total = PART_COST + booklet.parts().stream().mapToLong(PrintJob::cost).sum();
     long spent = 0;
     List<Place> places = new ArrayList<>();
@@ -69,6 +76,7 @@ final class PrintJob {
       Place place =
           printPart(
               part,
+              attachments,
               share ->
                   progress.accept(
                       new Progress(places.size(), (int) (100 * (before + share * cost) / total))));
@@ -93,19 +101,22 @@ final class PrintJob {
   }
 
   /** Prints a part. Its page numbers do not yet allow for the cover and contents. */
-  private Place printPart(Part part, DoubleConsumer progress) throws IOException {
+  private Place printPart(Part part, Attachments attachments, DoubleConsumer progress)
+      throws IOException {
     int pagesBefore = pdf.pageCount();
     List<Integer> marks = List.of();
+    Set<Remark> remarks = Set.of();
     if (part.body() instanceof Body.Unprinted unprinted) {
       return unprinted(unprinted.why());
     } else if (part.body() instanceof Body.Attached file) {
       try {
-        printAttachment(part, file);
-      } catch (AttachmentPageImporter.UnprintableFileException e) {
-        if (part.pages() > 0) { // it was printed before, and later parts must keep their pages
-          throw new IOException("an attached file can no longer be printed", e);
+        remarks = printAttachment(part, file, attachments, progress);
+      } catch (UnprintableFileException e) {
+        if (part.pages() == 0) {
+          return unprinted(e.why());
         }
-        return unprinted(e.why());
+        // it was printed before, and later parts must keep their pages
+        printNotice(part, "This file could not be printed in this copy.");
       }
     } else {
       List<Passage> passages =
@@ -121,7 +132,8 @@ final class PrintJob {
         pdf.append(pages);
       }
     }
-    return new Place(pagesBefore + 1, pdf.pageCount() - pagesBefore, marks, Optional.empty());
+    return new Place(
+        pagesBefore + 1, pdf.pageCount() - pagesBefore, marks, Optional.empty(), remarks);
   }
 
   private static Place unprinted(UnprintableReason why) {
@@ -188,34 +200,128 @@ final class PrintJob {
     return to;
   }
 
-  private void printAttachment(Part part, Body.Attached file)
-      throws IOException, AttachmentPageImporter.UnprintableFileException {
+  private Set<Remark> printAttachment(
+      Part part, Body.Attached file, Attachments attachments, DoubleConsumer progress)
+      throws IOException, UnprintableFileException {
+    attachments.admit(file.length());
     ATTACHMENT_TURN.lock();
-    try (PDDocument imported = new PDDocument()) {
-      List<ImportedPage> sheets = attachments.of(file, imported);
-      try (Segment segment =
-              new Segment(markup.document(BookletHtmlBuilder.attached(part, sheets)), fonts);
-          PDDocument pages = segment.paint()) {
-        for (int i = 0; i < sheets.size(); i++) {
-          sheets.get(i).drawOn(pages, pages.getPage(i));
-        }
-        pdf.append(pages);
-      }
-      hasAttachedPages = true;
+    try {
+      ByteArrayOutputStream content = new ByteArrayOutputStream((int) file.length());
+      file.content().writeTo(content);
+      int end = part.pages() == 0 ? Integer.MAX_VALUE : pdf.pageCount() + part.pages();
+      return new FileJob(attachments, file.convert(), end, progress)
+          .print(part, content.toByteArray(), file.type(), true);
     } finally {
       ATTACHMENT_TURN.unlock();
     }
   }
 
+  private void printNotice(Part part, String notice) throws IOException {
+    List<Passage> text =
+        List.of(new Passage.Words(notice + " Open the file from the pack's page."));
+    printText(markup.opening(part), new TextFlow("h3", text), false, share -> {});
+  }
+
+  /** Prints one attached file, and the files attached to it if it is an email. */
+  private final class FileJob {
+    private final Attachments attachments;
+    private final boolean convert;
+    private final DoubleConsumer progress;
+
+    /** The page count that the document must not exceed at the end of the file. */
+    private final int end;
+
+    FileJob(Attachments attachments, boolean convert, int end, DoubleConsumer progress) {
+      this.attachments = attachments;
+      this.convert = convert;
+      this.end = end;
+      this.progress = progress;
+    }
+
+    Set<Remark> print(Part part, byte[] content, String type, boolean withEnclosures)
+        throws IOException, UnprintableFileException {
+      int before = pdf.pageCount();
+      Attachments.Prepared file;
+      try (PDDocument imported = new PDDocument()) {
+        file = attachments.prepare(content, type, convert || !withEnclosures, imported);
+        if (!fits(part, file)) {
+          throw new UnprintableFileException(UnprintableReason.LONG);
+        }
+        if (file.pages().isEmpty()) {
+          printText(opening(part, file), new TextFlow("h3", file.passages()), false, progress);
+        } else {
+          printPages(part, file);
+        }
+      }
+      attachments.countPages(pdf.pageCount() - before);
+      Set<Remark> remarks = new HashSet<>(file.remarks());
+      for (int i = 0; i < file.enclosures().size(); i++) {
+        if (!withEnclosures
+            || i >= MAX_ENCLOSURES
+            || !printEnclosure(part, file.enclosures().get(i))) {
+          remarks.add(Remark.EMBEDDED_FILES);
+        }
+      }
+      return remarks;
+    }
+
+    private String opening(Part part, Attachments.Prepared file) {
+      return markup.opening(part) + BookletHtmlBuilder.remarks(file.remarks());
+    }
+
+    /** A copy may be printed where the converter is missing, fails or has other fonts. */
+    private boolean fits(Part part, Attachments.Prepared file) throws IOException {
+      if (end == Integer.MAX_VALUE || !file.pages().isEmpty()) {
+        return file.pages().size() <= end - pdf.pageCount();
+      }
+      try (Typeface.Fonts trialFonts = markup.scripts().face().load()) {
+        PrintJob trial = new PrintJob(markup, trialFonts, OutputStream.nullOutputStream());
+        trial.printText(
+            opening(part, file),
+            new TextFlow("h3", file.passages()),
+            false,
+            share -> progress.accept(0));
+        return trial.pdf.pageCount() <= end - pdf.pageCount();
+      }
+    }
+
+    private boolean printEnclosure(Part email, Enclosure enclosure) throws IOException {
+      progress.accept(1);
+      Part part = new Part("", enclosure.name(), "Attached to " + email.title(), email.body(), 0);
+      try {
+        return !print(part, enclosure.content(), enclosure.mediaType(), false)
+            .contains(Remark.EMBEDDED_FILES);
+      } catch (UnprintableFileException e) {
+        if (pdf.pageCount() < end) {
+          printNotice(part, "Not printed. " + e.why().words());
+        }
+        return false;
+      }
+    }
+  }
+
+  private void printPages(Part part, Attachments.Prepared file) throws IOException {
+    List<ImportedPage> sheets = file.pages();
+    String html = markup.document(BookletHtmlBuilder.attached(part, sheets, file.remarks()));
+    try (Segment segment = new Segment(html, fonts);
+        PDDocument pages = segment.paint()) {
+      for (int i = 0; i < sheets.size(); i++) {
+        sheets.get(i).drawOn(pages, pages.getPage(i), segment.heightOf(TextFlow.id(i)));
+      }
+      pdf.append(pages);
+    }
+    hasAttachedPages = true;
+  }
+
   /** Prints the cover and contents, and returns how many pages they take. */
   private int printFront(Booklet booklet, List<Place> places) throws IOException {
-    int used;
-    try (Segment trial = new Segment(markup.front(booklet, places, 0), fonts)) {
-      used = trial.pageCount();
-    }
+    int used = frontPages(booklet, places, false);
+    // a later copy may have a line more than the first, such as the place of a meeting
+    boolean compact = booklet.front() > 0 && used > booklet.front();
+    used = compact ? frontPages(booklet, places, true) : used;
     int blank = padding(booklet.front(), used, "the contents");
     int frontPages = used + blank;
-    String html = markup.front(booklet, shifted(places, frontPages), blank);
+    String html = markup.front(booklet, shifted(places, frontPages), blank, compact);
     try (Segment segment = new Segment(html, fonts);
         PDDocument pages = segment.paint()) {
       if (pages.getNumberOfPages() != frontPages) {
@@ -229,6 +335,12 @@ final class PrintJob {
       pdf.prepend(pages);
     }
     return frontPages;
+  }
+
+  private int frontPages(Booklet booklet, List<Place> places, boolean compact) {
+    try (Segment trial = new Segment(markup.front(booklet, places, 0, compact), fonts)) {
+      return trial.pageCount();
+    }
   }
 
   /** Points the placeholder links in the contents at the pages of their parts. */
@@ -260,7 +372,7 @@ final class PrintJob {
     for (Place place : places) {
       List<Integer> marks = place.marks().stream().map(page -> page + offset).toList();
       int first = place.pages() == 0 ? 0 : place.first() + offset;
-      shifted.add(new Place(first, place.pages(), marks, place.unfit()));
+      shifted.add(new Place(first, place.pages(), marks, place.unfit(), place.remarks()));
     }
     return shifted;
   }

@@ -3,6 +3,7 @@ package org.candour.document.pdf;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.candour.document.ControlCharacters;
 
 /**
  * The amount of text to print. It is cheap to count, so a document that is too long can be refused
@@ -19,6 +20,11 @@ public record PrintSize(long rows, long cells, long characters, long longestBloc
 
   private static final int LINE = 80;
   private static final int CELL_COST = 250;
+
+  /** Hebrew and most later scripts are printed as images: see {@link OtherScripts}. */
+  private static final int FIRST_OTHER_SCRIPT = 0x590;
+
+  private static final int OTHER_SCRIPT_COST = 20;
 
   /** Counts these passages. */
   public static PrintSize of(List<Passage> passages) {
@@ -65,13 +71,17 @@ public record PrintSize(long rows, long cells, long characters, long longestBloc
   }
 
   static long cost(List<String> row) {
-    return length(row) + (long) row.size() * CELL_COST;
+    long otherScripts =
+        row.stream()
+            .mapToLong(text -> text.chars().filter(c -> c >= FIRST_OTHER_SCRIPT).count())
+            .sum();
+    return length(row) + (long) row.size() * CELL_COST + otherScripts * OTHER_SCRIPT_COST;
   }
 
   private static long length(List<String> texts) {
     long length = 0;
     for (String text : texts) {
-      String lines = LineBreaks.normalize(text);
+      String lines = ControlCharacters.toWhitespace(text);
       for (int i = 0; i < lines.length(); i++) {
         length += lines.charAt(i) == '\n' ? LINE : 1;
       }

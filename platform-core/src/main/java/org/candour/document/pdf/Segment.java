@@ -47,6 +47,11 @@ final class Segment implements AutoCloseable {
     return pageAt(box.getAbsY() + box.getHeight() - 1);
   }
 
+  /** The height in points of the element with this id. */
+  float heightOf(String id) {
+    return box(id).getHeight() / renderer.getDotsPerPoint();
+  }
+
   /** Drops this table row, which must start a page, and all rows and pages after it. */
   void truncateAt(String rowId) {
     int pagesKept = firstPageOf(rowId);

@@ -34,7 +34,13 @@ final class TextFlow {
           blocks.add(new Block(table, row, widths, level, PrintSize.cost(table.rows().get(row))));
         }
       } else {
-        blocks.add(new Block(passage, -1, List.of(), level, PrintSize.of(List.of(passage)).cost()));
+        blocks.add(
+            new Block(
+                passage,
+                -1,
+                List.of(),
+                level,
+                PrintSize.cost(BookletHtmlBuilder.texts(passage).toList())));
       }
       level = passage instanceof Passage.Heading ? "h3" : level;
     }

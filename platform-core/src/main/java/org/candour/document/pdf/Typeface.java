@@ -96,19 +96,19 @@ final class Typeface {
   }
 
   /**
-   * Returns whether every character renders correctly. Right-to-left scripts and characters without
-   * a glyph do not.
+   * Returns whether a character prints correctly in this font. It has some letters of scripts that
+   * need shaping, which the PDF library cannot do.
    */
-  boolean canRender(String text) {
-    return text.codePoints().allMatch(this::canRender);
-  }
-
-  private boolean canRender(int codePoint) {
+  boolean canRender(int codePoint) {
+    if (codePoint < 0x250
+        || Character.isWhitespace(codePoint)
+        || BookletHtmlBuilder.isInvisible(codePoint)) {
+      return true;
+    }
     byte directionality = Character.getDirectionality(codePoint);
-    return Character.isWhitespace(codePoint)
-        || Character.isISOControl(codePoint)
-        || (directionality != Character.DIRECTIONALITY_RIGHT_TO_LEFT
-            && directionality != Character.DIRECTIONALITY_RIGHT_TO_LEFT_ARABIC
-            && letters.getGlyphId(codePoint) != 0);
+    return directionality != Character.DIRECTIONALITY_RIGHT_TO_LEFT
+        && directionality != Character.DIRECTIONALITY_RIGHT_TO_LEFT_ARABIC
+        && Character.UnicodeScript.of(codePoint) != Character.UnicodeScript.ARABIC
+        && letters.getGlyphId(codePoint) != 0;
   }
 }

@@ -11,8 +11,10 @@ import java.util.regex.Pattern;
  * @param fill the background colour as #RRGGBB, or empty; conditional formatting is not applied
  * @param struck whether the whole text is struck through
  * @param merged whether this is a copy of the cell above, with which it is merged
+ * @param concealed whether its text has the colour of its background, and so cannot be read
  */
-public record Cell(String text, String isoDate, String fill, boolean struck, boolean merged) {
+public record Cell(
+    String text, String isoDate, String fill, boolean struck, boolean merged, boolean concealed) {
   public static final Cell EMPTY = of("");
 
   /** The text of a formula that was saved without its result. */
@@ -20,6 +22,10 @@ public record Cell(String text, String isoDate, String fill, boolean struck, boo
 
   private static final Pattern ERROR =
       Pattern.compile("#(N/A|REF!|VALUE!|NAME\\?|DIV/0!|NUM!|NULL!|SPILL!|CALC!|#{3,})|Err:\\d{3}");
+
+  public Cell(String text, String isoDate, String fill, boolean struck, boolean merged) {
+    this(text, isoDate, fill, struck, merged, false);
+  }
 
   public static Cell of(String text) {
     return new Cell(text, "", "", false, false);
@@ -41,10 +47,14 @@ public record Cell(String text, String isoDate, String fill, boolean struck, boo
   }
 
   Cell styled(String colour, boolean struckThrough) {
-    return new Cell(text, isoDate, colour, struckThrough, merged);
+    return new Cell(text, isoDate, colour, struckThrough, merged, concealed);
+  }
+
+  Cell concealedIf(boolean invisible) {
+    return new Cell(text, isoDate, fill, struck, merged, invisible);
   }
 
   Cell mergedCopy() {
-    return new Cell(text, isoDate, fill, struck, true);
+    return new Cell(text, isoDate, fill, struck, true, concealed);
   }
 }

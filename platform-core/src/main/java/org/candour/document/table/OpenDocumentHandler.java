@@ -199,7 +199,9 @@ final class OpenDocumentHandler extends DefaultHandler {
     String shown = text.isEmpty() ? storedValue : text.toString().strip();
     String fill = styles.fill(cellStyle);
     for (int i = 0; i < columnCount && !(shown.isEmpty() && fill.isEmpty()); i++) {
-      if (isoDate.isEmpty()) {
+      if (styles.isConcealed(cellStyle)) {
+        tables.cell(column + i, new Cell(shown, isoDate, fill, hasStruckText, false, true));
+      } else if (isoDate.isEmpty()) {
         tables.textCell(column + i, shown, fill, hasStruckText, hasPlainText);
       } else {
         tables.cell(column + i, new Cell(shown, isoDate, fill, hasStruckText, false));

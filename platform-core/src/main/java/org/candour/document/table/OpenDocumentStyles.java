@@ -34,6 +34,7 @@ final class OpenDocumentStyles extends DefaultHandler {
           put("fill", XmlAttributes.text(attributes, "background-color"));
       case "table-properties" -> put("display", XmlAttributes.text(attributes, "display"));
       case "text-properties" -> {
+        put("ink", XmlAttributes.text(attributes, "color"));
         put("strike", XmlAttributes.text(attributes, "text-line-through-style"));
         put("display", XmlAttributes.text(attributes, "display"));
       }
@@ -65,6 +66,10 @@ final class OpenDocumentStyles extends DefaultHandler {
 
   String fill(String style) {
     return XmlAttributes.colour(get(style, "fill"));
+  }
+
+  boolean isConcealed(String style) {
+    return get(style, "ink").equalsIgnoreCase(fill(style).isEmpty() ? "#FFFFFF" : fill(style));
   }
 
   boolean isStruck(String style) {

@@ -149,7 +149,7 @@ public final class TableReader {
 
   private static UnreadableTableException tooLarge() {
     return new UnreadableTableException(
-        "This file holds too much to read.",
+        UnreadableTableException.TOO_LARGE,
         "Copy the rows you need into a new file and choose that.");
   }
 }

@@ -6,6 +6,8 @@ package org.candour.document.table;
 public final class UnreadableTableException extends Exception {
   private static final long serialVersionUID = 1;
 
+  static final String TOO_LARGE = "This file holds too much to read.";
+
   private final String remedy;
 
   public UnreadableTableException(String problem, String remedy) {
@@ -15,6 +17,10 @@ public final class UnreadableTableException extends Exception {
 
   public String problem() {
     return String.valueOf(getMessage());
+  }
+
+  public boolean isTooLarge() {
+    return problem().equals(TOO_LARGE);
   }
 
   public String remedy() {

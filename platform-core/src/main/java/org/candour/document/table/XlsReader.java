@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -37,6 +38,7 @@ import org.apache.poi.poifs.filesystem.POIFSFileSystem;
 import org.apache.poi.ss.usermodel.BuiltinFormats;
 import org.apache.poi.ss.usermodel.FormulaError;
 import org.apache.poi.ss.util.CellRangeAddress;
+import org.jspecify.annotations.Nullable;
 
 /** Reads an Excel 97-2003 workbook from POI's stream of records. */
 final class XlsReader {
@@ -187,7 +189,7 @@ final class XlsReader {
       row = rowIndex;
     }
     CellStyle style = style(styleIndex);
-    tables.cell(column, cell.styled(style.fill(), style.struck()));
+    tables.cell(column, cell.styled(style.fill(), style.struck()).concealedIf(style.concealed()));
   }
 
   private void endRow() {
@@ -210,6 +212,14 @@ final class XlsReader {
         id,
         code == null ? "" : code,
         rgb == null ? "" : String.format(Locale.ROOT, "#%02X%02X%02X", rgb[0], rgb[1], rgb[2]),
-        font >= 0 && font < fonts.size() && fonts.get(font).isStruckout());
+        font >= 0 && font < fonts.size() && fonts.get(font).isStruckout(),
+        font >= 0 && font < fonts.size() && isConcealed(fonts.get(font), style, rgb));
+  }
+
+  private boolean isConcealed(FontRecord font, ExtendedFormatRecord style, byte @Nullable [] fill) {
+    byte[] ink =
+        palette.getColor(font.getColorPaletteIndex()); // null for automatic, which is black
+    byte[] paper = style.getAdtlFillPattern() == 0 ? new byte[] {-1, -1, -1} : fill;
+    return Arrays.equals(ink == null ? new byte[3] : ink, paper);
   }
 }

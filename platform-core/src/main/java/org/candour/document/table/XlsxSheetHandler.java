@@ -120,13 +120,40 @@ final class XlsxSheetHandler extends XMLFilterImpl
       return CellStyle.PLAIN;
     }
     String code = found.getDataFormatString();
-    CellStyle plain = new CellStyle(found.getDataFormat(), code == null ? "" : code, "", false);
+    CellStyle plain =
+        new CellStyle(found.getDataFormat(), code == null ? "" : code, "", false, false);
     try {
       return new CellStyle(
-          plain.formatId(), plain.formatCode(), fill(found), found.getFont().getStrikeout());
+          plain.formatId(),
+          plain.formatCode(),
+          fill(found),
+          found.getFont().getStrikeout(),
+          isConcealed(found));
     } catch (IndexOutOfBoundsException noSuchFillOrFont) {
       return plain;
     }
+  }
+
+  private static boolean isConcealed(XSSFCellStyle style) {
+    String ink = plainColour(style.getFont().getXSSFColor(), "#000000");
+    return !ink.isEmpty()
+        && ink.equals(
+            style.getFillPattern() == FillPatternType.NO_FILL
+                ? "#FFFFFF"
+                : plainColour(style.getFillForegroundXSSFColor(), ""));
+  }
+
+  /** The first two colours of a theme are those of the paper and the text. */
+  private static String plainColour(@Nullable XSSFColor colour, String automatic) {
+    if (colour == null || colour.isAuto()) {
+      return automatic;
+    } else if (colour.hasTint()) {
+      return "";
+    } else if (colour.isThemed() && colour.getTheme() < 2) {
+      return colour.getTheme() == 0 ? "#FFFFFF" : "#000000";
+    }
+    byte[] rgb = colour.getRGB();
+    return rgb == null ? "" : "#" + HexFormat.of().withUpperCase().formatHex(rgb);
   }
 
   private static String fill(XSSFCellStyle style) {
@@ -149,7 +176,8 @@ final class XlsxSheetHandler extends XMLFilterImpl
   public void endElement(String uri, String name, String qualified) throws SAXException {
     super.endElement(uri, name, qualified);
     if (name.equals("c")) {
-      tables.cell(column, content().styled(style.fill(), style.struck()));
+      tables.cell(
+          column, content().styled(style.fill(), style.struck()).concealedIf(style.concealed()));
       length = 0;
     } else if (name.equals("row")) {
       tables.endRow(row, rowHidden);

@@ -1,13 +1,11 @@
 package org.candour.document.text;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import org.apache.poi.poifs.filesystem.DirectoryNode;
+import java.util.Optional;
 import org.apache.poi.poifs.filesystem.FileMagic;
-import org.apache.poi.poifs.filesystem.POIFSFileSystem;
+import org.candour.document.office.OfficeFile;
+import org.candour.document.office.OfficeInspector;
 import org.candour.document.text.UnreadableFileException.Reason;
 
 /** The format that decides which reader a file gets. It comes from the content, not the name. */
@@ -39,18 +37,16 @@ public enum DocumentFormat {
     if (mediaType.equals("message/rfc822")) {
       return EML;
     }
-    try {
-      return switch (FileMagic.valueOf(Arrays.copyOf(file, 64))) {
-        case OLE2 -> ofCompoundFile(file);
-        case OOXML -> ofZip(file);
-        case RTF -> RTF;
-        case PDF -> PDF;
-        case JPEG, PNG, GIF, TIFF -> mediaType.startsWith("text/") ? TEXT : PICTURE;
-        default -> withoutSignature(file, mediaType);
-      };
-    } catch (IOException | RuntimeException e) {
-      throw new UnreadableFileException(Reason.DAMAGED);
+    Optional<OfficeFile> office = OfficeInspector.inspect(file);
+    if (office.isPresent()) {
+      return ofOffice(office.get());
     }
+    return switch (FileMagic.valueOf(Arrays.copyOf(file, 64))) {
+      case RTF -> RTF;
+      case PDF -> PDF;
+      case JPEG, PNG, GIF, TIFF -> mediaType.startsWith("text/") ? TEXT : PICTURE;
+      default -> withoutSignature(file, mediaType);
+    };
   }
 
   private static DocumentFormat withoutSignature(byte[] file, String mediaType)
@@ -67,50 +63,23 @@ public enum DocumentFormat {
     throw new UnreadableFileException(Reason.UNSUPPORTED);
   }
 
-  private static DocumentFormat ofCompoundFile(byte[] file)
-      throws IOException, UnreadableFileException {
-    try (POIFSFileSystem compound = new POIFSFileSystem(new ByteArrayInputStream(file))) {
-      DirectoryNode root = compound.getRoot();
-      if (root.hasEntryCaseInsensitive("WordDocument")) {
-        return DOC;
-      } else if (root.hasEntryCaseInsensitive("Workbook") || root.hasEntryCaseInsensitive("Book")) {
-        return XLS;
-      } else if (root.hasEntryCaseInsensitive("PowerPoint Document")) {
-        return PPT;
-      } else if (root.getEntryNames().stream().anyMatch(name -> name.startsWith("__substg1.0_"))) {
-        return MSG;
-      }
-      throw new UnreadableFileException(
-          root.hasEntryCaseInsensitive("EncryptedPackage") ? Reason.LOCKED : Reason.UNSUPPORTED);
+  private static DocumentFormat ofOffice(OfficeFile file) throws UnreadableFileException {
+    if (file.protection() != OfficeFile.Protection.NONE) {
+      throw new UnreadableFileException(Reason.LOCKED);
     }
-  }
-
-  private static DocumentFormat ofZip(byte[] file) throws IOException, UnreadableFileException {
-    String type;
-    try (OfficeZip zip = OfficeZip.open(file)) {
-      if (zip.has("mimetype")) {
-        try (InputStream in = zip.read("mimetype")) {
-          type = new String(in.readNBytes(100), StandardCharsets.US_ASCII);
-        }
-      } else if (zip.has("[Content_Types].xml")) {
-        type = zip.mainPart().getContentType();
-      } else {
-        throw new UnreadableFileException(Reason.UNSUPPORTED);
-      }
-    }
-    if (type.contains("wordprocessingml") || type.contains("ms-word")) {
-      return DOCX;
-    } else if (type.contains("spreadsheetml") || type.contains("ms-excel")) {
-      return XLSX;
-    } else if (type.contains("presentationml") || type.contains("ms-powerpoint")) {
-      return PPTX;
-    } else if (type.contains("opendocument.text")) {
-      return ODT;
-    } else if (type.contains("opendocument.spreadsheet")) {
-      return ODS;
-    } else if (type.contains("opendocument.presentation")) {
-      return ODP;
-    }
-    throw new UnreadableFileException(Reason.UNSUPPORTED);
+    return switch (file.format()) {
+      case DOCX -> DOCX;
+      case DOC -> DOC;
+      case ODT -> ODT;
+      case XLSX -> XLSX;
+      case XLS -> XLS;
+      case ODS -> ODS;
+      case PPTX -> PPTX;
+      case PPT -> PPT;
+      case ODP -> ODP;
+      case MSG -> MSG;
+      case DAMAGED -> throw new UnreadableFileException(Reason.DAMAGED);
+      default -> throw new UnreadableFileException(Reason.UNSUPPORTED);
+    };
   }
 }

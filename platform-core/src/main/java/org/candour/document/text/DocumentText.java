@@ -45,7 +45,7 @@ public record DocumentText(List<Block> blocks, Set<Feature> features, List<Enclo
     /** The text is given as if every change had been accepted. */
     TRACKED_CHANGES,
     COMMENTS,
-    /** Text under a black highlight was replaced by a bar. */
+    /** Text under a black highlight, or in the colour of its cell, was replaced by a bar. */
     BLACKED_OUT,
     PICTURES
   }

@@ -2,6 +2,7 @@ package org.candour.document.text;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -9,7 +10,12 @@ import java.util.Map;
 import java.util.Set;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
+import org.apache.poi.openxml4j.exceptions.InvalidFormatException;
 import org.apache.poi.openxml4j.opc.PackagePart;
+import org.apache.poi.openxml4j.opc.PackageRelationship;
+import org.apache.poi.openxml4j.opc.PackagingURIHelper;
+import org.apache.poi.openxml4j.opc.TargetMode;
+import org.candour.document.office.ZipContainer;
 import org.candour.document.text.DocumentText.Feature;
 
 /**
@@ -22,6 +28,7 @@ final class DocxText {
   private static final int MAX_STYLE_DEPTH = 20;
   private static final int MAX_SPAN = 63;
 
+  private final ZipContainer zip;
   private final TextCollector text;
   private final Map<String, String> parentStyles = new HashMap<>();
   private final Map<String, Boolean> hiddenStyles = new HashMap<>();
@@ -41,32 +48,44 @@ final class DocxText {
     String fill = "";
   }
 
-  private DocxText(TextCollector text) {
+  private DocxText(ZipContainer zip, TextCollector text) {
+    this.zip = zip;
     this.text = text;
   }
 
-  static void read(byte[] file, TextCollector text)
-      throws IOException, XMLStreamException, UnreadableFileException {
-    try (OfficeZip zip = OfficeZip.open(file)) {
-      PackagePart main = zip.mainPart();
-      DocxText reader = new DocxText(text);
-      for (PackagePart styles : OfficeZip.related(main, "styles")) {
-        reader.readStyles(styles);
-      }
-      for (PackagePart header : OfficeZip.related(main, "header")) {
-        reader.readPart(header);
-      }
-      reader.readPart(main);
-      for (String kind : List.of("footnotes", "endnotes", "footer")) {
-        for (PackagePart part : OfficeZip.related(main, kind)) {
-          reader.readPart(part);
-        }
+  static void read(ZipContainer zip, TextCollector text)
+      throws IOException, XMLStreamException, InvalidFormatException {
+    String name = "/" + zip.mainPart().orElseThrow(IOException::new);
+    PackagePart main = zip.openPackage().getPart(PackagingURIHelper.createPartName(name));
+    DocxText reader = new DocxText(zip, text);
+    for (PackagePart styles : related(main, "styles")) {
+      reader.readStyles(styles);
+    }
+    for (PackagePart header : related(main, "header")) {
+      reader.readPart(header);
+    }
+    reader.readPart(main);
+    for (String kind : List.of("footnotes", "endnotes", "footer")) {
+      for (PackagePart part : related(main, kind)) {
+        reader.readPart(part);
       }
     }
   }
 
+  private static List<PackagePart> related(PackagePart main, String kind)
+      throws InvalidFormatException {
+    List<PackagePart> parts = new ArrayList<>();
+    for (PackageRelationship link : main.getRelationships()) {
+      if (link.getTargetMode() != TargetMode.EXTERNAL
+          && link.getRelationshipType().endsWith("/" + kind)) {
+        parts.add(main.getRelatedPart(link));
+      }
+    }
+    return parts;
+  }
+
   private void readStyles(PackagePart part) throws IOException, XMLStreamException {
-    try (InputStream in = part.getInputStream()) {
+    try (InputStream in = zip.stream(part.getPartName().getName())) {
       String style = "";
       for (XMLStreamReader xml = Xml.reader(in); xml.hasNext(); xml.next()) {
         if (xml.isStartElement()) {
@@ -94,7 +113,7 @@ final class DocxText {
   }
 
   private void readPart(PackagePart part) throws IOException, XMLStreamException {
-    try (InputStream in = part.getInputStream()) {
+    try (InputStream in = zip.stream(part.getPartName().getName())) {
       for (XMLStreamReader xml = Xml.reader(in); xml.hasNext(); xml.next()) {
         if (xml.isStartElement()) {
           start(xml);
@@ -119,7 +138,7 @@ final class DocxText {
           Xml.skip(xml);
         }
       }
-      case "blip", "imagedata", "chart" -> text.note(Feature.PICTURES);
+      case "blip", "imagedata", "chart", "relIds" -> text.note(Feature.PICTURES);
       case "txbxContent" -> {
         text.endParagraph(false);
         textBoxDepth++;

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -36,6 +37,9 @@ final class EmailText {
           .withZone(ZoneId.of("Europe/London"));
 
   private static final String UNNAMED = "Unnamed attachment";
+
+  /** A smaller picture in the body is taken for a logo in a signature, not for an attachment. */
+  private static final int MAX_LOGO_BYTES = 20_000;
 
   private EmailText() {}
 
@@ -79,7 +83,8 @@ final class EmailText {
     } else if (part.getBody() instanceof SingleBody body) {
       try (InputStream in = body.getInputStream()) {
         String name = decoded(Objects.requireNonNullElse(part.getFilename(), UNNAMED));
-        enclose(name, part.getMimeType(), in.readAllBytes(), text);
+        boolean inBody = part.getHeader().getField("Content-ID") != null;
+        enclose(new Enclosure(name, part.getMimeType(), in.readAllBytes()), inBody, text);
       }
     }
   }
@@ -102,7 +107,7 @@ final class EmailText {
     return DecoderUtil.decodeEncodedWords(header, DecodeMonitor.SILENT);
   }
 
-  static void readMsg(byte[] file, TextCollector text) throws IOException {
+  static void readMsg(byte[] file, TextCollector text) throws IOException, UnreadableFileException {
     try (MAPIMessage message = new MAPIMessage(new ByteArrayInputStream(file))) {
       read(message, text);
     } catch (ChunkNotFoundException e) {
@@ -111,7 +116,7 @@ final class EmailText {
   }
 
   private static void read(MAPIMessage message, TextCollector text)
-      throws IOException, ChunkNotFoundException {
+      throws IOException, ChunkNotFoundException, UnreadableFileException {
     message.setReturnNullOnMissingChunk(true);
     if (message.has7BitEncodingStrings()) {
       message.guess7BitEncoding();
@@ -130,7 +135,7 @@ final class EmailText {
     } else if (plain != null) {
       PlainText.paragraphs(plain, text);
     } else if (main.getRtfBodyChunk() != null) {
-      text.note(DocumentText.Feature.TRUNCATED);
+      RtfText.read(message.getRtfBody().getBytes(StandardCharsets.ISO_8859_1), text);
     }
     for (AttachmentChunks attachment : message.getAttachmentFiles()) {
       if (attachment.isEmbeddedMessage()) {
@@ -139,10 +144,12 @@ final class EmailText {
       } else {
         String name = value(attachment.getAttachLongFileName());
         enclose(
-            Objects.requireNonNullElse(
-                name == null ? value(attachment.getAttachFileName()) : name, UNNAMED),
-            Objects.requireNonNullElse(value(attachment.getAttachMimeTag()), ""),
-            Objects.requireNonNullElse(attachment.getEmbeddedAttachmentObject(), new byte[0]),
+            new Enclosure(
+                Objects.requireNonNullElse(
+                    name == null ? value(attachment.getAttachFileName()) : name, UNNAMED),
+                Objects.requireNonNullElse(value(attachment.getAttachMimeTag()), ""),
+                Objects.requireNonNullElse(attachment.getEmbeddedAttachmentObject(), new byte[0])),
+            attachment.getAttachContentId() != null,
             text);
       }
     }
@@ -162,8 +169,12 @@ final class EmailText {
     }
   }
 
-  private static void enclose(String name, String mediaType, byte[] content, TextCollector text) {
-    text.paragraph("Attachment: " + name);
-    text.enclose(new Enclosure(name, mediaType, content));
+  private static void enclose(Enclosure file, boolean inBody, TextCollector text) {
+    if (inBody && file.mediaType().startsWith("image/") && file.content().length < MAX_LOGO_BYTES) {
+      text.note(DocumentText.Feature.PICTURES);
+    } else {
+      text.paragraph("Attachment: " + file.name());
+      text.enclose(file);
+    }
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
+import org.candour.document.office.ZipContainer;
 import org.candour.document.text.DocumentText.Feature;
 
 /** Reads an OpenDocument text or presentation as a stream. POI does not read these formats. */
@@ -21,15 +22,12 @@ final class OpenDocumentText {
     this.text = text;
   }
 
-  static void read(byte[] file, TextCollector text)
-      throws IOException, XMLStreamException, UnreadableFileException {
+  static void read(ZipContainer zip, TextCollector text) throws IOException, XMLStreamException {
     OpenDocumentText reader = new OpenDocumentText(text);
-    try (OfficeZip zip = OfficeZip.open(file)) {
-      for (String part : List.of("styles.xml", "content.xml")) {
-        if (zip.has(part)) {
-          try (InputStream in = zip.read(part)) {
-            reader.read(Xml.reader(in));
-          }
+    for (String part : List.of("styles.xml", "content.xml")) {
+      if (zip.getEntry(part) != null) {
+        try (InputStream in = zip.stream(part)) {
+          reader.read(Xml.reader(in));
         }
       }
     }

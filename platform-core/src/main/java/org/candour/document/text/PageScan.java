@@ -13,7 +13,7 @@ import org.apache.pdfbox.cos.COSStream;
  * @param concealsContent whether the page holds text or part of a picture that may not be visible
  * @param showsText whether any glyph is visible
  * @param drawn the pictures and forms that the page draws
- * @param resources the dictionaries in which they are listed, which other pages may share
+ * @param resources the resource dictionaries of the page and its forms, which other pages may share
  */
 public record PageScan(
     BitSet unreadableGlyphs,

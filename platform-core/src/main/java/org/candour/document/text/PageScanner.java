@@ -86,6 +86,9 @@ final class PageScanner extends PDFGraphicsStreamEngine {
   }
 
   PageScan scan() throws IOException {
+    if (getPage().getResources() != null) {
+      resources.add(getPage().getResources().getCOSObject());
+    }
     processPage(getPage());
     return new PageScan(unreadable, conceals, showsText, drawn, resources);
   }
@@ -110,11 +113,13 @@ final class PageScanner extends PDFGraphicsStreamEngine {
   private void enterObject(COSName name) throws IOException {
     COSDictionary listed = getResources().getCOSObject().getCOSDictionary(COSName.XOBJECT);
     COSStream object = listed == null ? null : listed.getCOSStream(name);
-    if (listed == null || object == null) {
+    if (object == null) {
       enterSection(null);
       return;
     }
-    resources.add(listed);
+    if (object.getCOSDictionary(COSName.RESOURCES) != null) {
+      resources.add(object.getCOSDictionary(COSName.RESOURCES));
+    }
     if (drawn.add(object)
         && COSName.FORM.equals(object.getCOSName(COSName.SUBTYPE))
         && FlattenedPdf.isTooLarge(new PDStream(object))) {

@@ -1,7 +1,10 @@
 package org.candour.document.text;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.List;
+import java.util.function.Consumer;
 import org.apache.pdfbox.pdmodel.font.PDFont;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.apache.pdfbox.util.Matrix;
@@ -10,7 +13,7 @@ import org.apache.pdfbox.util.Vector;
 /**
  * Reads the text that a PDF's pages show, including form answers and the recognised text of a scan.
  */
-final class PdfText extends PDFTextStripper {
+public final class PdfText extends PDFTextStripper {
   private final BitSet hidden;
   private int glyph;
 
@@ -22,10 +25,23 @@ final class PdfText extends PDFTextStripper {
   }
 
   static void read(byte[] file, TextCollector text) throws IOException, UnreadableFileException {
-    try (FlattenedPdf pdf = FlattenedPdf.open(file, text.deadline())) {
+    read(file, text.deadline(), page -> PlainText.paragraphs(page, text));
+  }
+
+  /** Returns the visible text of each page. */
+  public static List<String> ofPages(byte[] file, Deadline deadline)
+      throws IOException, UnreadableFileException {
+    List<String> pages = new ArrayList<>();
+    read(file, deadline, pages::add);
+    return pages;
+  }
+
+  private static void read(byte[] file, Deadline deadline, Consumer<String> pages)
+      throws IOException, UnreadableFileException {
+    try (FlattenedPdf pdf = FlattenedPdf.open(file, deadline)) {
       for (int page = 0; page < pdf.pageCount(); page++) {
         BitSet hidden = pdf.flatten(page).unreadableGlyphs();
-        PlainText.paragraphs(new PdfText(hidden, page).getText(pdf.document()), text);
+        pages.accept(new PdfText(hidden, page).getText(pdf.document()));
       }
     }
   }

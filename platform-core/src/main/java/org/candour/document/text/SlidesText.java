@@ -4,7 +4,9 @@ import java.awt.Dimension;
 import java.awt.geom.Rectangle2D;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.util.Collections;
 import org.apache.poi.hslf.usermodel.HSLFSlideShow;
+import org.apache.poi.openxml4j.exceptions.InvalidFormatException;
 import org.apache.poi.sl.usermodel.GroupShape;
 import org.apache.poi.sl.usermodel.PictureShape;
 import org.apache.poi.sl.usermodel.Shape;
@@ -16,6 +18,7 @@ import org.apache.poi.sl.usermodel.TextShape;
 import org.apache.poi.xslf.usermodel.XMLSlideShow;
 import org.apache.poi.xslf.usermodel.XSLFShape;
 import org.apache.xmlbeans.XmlObject;
+import org.candour.document.office.ZipContainer;
 import org.candour.document.text.DocumentText.Feature;
 import org.candour.document.text.UnreadableFileException.Reason;
 import org.jspecify.annotations.Nullable;
@@ -28,14 +31,17 @@ final class SlidesText {
 
   private SlidesText() {}
 
-  static void readPptx(byte[] file, TextCollector text)
-      throws IOException, UnreadableFileException {
-    try (OfficeZip zip = OfficeZip.open(file)) {
-      if (zip.xmlBytes() > MAX_XML_BYTES) {
-        throw new UnreadableFileException(Reason.TOO_LARGE);
-      }
-      read(new XMLSlideShow(zip.asPackage()), text);
+  static void readPptx(ZipContainer zip, TextCollector text)
+      throws IOException, InvalidFormatException, UnreadableFileException {
+    long xmlBytes =
+        Collections.list(zip.getEntries()).stream()
+            .filter(entry -> entry.getName().endsWith(".xml"))
+            .mapToLong(entry -> entry.getSize())
+            .sum();
+    if (xmlBytes > MAX_XML_BYTES) {
+      throw new UnreadableFileException(Reason.TOO_LARGE);
     }
+    read(new XMLSlideShow(zip.openPackage()), text);
   }
 
   static void readPpt(byte[] file, TextCollector text) throws IOException {

@@ -2,7 +2,6 @@ package org.candour.document.text;
 
 import java.io.IOException;
 import java.time.Duration;
-import javax.xml.stream.XMLStreamException;
 import org.apache.poi.EncryptedDocumentException;
 import org.apache.poi.util.RecordFormatException;
 import org.candour.document.text.Deadline.LimitReachedException;
@@ -47,22 +46,22 @@ public final class TextExtractor {
       throw new UnreadableFileException(Reason.LOCKED);
     } catch (RecordFormatException e) { // POI refuses to allocate what the file asks for
       throw new UnreadableFileException(Reason.TOO_LARGE);
-    } catch (IOException | XMLStreamException | RuntimeException | StackOverflowError e) {
+    } catch (IOException | RuntimeException | StackOverflowError e) {
       throw new UnreadableFileException(Reason.DAMAGED);
     }
     return text.finish();
   }
 
   private static void read(byte[] file, DocumentFormat format, TextCollector text)
-      throws IOException, XMLStreamException, UnreadableFileException {
+      throws IOException, UnreadableFileException {
     switch (format) {
       case PDF -> PdfText.read(file, text);
-      case DOCX -> DocxText.read(file, text);
+      case DOCX -> ZipParts.read(file, zip -> DocxText.read(zip, text));
       case DOC -> DocText.read(file, text);
       case RTF -> RtfText.read(file, text);
-      case ODT, ODP -> OpenDocumentText.read(file, text);
-      case XLSX, XLS, ODS -> throw new UnreadableFileException(Reason.UNSUPPORTED);
-      case PPTX -> SlidesText.readPptx(file, text);
+      case ODT, ODP -> ZipParts.read(file, zip -> OpenDocumentText.read(zip, text));
+      case XLSX, XLS, ODS -> WorkbookText.read(file, text);
+      case PPTX -> ZipParts.read(file, zip -> SlidesText.readPptx(zip, text));
       case PPT -> SlidesText.readPpt(file, text);
       case EML -> EmailText.readEml(file, text);
       case MSG -> EmailText.readMsg(file, text);

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.LocalDate;
 import java.util.List;
-import org.candour.document.pdf.LineBreaks;
+import org.candour.document.ControlCharacters;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 
@@ -85,7 +85,7 @@ public final class SpreadsheetWriter {
         } else if (cells[i] instanceof Number number) {
           worksheet.value(next, i, number);
         } else {
-          text(i, LineBreaks.normalize(cells[i].toString()));
+          text(i, ControlCharacters.toWhitespace(cells[i].toString()));
         }
       }
       next++;

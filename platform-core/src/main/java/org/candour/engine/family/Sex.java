@@ -18,6 +18,10 @@ public enum Sex {
     this.label = label;
   }
 
+  public String label() {
+    return label;
+  }
+
   public Option option() {
     return new Option(id, label);
   }

@@ -64,7 +64,7 @@ public record ReviewOutcome(
    * Returns the decisions on what follows a referral: those whose options all say what they count
    * as, or else the first decision that every case needs. A recommendation is not one.
    */
-  static List<Step.Decision> mainDecisions(ReviewType type) {
+  public static List<Step.Decision> mainDecisions(ReviewType type) {
     List<Step.Decision> decisions =
         type.steps().stream()
             .filter(Step.Decision.class::isInstance)

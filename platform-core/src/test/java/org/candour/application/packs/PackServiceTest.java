@@ -30,6 +30,7 @@ import org.candour.application.command.CommandOptions;
 import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.ReturnCommand;
+import org.candour.application.command.ReviewCommand;
 import org.candour.application.files.AttachmentService;
 import org.candour.application.files.AttachmentTarget;
 import org.candour.application.files.FileKeys;
@@ -42,6 +43,7 @@ import org.candour.application.returns.ReturnLocator;
 import org.candour.application.store.LeaseRepository;
 import org.candour.document.pdf.Passage;
 import org.candour.document.pdf.PdfChecker;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.Owner;
@@ -183,6 +185,13 @@ class PackServiceTest {
       }
     }
 
+    void names(String name) {
+      panel.onCase(
+          "manager",
+          reference,
+          new ReviewCommand.RecordFacts(Map.of("name", new Value.Text(name))));
+    }
+
     void attaches(String name) throws IOException {
       ByteArrayOutputStream out = new ByteArrayOutputStream();
       try (PDDocument pdf = new PDDocument()) {
@@ -219,6 +228,55 @@ class PackServiceTest {
     assertEquals(pack.pages(), notes.place().first() + 1);
     assertTrue(
         ground.text("manager", 1, pack.pages(), pack.pages()).contains("Notes.pdf, page 2 of 2"));
+  }
+
+  private static List<String> frontSheet(PackView pack) {
+    return pack.cover().frontSheet().stream()
+        .flatMap(section -> section.lines().stream())
+        .map(line -> line.label() + ": " + line.text())
+        .toList();
+  }
+
+  @Test
+  void opens_with_a_front_sheet_that_names_the_agencies_that_did_not_answer(TestStore db)
+      throws IOException {
+    Fixture ground = Fixture.on(db);
+    ground.makes();
+    PackView pack = ground.seenBy("manager", 1);
+    int page = ground.part("manager", "Return what you hold").place().first();
+
+    assertThat(frontSheet(pack))
+        .contains("Northshire Police: Received, page " + page, "Household: Not recorded")
+        .anyMatch(line -> line.matches(".*Council: Not received"))
+        .anyMatch(line -> line.endsWith(": A fall."));
+    assertThat(ground.text("manager", 1, 1, 1))
+        .contains("Received, page " + page, "Not received", "A fall.", "Contents");
+  }
+
+  @Test
+  void the_front_sheet_has_the_name_as_it_was_and_the_title_does_not(TestStore db)
+      throws IOException {
+    Fixture ground = Fixture.on(db);
+    ground.names("Łucja Example");
+    ground.makes();
+    Fixture later = ground.later(10);
+    later.names("Lucy Example");
+
+    PackView pack = later.seenBy("manager", 1);
+    assertThat(pack.cover().frontSheet())
+        .anyMatch(section -> section.heading().equals("Łucja Example"));
+    assertThat(pack.cover().title()).doesNotContain("Example");
+    assertThat(pack.file()).as("the PDF is still current").isPresent();
+    assertThat(later.text("manager", 1, 1, 1)).contains("Łucja Example");
+  }
+
+  @Test
+  void a_pack_laid_out_without_a_front_sheet_keeps_its_cover() {
+    PackLayout layout = PackLayout.read(ByteString.utf8("3\nc/1 3 1 - 3"));
+
+    assertThat(layout.hasFrontSheet()).isFalse();
+    assertThat(new FrontSheet(Optional.empty(), List.of()).sections(layout)).isEmpty();
+    assertThat(layout.frontPages()).isEqualTo(2);
   }
 
   @Test

@@ -138,7 +138,8 @@ class PdfPrinterTest {
 
   @Test
   void unprintable_characters_are_reported() throws IOException {
-    Made made = print(of(0, written("Police", 0, new Passage.Words("王"))));
+    Made made = print(of(0, written("Police", 0, new Passage.Words("A \u0378\u0379 B"))));
+    assertTrue(made.page(3).contains("A [letters that cannot be printed] B"), made.page(3));
     assertTrue(made.page(3).contains("Read this part on its page"));
   }
 
@@ -353,6 +354,15 @@ class PdfPrinterTest {
     }
     Made made = print(of(0, attached("Form.pdf", "application/pdf", stamped)));
     assertTrue(made.page(3).contains("Filled in"), made.page(3));
+  }
+
+  @Test
+  void no_control_character_joins_words() throws IOException {
+    for (char control : "\0\1\7\b\t\16\33\37\177\u0085\u009f\u2028".toCharArray()) {
+      Made made = print(of(0, written("Police", 0, new Passage.Words("room 1" + control + "5"))));
+
+      assertThat(made.page(3)).as("U+%04X", (int) control).containsPattern("room 1\\s+5");
+    }
   }
 
   @Test

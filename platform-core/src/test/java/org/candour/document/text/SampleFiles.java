@@ -23,6 +23,10 @@ import org.apache.poi.poifs.filesystem.POIFSFileSystem;
 import org.apache.poi.sl.usermodel.Slide;
 import org.apache.poi.sl.usermodel.SlideShow;
 import org.apache.poi.sl.usermodel.TextBox;
+import org.apache.poi.ss.usermodel.CellStyle;
+import org.apache.poi.ss.usermodel.FillPatternType;
+import org.apache.poi.ss.usermodel.Font;
+import org.apache.poi.ss.usermodel.IndexedColors;
 import org.apache.poi.ss.usermodel.Row;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.ss.usermodel.Workbook;
@@ -294,7 +298,12 @@ public final class SampleFiles {
       content.append(" xmlns:" + prefix + "='" + odf + prefix + ":1.0'");
     }
     content.append(
-        " xmlns:dc='http://purl.org/dc/elements/1.1/' xmlns:xlink='http://www.w3.org/1999/xlink'>"
+        " xmlns:draw='"
+            + odf
+            + "drawing:1.0' xmlns:svg='"
+            + odf
+            + "svg-compatible:1.0'"
+            + " xmlns:dc='http://purl.org/dc/elements/1.1/' xmlns:xlink='http://www.w3.org/1999/xlink'>"
             + "<office:automatic-styles><style:style style:name='H' style:family='text'>"
             + "<style:text-properties text:display='none'/></style:style></office:automatic-styles>"
             + ("<office:body><office:text>" + body + "</office:text></office:body>")
@@ -338,6 +347,30 @@ public final class SampleFiles {
       sheet.setColumnHidden(1, true);
       empty.createSheet(SECRET).createRow(0).createCell(0).setCellValue(SECRET);
       empty.setSheetHidden(1, true);
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      empty.write(out);
+      return out.toByteArray();
+    }
+  }
+
+  /** Fills a workbook with black text on black, white on white, and a legible white on black. */
+  public static byte[] blackedOutWorkbook(Workbook empty) throws IOException {
+    try (empty) {
+      Row row = empty.createSheet("Contacts").createRow(0);
+      Font white = empty.createFont();
+      white.setColor(IndexedColors.WHITE.getIndex());
+      for (int column = 0; column < 3; column++) {
+        CellStyle style = empty.createCellStyle();
+        if (column < 2) {
+          style.setFillPattern(FillPatternType.SOLID_FOREGROUND);
+          style.setFillForegroundColor(IndexedColors.BLACK.getIndex());
+        }
+        if (column != 1) {
+          style.setFont(white);
+        }
+        row.createCell(column).setCellValue(column == 0 ? "Informant" : SECRET);
+        row.getCell(column).setCellStyle(style);
+      }
       ByteArrayOutputStream out = new ByteArrayOutputStream();
       empty.write(out);
       return out.toByteArray();

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.Incident;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
@@ -23,9 +24,6 @@ import org.candour.domain.time.LondonTime;
  */
 public record CaseIdentity(String name, List<Detail> details) {
   private static final Pattern BORN = Pattern.compile("(.*-)?born(-on)?|.*date-of-birth.*");
-  private static final Pattern INCIDENT = Pattern.compile("incident-(on|at|date)|died-on");
-  private static final Pattern DIED = Pattern.compile("(.*-)?died");
-  private static final Pattern HARMED = Pattern.compile("(.*-)?seriously-harmed");
 
   /** One labelled value in the banner. */
   public record Detail(String label, String value) {}
@@ -45,7 +43,9 @@ public record CaseIdentity(String name, List<Detail> details) {
     add(
         details,
         "Incident",
-        Stream.concat(harm(facts).stream(), date(facts, INCIDENT).map(CaseDates::brief).stream()),
+        Stream.concat(
+            new Incident(facts).harm().stream(),
+            new Incident(facts).date().map(CaseDates::brief).stream()),
         ", ");
     return new CaseIdentity(subject.names().stream().findFirst().orElse(view.title()), details);
   }
@@ -60,9 +60,11 @@ public record CaseIdentity(String name, List<Detail> details) {
   /** The age of a person who died is their age at the incident. */
   private static String age(CaseView view) {
     Facts facts = view.assessment().facts();
-    boolean died = isYes(facts, DIED);
+    boolean died = new Incident(facts).wasDeath();
     Optional<LocalDate> on =
-        died ? date(facts, INCIDENT) : Optional.of(LondonTime.dayOf(view.assessment().about()));
+        died
+            ? new Incident(facts).date()
+            : Optional.of(LondonTime.dayOf(view.assessment().about()));
     return date(facts, BORN)
         .flatMap(born -> on.map(day -> Period.between(born, day)))
         .filter(age -> !age.isNegative())
@@ -77,18 +79,6 @@ public record CaseIdentity(String name, List<Detail> details) {
     return age.getMonths() > 0
         ? age.getMonths() + (age.getMonths() == 1 ? " month" : " months")
         : "under 1 month";
-  }
-
-  private static Optional<String> harm(Facts facts) {
-    if (isYes(facts, DIED)) {
-      return Optional.of("Death");
-    }
-    return isYes(facts, HARMED) ? Optional.of("Serious harm") : Optional.empty();
-  }
-
-  private static boolean isYes(Facts facts, Pattern id) {
-    return matching(facts, id)
-        .anyMatch(value -> value instanceof Value.YesNo answer && answer.yes());
   }
 
   private static Optional<LocalDate> date(Facts facts, Pattern id) {

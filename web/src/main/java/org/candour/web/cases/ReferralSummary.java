@@ -1,17 +1,9 @@
 package org.candour.web.cases;
 
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.domain.criteria.Facts;
-import org.candour.domain.criteria.Value;
-import org.candour.domain.form.Field;
-import org.candour.domain.form.FieldKind;
-import org.candour.domain.form.PathwayQuestion;
+import org.candour.application.cases.Incident;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.validation.KnownEntry;
@@ -24,7 +16,6 @@ import org.candour.engine.validation.KnownEntry;
  * @param href the URL of the whole referral
  */
 public record ReferralSummary(String question, String text, String href) {
-  private static final Pattern ACCOUNT = Pattern.compile("what-happened|summary|circumstances");
   private static final int LONGEST = 600;
 
   public static Optional<ReferralSummary> of(ReviewStatus review, CaseView view, String base) {
@@ -39,27 +30,9 @@ public record ReferralSummary(String question, String text, String href) {
 
   private static ReferralSummary of(
       KnownEntry referral, ReviewStatus review, CaseView view, String href) {
-    Map<String, Value> answers =
-        new Facts(referral.what().answers()).with(view.assessment().facts().values()).values();
-    return Stream.concat(
-            review.type().referral().asks().stream().map(PathwayQuestion::field),
-            view.framework().facts().values().stream().filter(ReferralSummary::isAccount))
-        .filter(field -> field.kind() == FieldKind.NARRATIVE)
-        .filter(
-            field ->
-                answers.getOrDefault(field.id(), new Value.NotKnown()).open() instanceof Value.Text)
-        .min(Comparator.comparing(field -> !isAccount(field)))
-        .map(
-            field ->
-                new ReferralSummary(
-                    isAccount(field) ? "" : field.label(),
-                    shorten(field.words(answers.getOrDefault(field.id(), new Value.NotKnown()))),
-                    href))
+    return Incident.account(view, review, referral.what().answers())
+        .map(account -> new ReferralSummary(account.question(), shorten(account.text()), href))
         .orElse(new ReferralSummary("", "", href));
-  }
-
-  private static boolean isAccount(Field field) {
-    return ACCOUNT.matcher(field.id()).matches();
   }
 
   private static String shorten(String text) {

@@ -12,7 +12,9 @@ import org.candour.application.packs.PackView.Part;
 import org.candour.application.packs.PackView.Progress;
 import org.candour.document.pdf.Booklet.Place;
 import org.candour.document.pdf.Booklet.UnprintableReason;
+import org.candour.document.pdf.FrontSection;
 import org.candour.document.pdf.Passage;
+import org.candour.document.pdf.Remark;
 import org.candour.web.access.DeclarationLinks;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
@@ -45,6 +47,7 @@ public record PackPage(
     boolean progressOnly,
     boolean unsent,
     List<Link> declarations,
+    List<FrontSection> frontSheet,
     List<Block> cover,
     List<Section> sections) {
 
@@ -67,6 +70,7 @@ public record PackPage(
    * @param pages its page range
    * @param href the download URL if it is an attached file; otherwise empty
    * @param unfit why an attached file is left out of the pack; empty if it is included
+   * @param remarks how the printed pages of an attached file differ from it
    * @param notable whether the user can keep a private note on it
    */
   public record Section(
@@ -80,6 +84,7 @@ public record PackPage(
       boolean partly,
       String href,
       String unfit,
+      String remarks,
       boolean notable,
       String note,
       List<Block> blocks) {}
@@ -113,6 +118,7 @@ public record PackPage(
         unsent,
         DeclarationLinks.forCases(
             view.caller(), layout.undeclared(), layout.address() + "/" + view.number()),
+        view.cover().frontSheet(),
         blocks(view.cover().says(), List.of(), 0, number),
         sections);
   }
@@ -138,6 +144,7 @@ public record PackPage(
         part.partly(),
         part.file().map(file -> href(part, file, layout)).orElse(""),
         part.place().unfit().map(UnprintableReason::words).orElse(""),
+        Remark.words(part.place().remarks()),
         part.shown() && !part.caseReference().isEmpty(),
         part.note(),
         blocks(part.passages(), part.place().marks(), part.place().first(), number));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.packs.PackCopyRow.State;
 import org.candour.application.packs.PackCover;
@@ -17,7 +18,9 @@ import org.candour.application.packs.PackView;
 import org.candour.application.packs.PackView.Part;
 import org.candour.application.packs.PackView.Progress;
 import org.candour.document.pdf.Booklet.Place;
+import org.candour.document.pdf.FrontSection;
 import org.candour.document.pdf.Passage;
+import org.candour.document.pdf.Remark;
 import org.candour.domain.rule.Reason;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
@@ -33,7 +36,15 @@ class PackPageTest {
   private static String page(int pages, Optional<Progress> file, Part... parts) {
     PackCover cover =
         new PackCover(
-            "Pack for <b>", "OFFICIAL-SENSITIVE", "Page", List.of(new Passage.Words("Hi.")));
+            "Pack for <b>",
+            "OFFICIAL-SENSITIVE",
+            "Page",
+            List.of(new Passage.Words("Hi.")),
+            List.of(
+                new FrontSection(
+                    "Robin <u>",
+                    true,
+                    List.of(new FrontSection.Line("Police", "Not received", true)))));
     PackView view =
         new PackView(
             CASE.caller(),
@@ -66,6 +77,17 @@ class PackPageTest {
         List.of(passages),
         Optional.empty(),
         shown ? "Ask <i> why." : "");
+  }
+
+  @Test
+  void opens_with_the_front_sheet_and_says_how_a_printed_file_differs() {
+    Place simplified = new Place(3, 1, List.of(), Optional.empty(), Set.of(Remark.SIMPLIFIED));
+
+    String page = page(3, Optional.empty(), part(simplified, true));
+
+    assertThat(page)
+        .containsSubsequence(
+            "Robin &lt;u&gt;", "Police", "Not received", "Contents", "The layout is simplified");
   }
 
   @Test

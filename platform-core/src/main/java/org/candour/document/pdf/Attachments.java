@@ -1,0 +1,150 @@
+package org.candour.document.pdf;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.candour.document.convert.Conversions;
+import org.candour.document.convert.OfficeConverter;
+import org.candour.document.pdf.Booklet.UnprintableReason;
+import org.candour.document.text.Deadline;
+import org.candour.document.text.DocumentFormat;
+import org.candour.document.text.DocumentText;
+import org.candour.document.text.DocumentText.Enclosure;
+import org.candour.document.text.DocumentText.Feature;
+import org.candour.document.text.TextExtractor;
+import org.candour.document.text.UnreadableFileException;
+
+/** Prepares the attached files of one booklet for printing, within the limits for all of them. */
+final class Attachments implements AutoCloseable {
+  private static final long MAX_TOTAL_BYTES = 200L << 20;
+  private static final int MAX_TOTAL_PAGES = 5_000;
+  private static final int MAX_PAGES = 500;
+
+  /** The limits for text, which are about as much as {@link #MAX_PAGES} can hold. */
+  private static final TextExtractor.Limits TEXT_LIMITS =
+      new TextExtractor.Limits(2_000_000, Duration.ofSeconds(30));
+
+  private static final int CHARACTERS_PER_PAGE = 4_500;
+  private static final int BLOCKS_PER_PAGE = 30;
+
+  private final Conversions conversions;
+  private final OtherScripts scripts;
+  private long bytesTaken;
+  private int pagesTaken;
+
+  /**
+   * A file that is ready to print, as either pages or passages.
+   *
+   * @param enclosures the attachments of an email
+   */
+  record Prepared(
+      List<ImportedPage> pages,
+      List<Passage> passages,
+      Set<Remark> remarks,
+      List<Enclosure> enclosures) {}
+
+  Attachments(Optional<OfficeConverter> converter, OtherScripts scripts) {
+    this.conversions = new Conversions(converter);
+    this.scripts = scripts;
+  }
+
+  /** Counts a file against the limits on size, before it is read. */
+  void admit(long length) throws UnprintableFileException {
+    if (length > TextExtractor.MAX_FILE_BYTES || bytesTaken + length > MAX_TOTAL_BYTES) {
+      throw new UnprintableFileException(UnprintableReason.LARGE);
+    }
+    bytesTaken += length;
+  }
+
+  void countPages(int printed) {
+    pagesTaken += printed;
+  }
+
+  private int maxPages() {
+    return Math.min(MAX_PAGES, MAX_TOTAL_PAGES - pagesTaken);
+  }
+
+  /**
+   * Prepares a file.
+   *
+   * @param convert whether to use the converter, if there is one
+   * @param target holds the imported pages until they are written
+   */
+  Prepared prepare(byte[] file, String type, boolean convert, PDDocument target)
+      throws UnprintableFileException {
+    Set<Remark> remarks = EnumSet.noneOf(Remark.class);
+    try {
+      DocumentFormat format = DocumentFormat.of(file, type);
+      return switch (format) {
+        case PDF -> pages(PdfPages.of(file, maxPages(), target, remarks), remarks);
+        case PICTURE -> pages(PicturePages.of(file, maxPages(), target, remarks), remarks);
+        default -> document(file, type, convert ? Optional.of(format) : Optional.empty(), target);
+      };
+    } catch (UnreadableFileException e) {
+      throw UnprintableFileException.of(e);
+    } catch (Deadline.LimitReachedException e) {
+      throw new UnprintableFileException(UnprintableReason.SLOW);
+    } catch (IOException | RuntimeException | StackOverflowError e) { // all signs of damage
+      throw new UnprintableFileException(UnprintableReason.DAMAGED);
+    }
+  }
+
+  private static Prepared pages(List<ImportedPage> pages, Set<Remark> remarks) {
+    return new Prepared(pages, List.of(), remarks, List.of());
+  }
+
+  /** The text is read first even for conversion, so that an oversized file is refused quickly. */
+  private Prepared document(
+      byte[] file, String type, Optional<DocumentFormat> convertFrom, PDDocument target)
+      throws IOException, UnreadableFileException, UnprintableFileException {
+    DocumentText text = TextExtractor.extract(file, type, TEXT_LIMITS);
+    List<Passage> passages = SimplifiedLayout.of(text);
+    if (text.has(Feature.TRUNCATED) || isTooLong(passages)) {
+      throw new UnprintableFileException(UnprintableReason.LONG);
+    }
+    Set<Remark> remarks = EnumSet.noneOf(Remark.class);
+    addIf(text.has(Feature.TRACKED_CHANGES), Remark.TRACKED_CHANGES, remarks);
+    addIf(text.has(Feature.COMMENTS), Remark.COMMENTS, remarks);
+    addIf(
+        !passages.stream().flatMap(BookletHtmlBuilder::texts).allMatch(scripts::canPrint),
+        Remark.LETTERS,
+        remarks);
+    Optional<byte[]> converted = convertFrom.flatMap(from -> conversions.toPdf(file, from, text));
+    if (converted.isPresent()) {
+      try {
+        return pages(PdfPages.of(converted.get(), maxPages(), target, remarks), remarks);
+      } catch (IOException | UnreadableFileException e) {
+        remarks.add(Remark.SIMPLIFIED); // the converter wrote a damaged PDF
+      }
+    }
+    addIf(!type.startsWith("text/plain"), Remark.SIMPLIFIED, remarks);
+    addIf(text.has(Feature.PICTURES), Remark.PICTURES, remarks);
+    return new Prepared(
+        List.of(),
+        passages.isEmpty() ? List.of(new Passage.Words("The file has no text.")) : passages,
+        remarks,
+        text.enclosures());
+  }
+
+  private boolean isTooLong(List<Passage> passages) {
+    PrintSize size = PrintSize.of(passages);
+    return size.excess().isPresent()
+        || size.characters() > (long) maxPages() * CHARACTERS_PER_PAGE
+        || size.rows() + passages.size() > (long) maxPages() * BLOCKS_PER_PAGE;
+  }
+
+  private static void addIf(boolean applies, Remark remark, Set<Remark> remarks) {
+    if (applies) {
+      remarks.add(remark);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    conversions.close();
+  }
+}

@@ -1,0 +1,29 @@
+package org.candour.document.pdf;
+
+import org.candour.document.pdf.Booklet.UnprintableReason;
+import org.candour.document.text.UnreadableFileException;
+
+/** Thrown when an attached file cannot be printed. */
+final class UnprintableFileException extends Exception {
+  private static final long serialVersionUID = 1L;
+  private final UnprintableReason why;
+
+  UnprintableFileException(UnprintableReason why) {
+    super(why.words());
+    this.why = why;
+  }
+
+  static UnprintableFileException of(UnreadableFileException unreadable) {
+    return new UnprintableFileException(
+        switch (unreadable.reason()) {
+          case UNSUPPORTED -> UnprintableReason.KIND;
+          case LOCKED -> UnprintableReason.LOCKED;
+          case DAMAGED -> UnprintableReason.DAMAGED;
+          case TOO_LARGE -> UnprintableReason.LARGE;
+        });
+  }
+
+  UnprintableReason why() {
+    return why;
+  }
+}

@@ -1,0 +1,82 @@
+package org.candour.document.pdf;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.document.pdf.PrintedFile.attached;
+import static org.candour.document.text.SampleFiles.SECRET;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import org.apache.poi.hslf.usermodel.HSLFSlideShow;
+import org.apache.poi.hssf.usermodel.HSSFWorkbook;
+import org.apache.poi.ss.usermodel.Sheet;
+import org.apache.poi.xslf.usermodel.XMLSlideShow;
+import org.apache.poi.xssf.usermodel.XSSFWorkbook;
+import org.candour.document.convert.LibreOffice;
+import org.candour.document.convert.OfficeConverter;
+import org.candour.document.pdf.Booklet.Place;
+import org.candour.document.text.SampleFiles;
+import org.candour.document.text.TextExtractor;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Office files converted by the real LibreOffice. */
+@Tag("installed")
+class ConvertedDocumentTest {
+  private static final Optional<OfficeConverter> CONVERTER =
+      Optional.of(new OfficeConverter(LibreOffice.program(), Duration.ofMinutes(3)));
+
+  @Test
+  void each_format_is_printed_with_its_layout_and_without_what_it_hides() throws Exception {
+    byte[] doc = LibreOffice.save(SampleFiles.rtfReturn(), "rtf", "Rich Text Format", "doc");
+
+    PrintedFile pack =
+        PrintedFile.of(
+            CONVERTER,
+            attached(SampleFiles.wordReturn()),
+            attached(doc),
+            attached(SampleFiles.odtReturn()),
+            attached(SampleFiles.workbook(new XSSFWorkbook())),
+            attached(SampleFiles.workbook(new HSSFWorkbook())),
+            attached(SampleFiles.slides(new XMLSlideShow())),
+            attached(SampleFiles.slides(new HSLFSlideShow())));
+
+    assertThat(pack.places).allSatisfy(place -> assertThat(place.pages()).isEqualTo(1));
+    assertThat(pack.places).noneMatch(place -> place.remarks().contains(Remark.SIMPLIFIED));
+    for (Place place : pack.places.subList(2, pack.places.size())) {
+      assertThat(pack.text(place)).contains("Home visit");
+    }
+    assertThat(pack.text()).doesNotContain(SECRET);
+    assertThat(pack.place().remarks())
+        .containsExactlyInAnyOrder(Remark.TRACKED_CHANGES, Remark.COMMENTS);
+    assertThat(TextExtractor.extract(doc, "", TextExtractor.Limits.DEFAULT).plainText())
+        .contains("Seen at school", "3 May\tHome visit")
+        .doesNotContain(SECRET);
+  }
+
+  @Test
+  void a_workbook_that_would_lose_rows_or_columns_on_paper_is_printed_as_a_table()
+      throws IOException {
+    PrintedFile pack =
+        PrintedFile.of(CONVERTER, attached(workbook(true)), attached(workbook(false)));
+
+    for (Place place : pack.places) {
+      assertThat(pack.text(place)).contains("Outcome", "simplified");
+    }
+  }
+
+  private static byte[] workbook(boolean printArea) throws IOException {
+    try (XSSFWorkbook workbook = new XSSFWorkbook()) {
+      Sheet sheet = workbook.createSheet();
+      sheet.createRow(0).createCell(0).setCellValue("Date");
+      sheet.getRow(0).createCell(printArea ? 1 : 30).setCellValue("Outcome");
+      if (printArea) {
+        workbook.setPrintArea(0, "$A$1:$A$1");
+      }
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      workbook.write(out);
+      return out.toByteArray();
+    }
+  }
+}
