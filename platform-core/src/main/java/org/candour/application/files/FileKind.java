@@ -1,62 +1,43 @@
 package org.candour.application.files;
 
+import org.candour.document.office.OfficeInspector;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The accepted file types, detected from magic bytes rather than the file name. */
+/** The accepted file types, detected from the content rather than the file name. */
 public enum FileKind {
   PDF("application/pdf", "%%EOF", "pdf"),
-  JPEG("image/jpeg", "", "jpg", "jpeg"),
+  JPEG("image/jpeg", "", "jpg", "jpeg", "jpe", "jfif"),
   PNG("image/png", "IEND", "png"),
   GIF("image/gif", "", "gif"),
   TIFF("image/tiff", "", "tif", "tiff"),
   HEIC("image/heic", "", "heic", "heif"),
-  WORD(
-      "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
-      FileKind.END_OF_ZIP,
-      "docx"),
-  EXCEL(
-      "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-      FileKind.END_OF_ZIP,
-      "xlsx"),
-  POWERPOINT(
-      "application/vnd.openxmlformats-officedocument.presentationml.presentation",
-      FileKind.END_OF_ZIP,
-      "pptx"),
-  ODT("application/vnd.oasis.opendocument.text", FileKind.END_OF_ZIP, "odt"),
-  ODS("application/vnd.oasis.opendocument.spreadsheet", FileKind.END_OF_ZIP, "ods"),
-  OLD_OFFICE("application/x-ole-storage", "", "doc", "xls", "ppt", "msg"),
+  WORD(FileKind.OPEN_XML + "wordprocessingml.document", "", "docx", "dotx"),
+  EXCEL(FileKind.OPEN_XML + "spreadsheetml.sheet", "", "xlsx", "xltx"),
+  EXCEL_BINARY("application/vnd.ms-excel.sheet.binary.macroEnabled.12", "", "xlsb"),
+  POWERPOINT(FileKind.OPEN_XML + "presentationml.presentation", "", "pptx", "ppsx", "potx"),
+  ODT("application/vnd.oasis.opendocument.text", "", "odt", "ott"),
+  ODS("application/vnd.oasis.opendocument.spreadsheet", "", "ods", "ots"),
+  ODP("application/vnd.oasis.opendocument.presentation", "", "odp", "otp"),
+  OLD_WORD(FileKind.OLE, "", "doc", "dot"),
+  OLD_EXCEL(FileKind.OLE, "", "xls", "xlt"),
+  OLD_POWERPOINT(FileKind.OLE, "", "ppt", "pps", "pot"),
+  OUTLOOK(FileKind.OLE, "", "msg", "oft"),
   RICH_TEXT("application/rtf", "", "rtf"),
   MAIL("message/rfc822", "", "eml"),
-  TEXT("text/plain", "", "txt", "csv");
+  /** Not .html or .svg, whose scripts would run when the download is opened. */
+  TEXT("text/plain", "", "txt", "csv", "tsv", "md", "log", "json", "yaml", "yml", "ics", "vcf");
 
   /** The accepted types, as listed to users. */
   static final String ACCEPTED_TYPES =
       "PDF, Word, Excel, PowerPoint, OpenDocument, images (JPEG, PNG, GIF, TIFF, HEIC), emails"
           + " and plain text";
 
-  private static final String END_OF_ZIP = "PK\5\6";
-  private static final String ZIP = "PK\3\4";
-  private static final String OLE_MAGIC = "\u00d0\u00cf\u0011\u00e0\u00a1\u00b1\u001a\u00e1";
-
-  /**
-   * The stream name that marks a password-protected OOXML file, which uses the legacy OLE
-   * container.
-   */
-  private static final String LOCKED_OFFICE = utf16("EncryptedPackage");
-
-  /**
-   * Stream names found only in readable OLE files: Outlook messages and legacy Office documents.
-   */
-  private static final List<String> READABLE_STREAMS =
-      List.of(
-          utf16("__properties_version1.0"),
-          utf16("WordDocument"),
-          utf16("Workbook"),
-          utf16("PowerPoint Document"));
+  private static final String OPEN_XML = "application/vnd.openxmlformats-officedocument.";
+  private static final String OLE = "application/x-ole-storage";
 
   private final String type;
   private final String end;
@@ -93,52 +74,40 @@ public enum FileKind {
     return name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
   }
 
+  /** Returns whether the name has the extension of an accepted type. */
+  static boolean hasKnownExtension(String name) {
+    return name.contains(".")
+        && Arrays.stream(values()).anyMatch(kind -> kind.extensions().contains(extension(name)));
+  }
+
   /** Returns whether the chunk contains a marker of possible password protection. */
   boolean mayBeLocked(byte[] piece, int length) {
-    String says = this == PDF ? "/Encrypt" : this == OLD_OFFICE ? LOCKED_OFFICE : "";
-    return !says.isEmpty()
-        && new String(piece, 0, length, StandardCharsets.ISO_8859_1).contains(says);
+    return this == PDF
+        && new String(piece, 0, length, StandardCharsets.ISO_8859_1).contains("/Encrypt");
   }
 
   /**
-   * Returns whether a chunk of an OLE file shows that it is readable. Any encryption marker then
-   * belongs to an embedded file, such as an email attachment.
+   * Detects the type from a file's first bytes. Empty if the type is not accepted, or for an office
+   * file, which only {@link FileIdentifier} can identify.
    */
-  boolean isReadable(byte[] piece, int length) {
-    return this == OLD_OFFICE
-        && READABLE_STREAMS.stream()
-            .anyMatch(new String(piece, 0, length, StandardCharsets.ISO_8859_1)::contains);
-  }
-
-  /** Encodes a name as UTF-16LE, as OLE files do. */
-  private static String utf16(String name) {
-    return new String(name.getBytes(StandardCharsets.UTF_16LE), StandardCharsets.ISO_8859_1);
-  }
-
-  /** Detects the type from a file's first bytes. Empty if the type is not accepted. */
   public static Optional<FileKind> of(byte[] start, int length, String name) {
-    String begins = new String(start, 0, length, StandardCharsets.ISO_8859_1);
-    if (begins.startsWith(ZIP)) {
-      return detectZipFormat(begins);
+    if (OfficeInspector.isContainer(start)) {
+      return Optional.empty();
     }
-    if (begins.startsWith(OLE_MAGIC)) {
-      return Optional.of(OLD_OFFICE);
-    }
+    String begins = new String(start, 0, Math.min(length, 1024), StandardCharsets.ISO_8859_1);
+    Optional<FileKind> text = text(start, length, name);
+    // readers accept other bytes before a PDF's header, but a text may merely mention it
+    boolean latePdf =
+        begins.contains("%PDF-") && text.filter(kind -> kind.extensions().contains(extension(name))).isEmpty();
     return Arrays.stream(values())
         .filter(kind -> kind.matchesMagic(begins))
         .findFirst()
-        .or(() -> text(start, length, name));
-  }
-
-  /** Returns whether the bytes start a password-protected Office file. */
-  public static boolean isLocked(byte[] start, int length) {
-    String begins = new String(start, 0, length, StandardCharsets.ISO_8859_1);
-    return begins.startsWith(OLE_MAGIC) && begins.contains(LOCKED_OFFICE);
+        .or(() -> latePdf ? Optional.of(PDF) : text);
   }
 
   private boolean matchesMagic(String start) {
     return switch (this) {
-      case PDF -> start.substring(0, Math.min(start.length(), 1024)).contains("%PDF-");
+      case PDF -> start.startsWith("%PDF-");
       case JPEG -> start.startsWith("\u00ff\u00d8\u00ff");
       case PNG -> start.startsWith("\u0089PNG\r\n\u001a\n");
       case GIF -> start.startsWith("GIF87a") || start.startsWith("GIF89a");
@@ -149,31 +118,13 @@ public enum FileKind {
     };
   }
 
-  /** Distinguishes the ZIP-based office formats by their entries. */
-  private static Optional<FileKind> detectZipFormat(String start) {
-    if (start.contains("mimetypeapplication/vnd.oasis.opendocument.text")) {
-      return Optional.of(ODT);
-    }
-    if (start.contains("mimetypeapplication/vnd.oasis.opendocument.spreadsheet")) {
-      return Optional.of(ODS);
-    }
-    boolean office = start.contains("[Content_Types].xml") || start.contains("_rels/");
-    return !office
-        ? Optional.empty()
-        : start.contains("word/")
-            ? Optional.of(WORD)
-            : start.contains("xl/")
-                ? Optional.of(EXCEL)
-                : start.contains("ppt/") ? Optional.of(POWERPOINT) : Optional.empty();
-  }
-
   /**
-   * Detects plain text, which has no control characters other than tabs and line or page breaks.
+   * Detects plain text, which has no control characters other than tabs, line or page breaks and the end-of-file mark.
    */
   private static Optional<FileKind> text(byte[] start, int length, String name) {
     boolean wide = length > 1 && (start[0] & 0xff) + (start[1] & 0xff) == 0xff + 0xfe;
     for (int i = 0; i < length && !wide; i++) {
-      if (start[i] >= 0 && start[i] < ' ' && "\t\n\r\f".indexOf(start[i]) < 0) {
+      if (start[i] >= 0 && start[i] < ' ' && "\t\n\r\f\u000b\u001a".indexOf(start[i]) < 0) {
         return Optional.empty();
       }
     }

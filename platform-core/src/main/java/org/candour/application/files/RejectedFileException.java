@@ -1,5 +1,6 @@
 package org.candour.application.files;
 
+import org.candour.document.office.OfficeFormat;
 import java.util.Locale;
 import org.candour.domain.rule.Reason;
 
@@ -33,9 +34,36 @@ final class RejectedFileException extends Exception {
   static RejectedFileException unsupportedType(String name) {
     return new RejectedFileException(
         "“" + name + "” is not a file type that can be attached.",
+        (FileKind.hasKnownExtension(name) ? "Its content is not what its name says. " : "")
+            + "Save it as one of these: "
+            + FileKind.ACCEPTED_TYPES
+            + ".");
+  }
+
+  static RejectedFileException archive(String name) {
+    return new RejectedFileException(
+        "“" + name + "” is a ZIP archive, which cannot be attached.",
         name.toLowerCase(Locale.ROOT).endsWith(".zip")
             ? "Unzip it and attach the files inside. You can select more than one."
-            : "Save it as one of these: " + FileKind.ACCEPTED_TYPES + ".");
+            : "Open it in the program that made it, and save it as a PDF, Word or Excel file.");
+  }
+
+  static RejectedFileException macros(String name, OfficeFormat format) {
+    String plain =
+        switch (format) {
+          case XLSX, XLSB, XLS, ODS -> "an Excel Workbook (.xlsx)";
+          case PPTX, PPT, ODP -> "a PowerPoint Presentation (.pptx)";
+          default -> "a Word Document (.docx)";
+        };
+    return new RejectedFileException(
+        "“" + name + "” is macro-enabled. Macros could harm the computer of anyone who opens it.",
+        "Save it as " + plain + " or a PDF, which removes them, and attach that.");
+  }
+
+  static RejectedFileException restricted(String name) {
+    return new RejectedFileException(
+        "“" + name + "” is encrypted by a sensitivity label or restricted access, so other agencies could not open it.",
+        "Save a copy without the restriction, or ask your IT team to, and attach that.");
   }
 
   static RejectedFileException locked(String name) {

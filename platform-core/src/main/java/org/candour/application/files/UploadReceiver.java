@@ -1,5 +1,6 @@
 package org.candour.application.files;
 
+import org.candour.document.office.OfficeInspector;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.GeneralSecurityException;
@@ -47,7 +48,7 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig storage) {
       throw RejectedFileException.empty(name);
     }
     Optional<FileKind> kind = FileKind.of(piece, length, name);
-    if (kind.isEmpty()) {
+    if (kind.isEmpty() && !OfficeInspector.isContainer(piece)) {
       throw RejectedFileException.unsupportedType(name);
     }
     String id = Ids.next(now);
@@ -59,7 +60,7 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig storage) {
     boolean kept = false;
     AtomicInteger chunkCount = new AtomicInteger();
     try {
-      ReceivedFile taken = storeChunks(id, name, kind.get(), piece, length, content, chunkCount);
+      ReceivedFile taken = storeChunks(id, name, kind, piece, length, content, chunkCount);
       kept = true;
       return taken;
     } catch (GeneralSecurityException e) {
@@ -75,7 +76,7 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig storage) {
   private ReceivedFile storeChunks(
       String id,
       String name,
-      FileKind kind,
+      Optional<FileKind> detected,
       byte[] first,
       int firstLength,
       InputStream content,
@@ -91,7 +92,6 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig storage) {
       int length = firstLength;
       long total = 0;
       boolean mayBeLocked = false;
-      boolean opens = false;
       while (true) {
         int number = chunkCount.getAndIncrement();
         total += length;
@@ -101,10 +101,10 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig storage) {
         int next = length < CHUNK_SIZE ? 0 : content.readNBytes(other, 0, CHUNK_SIZE);
         plain.update(piece, 0, length);
         looks.send(piece, length);
-        mayBeLocked |= kind.mayBeLocked(piece, length);
-        opens |= kind.isReadable(piece, length);
+        mayBeLocked |= detected.isPresent() && detected.get().mayBeLocked(piece, length);
         if (next == 0
-            && !kind.hasEndMarker(tail(number == 0 ? new byte[0] : other, piece, length))) {
+            && detected.isPresent()
+            && !detected.get().hasEndMarker(tail(number == 0 ? new byte[0] : other, piece, length))) {
           throw RejectedFileException.truncated(name);
         }
         byte[] encrypted = cipher.encrypt(number, next == 0, piece, length);
@@ -118,13 +118,14 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig storage) {
         other = done;
         length = next;
       }
-      if (mayBeLocked
-          && (kind == FileKind.PDF
-              ? PdfLockDetector.isLocked(bytes(id, total, cipher, chunks))
-              : !opens)) {
+      if (mayBeLocked && PdfLockDetector.isLocked(bytes(id, total, cipher, chunks))) {
         throw RejectedFileException.locked(name);
       }
       Scan scan = looks.end(name);
+      FileKind kind =
+          detected.isPresent()
+              ? detected.get()
+              : FileIdentifier.identify(bytes(id, total, cipher, chunks), name);
       ByteString key = cipher.wrappedKey(storage.keys().of(p));
       store.inTransactionWithRetry(
           tx -> tx.repository(FileRepository.class).complete(p, id, key, chunkCount.get(), scan));

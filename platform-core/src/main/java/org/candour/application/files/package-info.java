@@ -3,7 +3,7 @@
  * scanning, download and erasure.
  *
  * <p>The entry point is {@link org.candour.application.files.AttachmentService}. {@link
- * org.candour.application.files.FileKind} detects a file's type from its first bytes.
+ * org.candour.application.files.FileKind} detects a file's type from its content.
  */
 @NullMarked
 package org.candour.application.files;

@@ -1,5 +1,7 @@
 package org.candour.document.office;
 
+import org.apache.pdfbox.io.RandomAccessReadBuffer;
+import org.apache.pdfbox.io.RandomAccessRead;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -39,26 +41,42 @@ public final class OfficeInspector {
 
   /** Identifies the file, or returns empty if it is not a ZIP or OLE container. */
   public static Optional<OfficeFile> inspect(byte[] content) {
-    return inspect(new SeekableInMemoryByteChannel(content));
+    return inspect(new ReadOnlyChannel(new RandomAccessReadBuffer(content)));
   }
 
-  /** Identifies the file and closes the channel. */
-  public static Optional<OfficeFile> inspect(SeekableByteChannel content) {
-    try (content) {
-      ByteBuffer magic = ByteBuffer.allocate(ZIP.length);
-      content.position(0).read(magic);
-      content.position(0);
-      if (Arrays.equals(magic.array(), ZIP)) {
+  /**
+   * Identifies a file without holding it in memory.
+   *
+   * @throws IOException if the source fails; a malformed file is reported as damaged
+   */
+  public static Optional<OfficeFile> inspect(RandomAccessRead content) throws IOException {
+    try (ReadOnlyChannel channel = new ReadOnlyChannel(content)) {
+      Optional<OfficeFile> file = inspect(channel);
+      channel.requireSourceIntact();
+      return file;
+    }
+  }
+
+  /** Returns whether a file that starts with these bytes is a ZIP or OLE container. */
+  public static boolean isContainer(byte[] start) {
+    byte[] magic = Arrays.copyOf(start, ZIP.length);
+    return Arrays.equals(magic, ZIP) || Arrays.equals(magic, OLE);
+  }
+
+  private static Optional<OfficeFile> inspect(ReadOnlyChannel content) {
+    try {
+      byte[] magic = new byte[ZIP.length];
+      if (content.read(ByteBuffer.wrap(magic), 0) < 0 || !isContainer(magic)) {
+        return Optional.empty();
+      }
+      if (Arrays.equals(magic, ZIP)) {
         try (ZipContainer zip = new ZipContainer(content)) {
           return Optional.of(inspectZip(zip));
         }
       }
-      if (Arrays.equals(magic.array(), OLE)) {
-        try (POIFSFileSystem ole = new POIFSFileSystem(Channels.newInputStream(content))) {
-          return Optional.of(inspectOle(ole.getRoot()));
-        }
+      try (POIFSFileSystem ole = new POIFSFileSystem(content, true)) {
+        return Optional.of(inspectOle(ole.getRoot()));
       }
-      return Optional.empty();
     } catch (IOException | RuntimeException damaged) {
       return Optional.of(OfficeFile.plain(OfficeFormat.DAMAGED));
     }

@@ -296,18 +296,6 @@ class AttachedFilesTest {
     }
   }
 
-  /**
-   * Builds a password-protected modern Office file, or a legacy one that embeds such a file and has
-   * this stream of its own.
-   */
-  private static byte[] office(String own) throws IOException {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    String begins = "\u00d0\u00cf\u0011\u00e0\u00a1\u00b1\u001a\u00e1";
-    out.write(begins.getBytes(StandardCharsets.ISO_8859_1));
-    out.write(("EncryptedPackage" + own).getBytes(StandardCharsets.UTF_16LE));
-    return out.toByteArray();
-  }
-
   @Test
   void is_rejected_if_it_is_password_protected(TestStore db) throws IOException {
     Fixture ground = Fixture.on(db);
@@ -321,8 +309,8 @@ class AttachedFilesTest {
     assertEquals(1, ground.rows());
     assertEquals(
         "“a.docx” is password protected.",
-        message(ground.attach("manager", ground.theCase(), sent("a.docx", office("")))));
-    byte[] mail = office("__properties_version1.0"); // an email with such a file attached
+        message(ground.attach("manager", ground.theCase(), sent("a.docx", FileIdentifierTest.ole("EncryptedPackage")))));
+    byte[] mail = FileIdentifierTest.ole("__properties_version1.0", "attachment/EncryptedPackage");
     done(ground.attach("manager", ground.theCase(), sent("a.msg", mail)));
     assertEquals(2, ground.rows());
   }

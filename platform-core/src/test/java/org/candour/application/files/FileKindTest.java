@@ -13,8 +13,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("File type detection")
 class FileKindTest {
-  private static final String OLD = "\u00d0\u00cf\u0011\u00e0\u00a1\u00b1\u001a\u00e1";
-
   private static byte[] bytes(String start) {
     return start.getBytes(StandardCharsets.ISO_8859_1);
   }
@@ -27,6 +25,9 @@ class FileKindTest {
   @CsvSource({
     "'%PDF-1.7 x', report.docx, PDF, report.docx.pdf",
     "'%PDF-1.7 x', Report.PDF, PDF, Report.PDF",
+    "'junk %PDF-1.7 x', report.pdf, PDF, report.pdf",
+    "'It starts with %PDF-1.7', note.txt, TEXT, note.txt",
+    "'one\ttwo', list.tsv, TEXT, list.tsv",
     "'GIF89a', scan, GIF, scan.gif",
     "'{\\rtf1 x', letter.rtf, RICH_TEXT, letter.rtf",
     "'From: a@b.example', note.eml, MAIL, note.eml",
@@ -41,35 +42,9 @@ class FileKindTest {
   }
 
   @Test
-  void identifies_an_office_file_by_its_zip_entries() {
-    String zip = "PK\3\4 [Content_Types].xml ";
-    assertEquals(Optional.of(FileKind.WORD), kind(zip + "word/document.xml", "a.xlsx"));
-    assertEquals(Optional.of(FileKind.EXCEL), kind(zip + "xl/workbook.xml", "a.xlsx"));
-    assertEquals(Optional.empty(), kind("PK\3\4 photos/one.jpg", "photos.docx"));
-  }
-
-  @Test
   void rejects_executable_files() {
     assertEquals(Optional.empty(), kind("MZ\u0090\0\3", "report.pdf"));
     assertEquals(Optional.empty(), kind("\u007fELF\2\1", "report.txt"));
-    assertEquals(Optional.of(FileKind.OLD_OFFICE), kind(OLD + " Word", "a.doc"));
-  }
-
-  private static byte[] office(String... names) {
-    byte[] wide = String.join(" ", names).getBytes(StandardCharsets.UTF_16LE);
-    return bytes(OLD + new String(wide, StandardCharsets.ISO_8859_1));
-  }
-
-  @Test
-  void reports_a_file_as_locked_unless_only_an_embedded_file_is() {
-    byte[] locked = office("EncryptedPackage");
-    assertTrue(FileKind.isLocked(locked, locked.length));
-    assertTrue(FileKind.OLD_OFFICE.mayBeLocked(locked, locked.length));
-    assertFalse(FileKind.OLD_OFFICE.isReadable(locked, locked.length));
-    for (String own : new String[] {"__properties_version1.0", "WordDocument", "Workbook"}) {
-      byte[] around = office("EncryptedPackage", own);
-      assertTrue(FileKind.OLD_OFFICE.isReadable(around, around.length), own);
-    }
   }
 
   @Test

@@ -1,5 +1,10 @@
 package org.candour.config.cleanup;
 
+import org.candour.document.office.OfficeInspector;
+import org.candour.document.office.OfficeFormat;
+import org.candour.document.office.OfficeFile;
+import java.util.Comparator;
+import java.util.Map;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -18,17 +23,32 @@ final class NonTextFormatDetector {
   private static final Pattern MAIL = Pattern.compile("(?im)^MIME-Version: *\\d");
   private static final Pattern ARCHIVE = Pattern.compile("\\A(?:PK|Rar!|7z\u00BC|\u001F\u008B)");
 
+  /** Names that identify an office file even if only its start was uploaded. */
+  private static final Map<String, NonTextFormat> PART_NAMES =
+      Map.of(
+          "word/", NonTextFormat.WORD,
+          "WordDocument", NonTextFormat.WORD,
+          "xl/", NonTextFormat.EXCEL,
+          "Workbook", NonTextFormat.EXCEL,
+          "ppt/", NonTextFormat.POWERPOINT,
+          "vnd.oasis.opendocument", NonTextFormat.OPEN_DOCUMENT,
+          "EncryptedPackage", NonTextFormat.LOCKED);
+
   private NonTextFormatDetector() {}
 
   /** Returns the file's format; empty if it may be plain text. */
   static Optional<NonTextFormat> detect(byte[] saved) {
     int length = Math.min(saved.length, SNIFF_LENGTH);
-    if (FileKind.isLocked(saved, length)) {
-      return Optional.of(NonTextFormat.LOCKED);
-    }
     String begins = latin(saved, length).replace("\0", "");
+    Optional<OfficeFile> office = OfficeInspector.inspect(saved);
+    if (office.isPresent()) {
+      return Optional.of(
+          office.get().protection() == OfficeFile.Protection.NONE
+              ? officeFormat(office.get().format(), begins)
+              : NonTextFormat.LOCKED);
+    }
     return FileKind.of(saved, length, "")
-        .map(kind -> fromFileKind(kind, saved, begins))
+        .map(kind -> fromFileKind(kind, begins))
         .orElseGet(
             () ->
                 ARCHIVE.matcher(begins).find()
@@ -36,26 +56,31 @@ final class NonTextFormatDetector {
                     : detectTextFormat(begins));
   }
 
-  private static Optional<NonTextFormat> fromFileKind(FileKind kind, byte[] saved, String begins) {
+  private static Optional<NonTextFormat> fromFileKind(FileKind kind, String begins) {
     return switch (kind) {
       case PDF -> Optional.of(NonTextFormat.PDF);
       case JPEG, PNG, GIF, TIFF, HEIC -> Optional.of(NonTextFormat.PICTURE);
-      case WORD -> Optional.of(NonTextFormat.WORD);
-      case EXCEL -> Optional.of(NonTextFormat.EXCEL);
-      case POWERPOINT -> Optional.of(NonTextFormat.POWERPOINT);
-      case ODT, ODS -> Optional.of(NonTextFormat.OPEN_DOCUMENT);
-      case OLD_OFFICE -> Optional.of(legacyOfficeFormat(saved));
       case RICH_TEXT -> Optional.of(NonTextFormat.RICH_TEXT);
-      case MAIL, TEXT -> detectTextFormat(begins);
+      default -> detectTextFormat(begins);
     };
   }
 
-  /** Identifies a legacy Office file by the UTF-16 stream name that it contains. */
-  private static NonTextFormat legacyOfficeFormat(byte[] saved) {
-    String all = latin(saved, saved.length);
-    return all.contains(asUtf16("WordDocument"))
-        ? NonTextFormat.WORD
-        : all.contains(asUtf16("Workbook")) ? NonTextFormat.EXCEL : NonTextFormat.OLD_OFFICE;
+  private static NonTextFormat officeFormat(OfficeFormat format, String begins) {
+    return switch (format) {
+      case DOCX, DOC -> NonTextFormat.WORD;
+      case XLSX, XLSB, XLS -> NonTextFormat.EXCEL;
+      case PPTX, PPT -> NonTextFormat.POWERPOINT;
+      case ODT, ODS, ODP -> NonTextFormat.OPEN_DOCUMENT;
+      case ENCRYPTED -> NonTextFormat.LOCKED;
+      case MSG -> NonTextFormat.MAIL;
+      case OTHER_OLE -> NonTextFormat.OLD_OFFICE;
+      case OTHER_ZIP, DAMAGED ->
+          PART_NAMES.entrySet().stream()
+              .filter(part -> begins.contains(part.getKey()))
+              .min(Comparator.comparingInt(part -> begins.indexOf(part.getKey())))
+              .map(Map.Entry::getValue)
+              .orElse(begins.startsWith("PK") ? NonTextFormat.ZIP : NonTextFormat.OLD_OFFICE);
+    };
   }
 
   /** Detects the text-based formats: HTML and email. */
@@ -67,10 +92,5 @@ final class NonTextFormatDetector {
 
   private static String latin(byte[] bytes, int length) {
     return new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
-  }
-
-  private static String asUtf16(String letters) {
-    byte[] wide = letters.getBytes(StandardCharsets.UTF_16LE);
-    return latin(wide, wide.length);
   }
 }
