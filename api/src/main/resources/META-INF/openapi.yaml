@@ -3469,6 +3469,66 @@ paths:
         "415": { $ref: "#/components/responses/NotAFormat" }
         "422": { $ref: "#/components/responses/Refused" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/organisations/import:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    post:
+      operationId: importOrganisations
+      tags: [people]
+      summary: Preview or import organisations from a spreadsheet or Word table
+      description: >-
+        Business unit only. The option `invite-contacts` adds the contacts too.
+        Without `save`, nothing changes. Repeating a request adds nothing.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ImportRequest" }
+      responses:
+        "200":
+          description: What was imported, or would be.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Import" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}/chronology/import:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+      - { name: step, in: path, required: true, description: A step that agencies answer., schema: { type: string, maxLength: 80 } }
+      - { name: agency, in: path, required: true, description: The id in the framework., schema: { type: string, maxLength: 80 } }
+    post:
+      operationId: importChronology
+      tags: [cases]
+      summary: Preview or import a chronology from a spreadsheet or Word table
+      description: >-
+        For the agency's own staff. The options are `replace` and `month-first`.
+        Without `save`, nothing changes. Repeating a request adds nothing.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ImportRequest" }
+      responses:
+        "200":
+          description: What was imported, or would be.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Import" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/cases/{reference}/agency-mails:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -5269,6 +5329,117 @@ components:
         archived: { type: boolean }
         contacts: { type: array, items: { $ref: "#/components/schemas/OrganisationContact" } }
         link: { $ref: "#/components/schemas/HandedLink" }
+    ImportRequest:
+      type: object
+      description: Whatever is not chosen is remembered from an earlier import, or else guessed.
+      required: [file]
+      additionalProperties: false
+      properties:
+        file: { type: string, description: "An Excel, OpenDocument, CSV or Word file of up to 8 MB, in Base64." }
+        save: { type: boolean, description: "Save the rows and remember the choices." }
+        sheets: { type: array, items: { $ref: "#/components/schemas/ImportSheetChoice" } }
+        values: { type: array, items: { $ref: "#/components/schemas/ImportValueChoice" } }
+        options: { type: array, items: { type: string }, description: "Ids from `options` in the preview, such as `hidden-rows`." }
+    ImportSheetChoice:
+      type: object
+      required: [number]
+      additionalProperties: false
+      properties:
+        number: { type: integer, minimum: 1 }
+        leaveOut: { type: boolean }
+        headingRow: { type: integer, minimum: 1 }
+        noHeadings: { type: boolean }
+        columns: { type: object, additionalProperties: { type: string }, description: "The id of a target by column letter. Other columns are not imported." }
+    ImportValueChoice:
+      type: object
+      required: [column]
+      additionalProperties: false
+      properties:
+        column: { type: string }
+        text: { type: string, description: "Omit it for empty cells, or if the file has no such column." }
+        value: { type: string, description: "Omit it to leave these rows out." }
+    Import:
+      type: object
+      required: [saved, rowsRead, headings, taken, leftOut, guesses, notes, problems, sheets, values, targets, options, links]
+      additionalProperties: false
+      properties:
+        saved: { type: boolean }
+        rowsRead: { type: integer, description: "The rows with text. Each is in `taken` or in `leftOut`." }
+        headings: { type: array, items: { type: string } }
+        taken: { type: array, items: { $ref: "#/components/schemas/ImportedRow" } }
+        leftOut: { type: array, items: { $ref: "#/components/schemas/ImportRowMessage" } }
+        guesses: { type: array, items: { $ref: "#/components/schemas/ImportRowMessage" } }
+        notes: { type: array, items: { type: string } }
+        problems: { type: array, items: { type: string }, description: "Why the rows cannot be saved." }
+        sheets: { type: array, items: { $ref: "#/components/schemas/ImportSheet" } }
+        values: { type: array, items: { $ref: "#/components/schemas/ImportValue" } }
+        targets: { type: array, items: { $ref: "#/components/schemas/ImportTarget" } }
+        options: { type: array, items: { $ref: "#/components/schemas/ImportOption" } }
+        links: { type: array, items: { $ref: "#/components/schemas/HandedLink" } }
+    ImportedRow:
+      type: object
+      required: [sheet, row, cells]
+      additionalProperties: false
+      properties:
+        sheet: { type: string }
+        row: { type: integer }
+        cells: { type: array, items: { type: string }, description: "One for each of `headings`." }
+    ImportRowMessage:
+      type: object
+      required: [sheet, row, message]
+      additionalProperties: false
+      properties:
+        sheet: { type: string }
+        row: { type: integer }
+        message: { type: string }
+    ImportSheet:
+      type: object
+      required: [number, name, hidden, included, rowsRead, remembered, columns, notes]
+      additionalProperties: false
+      properties:
+        number: { type: integer }
+        name: { type: string }
+        hidden: { type: boolean }
+        included: { type: boolean }
+        rowsRead: { type: integer }
+        headingRow: { type: integer }
+        remembered: { type: boolean }
+        columns: { type: array, items: { $ref: "#/components/schemas/ImportColumn" } }
+        notes: { type: array, items: { type: string } }
+    ImportColumn:
+      type: object
+      required: [letter, heading, hidden]
+      additionalProperties: false
+      properties:
+        letter: { type: string }
+        heading: { type: string }
+        hidden: { type: boolean }
+        target: { type: string, description: "Absent if the column is not imported." }
+    ImportValue:
+      type: object
+      required: [column, text, rows]
+      additionalProperties: false
+      properties:
+        column: { type: string }
+        text: { type: string }
+        rows: { type: integer }
+        value: { type: string }
+    ImportTarget:
+      type: object
+      required: [id, label, required, values]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        label: { type: string }
+        required: { type: boolean }
+        values: { type: array, items: { $ref: "#/components/schemas/ImportOption" } }
+    ImportOption:
+      type: object
+      required: [id, label]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        label: { type: string }
     OrganisationContact:
       type: object
       required: [person, name, invited]

@@ -2,6 +2,7 @@ package org.candour.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.candour.api.imports.ImportResponse;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
@@ -335,6 +336,14 @@ class SchemaTest {
           Map.entry("DocumentTemplate", DocumentTemplatesResponse.TemplateResponse.class),
           Map.entry("ReportTasks", ReportTasksResponse.class),
           Map.entry("ReportTask", ReportTasksResponse.TaskResponse.class),
+          Map.entry("Import", ImportResponse.class),
+          Map.entry("ImportedRow", ImportResponse.TakenRow.class),
+          Map.entry("ImportRowMessage", ImportResponse.RowMessage.class),
+          Map.entry("ImportSheet", ImportResponse.SheetResponse.class),
+          Map.entry("ImportColumn", ImportResponse.ColumnResponse.class),
+          Map.entry("ImportValue", ImportResponse.ValueResponse.class),
+          Map.entry("ImportTarget", ImportResponse.TargetResponse.class),
+          Map.entry("ImportOption", ImportResponse.OptionResponse.class),
           Map.entry("Letterhead", LetterheadResponse.class),
           Map.entry("SharedNotes", SharedNotesResponse.class),
           Map.entry("SharedNote", SharedNotesResponse.NoteResponse.class),

@@ -80,6 +80,7 @@ final class TableGrants {
     rights.put("return_word", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("pack", NO_DELETE);
     rights.put("pack_copy", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
+    rights.put("import_choice", Set.of("SELECT", "INSERT", "UPDATE"));
     rights.put("own_note", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("minutes_text", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
     rights.put("minutes_turn", Set.of("SELECT", "INSERT", "DELETE"));

@@ -2,6 +2,7 @@ package org.candour.deploy.benchmark;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.candour.deploy.launch.DemoSignInClient;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
@@ -28,8 +29,8 @@ class FileBenchmark {
       upload(manager, agency.aCase() + "/files", SampleUpload.noise(100));
       double uploaded = running.peakMemory();
       print("  memory of the service: %.0f MB before, %.0f MB at most", before, uploaded);
-      chronology(agency, "ours.xlsx", SimulatedAgencyUser.workbook(ENTRIES));
-      chronology(agency, "ours.csv", SimulatedAgencyUser.csv(ENTRIES));
+      chronology(running.door(), "ours.xlsx", SimulatedAgencyUser.workbook(ENTRIES));
+      chronology(running.door(), "ours.csv", SimulatedAgencyUser.csv(ENTRIES));
       print(
           "  memory of the service: %.0f MB before, %.0f MB at most",
           uploaded, running.peakMemory());
@@ -57,11 +58,12 @@ class FileBenchmark {
   }
 
   /** Imports a spreadsheet as a user does: upload, preview, save. */
-  private static void chronology(SimulatedAgencyUser agency, String name, SampleUpload sheet)
+  private static void chronology(DemoSignInClient door, String name, SampleUpload sheet)
       throws IOException, InterruptedException {
     double[] read = new double[RUNS];
     double[] saved = new double[RUNS];
     for (int run = 0; run < RUNS; run++) {
+      SimulatedAgencyUser agency = SimulatedAgencyUser.asked(door);
       long begin = System.nanoTime();
       String page = agency.upload(name, sheet);
       read[run] = since(begin);

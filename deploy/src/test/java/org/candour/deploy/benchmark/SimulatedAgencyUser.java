@@ -109,7 +109,7 @@ record SimulatedAgencyUser(PageClient pages, String answer) {
   /** Confirms the import. */
   void confirmImport(String page) throws IOException, InterruptedException {
     Map<String, String> form = PageClient.hidden(page, "name=\"read\"");
-    form.put("how", "instead");
-    pages.send(answer + "/chronology", form);
+    form.put("do", "take");
+    pages.send(answer + "/chronology/sheet", form);
   }
 }

@@ -72,7 +72,7 @@ class AgencyContactIT extends AbstractUserStory {
     job("");
     tom.uploads("file", filled(template, "31/2/2025"));
     tom.presses("Upload and check");
-    tom.reads("Some cells cannot be read", "A2");
+    tom.reads("Left out", "Row 2", "“31/2/2025” is not a real date");
     job("Answer as an agency");
     tom.uploads("file", filled(template, "14/2/25"));
     tom.presses("Upload and check");

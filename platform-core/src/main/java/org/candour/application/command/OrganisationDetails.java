@@ -1,5 +1,6 @@
 package org.candour.application.command;
 
+import org.candour.domain.body.Organisation;
 import java.util.Optional;
 import org.candour.domain.storage.Stored;
 
@@ -15,4 +16,8 @@ public record OrganisationDetails(
     String name,
     String location,
     Optional<String> mailbox,
-    Optional<String> telephone) {}
+    Optional<String> telephone) {
+  public String displayName() {
+    return Organisation.displayName(name, location);
+  }
+}

@@ -1,5 +1,6 @@
 package org.candour.application.organisations;
 
+import org.candour.application.imports.TableImport;
 import java.util.Optional;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.OrganisationCommand;
@@ -37,6 +38,17 @@ public record OrganisationService(CommandRunner runner, QueryRunner queries) {
         ? Optional.of(
             new DirectoryView(caller, request.data().directory().all(), Contact.byAgency(request)))
         : Optional.empty();
+  }
+
+  /**
+   * Starts an import into the directory. Empty unless the user is in the business unit.
+   *
+   * @param handOver whether invitation links are returned to pass on, instead of being emailed
+   */
+  public Optional<TableImport> importer(TenantUser user, boolean handOver) {
+    return view(user)
+        .filter(view -> view.caller().inBusinessUnit())
+        .map(view -> new DirectoryImport(runner, queries, view, handOver));
   }
 
   public Outcome<Saved> execute(

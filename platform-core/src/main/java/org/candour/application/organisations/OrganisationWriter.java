@@ -1,5 +1,7 @@
 package org.candour.application.organisations;
 
+import org.candour.domain.body.Organisation;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,23 +22,53 @@ public record OrganisationWriter(CommandContext context) {
   public String add(OrganisationDetails details) {
     PartnershipData.Journal journal = PartnershipJournal.of(context.request()).journal();
     String id = Directory.in(journal.entries()).nextId(context.caller().framework());
-    append(journal, id, details, false);
+    append(journal, List.of(toEvent(id, details, false)));
     return id;
   }
 
-  void change(String id, OrganisationDetails details, boolean archived) {
-    append(PartnershipJournal.of(context.request()).journal(), id, details, archived);
+  /** Adds the organisations that are not listed yet, and returns the id of each one given. */
+  List<String> addMissing(List<OrganisationDetails> all) {
+    PartnershipData.Journal journal = PartnershipJournal.of(context.request()).journal();
+    List<Organisation> listed = new ArrayList<>(Directory.in(journal.entries()).all());
+    Map<String, String> ids = new HashMap<>();
+    listed.forEach(known -> ids.put(Organisation.nameKey(known.displayName()), known.id()));
+    List<JournalEvent> events = new ArrayList<>();
+    List<String> result = new ArrayList<>();
+    for (OrganisationDetails details : all) {
+      String key = Organisation.nameKey(details.displayName());
+      String id = ids.get(key);
+      if (id == null) {
+        id = new Directory(listed).nextId(context.caller().framework());
+        OrganisationEvent.OrganisationRecorded event = toEvent(id, details, false);
+        events.add(event);
+        listed.add(Directory.toOrganisation(event));
+        ids.put(key, id);
+      }
+      result.add(id);
+    }
+    if (!events.isEmpty()) {
+      append(journal, events);
+    }
+    return result;
   }
 
-  private void append(
-      PartnershipData.Journal journal, String id, OrganisationDetails details, boolean archived) {
+  void change(String id, OrganisationDetails details, boolean archived) {
+    append(PartnershipJournal.of(context.request()).journal(), List.of(toEvent(id, details, archived)));
+  }
+
+  private void append(PartnershipData.Journal journal, List<JournalEvent> events) {
+    PartnershipJournal.of(context.request())
+        .append(journal, context.proposal(events), false, context.caller().framework());
+  }
+
+  private static OrganisationEvent.OrganisationRecorded toEvent(String id, OrganisationDetails details, boolean archived) {
     Map<String, Value> answers = new HashMap<>();
     put(
         answers,
         OrganisationEvent.OrganisationRecorded.MAILBOX,
         details.mailbox().map(WorkEmailAddress::extract));
     put(answers, OrganisationEvent.OrganisationRecorded.TELEPHONE, details.telephone());
-    JournalEvent event =
+    return
         new OrganisationEvent.OrganisationRecorded(
             id,
             details.agency(),
@@ -44,8 +76,6 @@ public record OrganisationWriter(CommandContext context) {
             oneLine(details.location()),
             archived,
             answers);
-    PartnershipJournal.of(context.request())
-        .append(journal, context.proposal(List.of(event)), false, context.caller().framework());
   }
 
   private static void put(Map<String, Value> answers, String key, Optional<String> text) {

@@ -2,6 +2,7 @@ package org.candour.application.returns;
 
 import static java.util.Comparator.naturalOrder;
 
+import org.candour.application.imports.TableImport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,11 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
         ReadKind.CASE,
         locator.reference(),
         (request, opened) -> new ReturnViewBuilder(request, opened).of(locator));
+  }
+
+  /** Starts an import into the chronology of a return. Empty if the return has none. */
+  public Optional<TableImport> chronologyImporter(TenantUser user, ReturnView view) {
+    return ChronologyImport.of(this, user, view);
   }
 
   /** Returns the agency that the caller represents in a step, or empty if there is none. */

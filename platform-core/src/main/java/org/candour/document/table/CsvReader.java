@@ -61,26 +61,22 @@ final class CsvReader {
     CsvReader reader =
         declared.lookingAt()
             ? new CsvReader(text.substring(declared.end()), declared.group(1).charAt(0))
-            : Stream.of(',', ';', '\t', '|')
+            : Stream.of('\t', ';', '|', ',') // the comma loses a tie, as it is common in text
                 .map(delimiter -> new CsvReader(text, delimiter))
-                .max(Comparator.comparingLong(CsvReader::regularity))
+                .max(Comparator.comparingLong(CsvReader::score))
                 .orElseThrow();
     reader.readInto(tables);
     tables.endSheet("Table 1", false);
   }
 
-  /** Scores a delimiter by how many lines it splits into the same number of values. */
-  private long regularity() {
-    List<Integer> widths = new ArrayList<>();
-    forEachLine(line -> widths.add(line.values().size()) && widths.size() < SAMPLE_RECORDS);
-    Map<Integer, Long> lines =
-        widths.stream()
-            .filter(width -> width > 1)
-            .collect(Collectors.groupingBy(width -> width, Collectors.counting()));
-    return lines.entrySet().stream()
-        .mapToLong(same -> same.getValue() * 1_000 + Math.min(999, same.getKey()))
-        .max()
-        .orElse(0);
+  /** Scores a delimiter by the lines that it splits, preferring well-formed ones. */
+  private long score() {
+    List<Line> sample = new ArrayList<>();
+    forEachLine(line -> sample.add(line) && sample.size() < SAMPLE_RECORDS);
+    return sample.stream()
+        .filter(line -> line.values().size() > 1)
+        .mapToLong(line -> line.repaired() ? 1 : 3)
+        .sum();
   }
 
   private void readInto(TableCollector tables) {

@@ -1,5 +1,7 @@
 package org.candour.document.table;
 
+import org.apache.poi.poifs.filesystem.POIFSFileSystem;
+import org.candour.document.office.OleContainer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,7 +21,8 @@ final class DocReader {
   private DocReader() {}
 
   static void read(byte[] content, TableCollector tables) throws IOException {
-    try (HWPFDocument document = new HWPFDocument(new ByteArrayInputStream(content))) {
+    try (POIFSFileSystem ole = OleContainer.open(content);
+ HWPFDocument document = new HWPFDocument(ole)) {
       for (TableIterator all = new TableIterator(document.getRange()); all.hasNext(); ) {
         Table table = all.next();
         for (int row = 0; row < table.numRows() && !tables.isFull(); row++) {

@@ -41,6 +41,10 @@ final class TableCollector {
     return truncated || sheets.size() >= limits.sheets();
   }
 
+  void truncate() {
+    truncated = true;
+  }
+
   int maxColumns() {
     return limits.columns();
   }

@@ -1,5 +1,6 @@
 package org.candour.document.table;
 
+import org.candour.document.office.OleContainer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,7 +64,7 @@ final class XlsReader {
   }
 
   static void read(byte[] content, TableCollector tables) throws IOException {
-    try (POIFSFileSystem ole = new POIFSFileSystem(new ByteArrayInputStream(content));
+    try (POIFSFileSystem ole = OleContainer.open(content);
         InputStream workbook =
             ole.createDocumentInputStream(HSSFWorkbook.getWorkbookDirEntryName(ole.getRoot()))) {
       XlsReader reader = new XlsReader(tables);

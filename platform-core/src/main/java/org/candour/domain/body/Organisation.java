@@ -1,5 +1,6 @@
 package org.candour.domain.body;
 
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -21,8 +22,25 @@ public record Organisation(
     Optional<String> telephone,
     boolean archived) {
 
+  public static final int MAX_NAME_LENGTH = 120;
+  public static final int MAX_LOCATION_LENGTH = 60;
+
+  /** Drops case, spacing and punctuation, so that "St. Mary's" matches "St Marys". */
+  public static String nameKey(String name) {
+    StringBuilder key = new StringBuilder();
+    name.toLowerCase(Locale.ROOT)
+        .codePoints()
+        .filter(Character::isLetterOrDigit)
+        .forEach(key::appendCodePoint);
+    return key.toString();
+  }
+
   /** Returns the name with the location, which is unique in the partnership. */
   public String displayName() {
+    return displayName(name, location);
+  }
+
+  public static String displayName(String name, String location) {
     return location.isEmpty() ? name : name + " (" + location + ")";
   }
 

@@ -46,7 +46,7 @@ public record ContactDetails(Optional<String> telephone, Optional<CoverPeriod> c
   }
 
   /** Returns whether the text is a plausible telephone number. */
-  static boolean isTelephoneNumber(String text) {
+  public static boolean isTelephoneNumber(String text) {
     return NUMBER.matcher(text).matches()
         && text.chars().filter(Character::isDigit).count() >= DIGITS;
   }

@@ -10,8 +10,6 @@ import org.candour.engine.validation.ValidationResult;
 
 /** Validates changes to the directory of named organisations. */
 record OrganisationValidator(PeopleContext context, ValidationResult result) {
-  private static final int MAX_NAME_LENGTH = 120;
-  private static final int MAX_LOCATION_LENGTH = 60;
 
   void validate(OrganisationEvent.OrganisationRecorded event) {
     if (!context.isBusinessUnit()) {
@@ -53,18 +51,19 @@ record OrganisationValidator(PeopleContext context, ValidationResult result) {
   private void validateName(Organisation proposed, Directory directory) {
     if (proposed.name().isBlank()) {
       result.addViolation(Reason.input("name", "Enter the name of the organisation."));
-    } else if (proposed.name().length() > MAX_NAME_LENGTH) {
+    } else if (proposed.name().length() > Organisation.MAX_NAME_LENGTH) {
       result.addViolation(
-          Reason.input("name", "The name must be " + MAX_NAME_LENGTH + " characters or fewer."));
-    } else if (proposed.location().length() > MAX_LOCATION_LENGTH) {
+          Reason.input("name", "The name must be " + Organisation.MAX_NAME_LENGTH + " characters or fewer."));
+    } else if (proposed.location().length() > Organisation.MAX_LOCATION_LENGTH) {
       result.addViolation(
           Reason.input(
               "location",
-              "The town or postcode must be " + MAX_LOCATION_LENGTH + " characters or fewer."));
+              "The town or postcode must be " + Organisation.MAX_LOCATION_LENGTH + " characters or fewer."));
     } else {
+      String key = Organisation.nameKey(proposed.displayName());
       Stream.concat(context.framework().policyAgencies().stream(), directory.asAgencies().stream())
           .filter(other -> !other.id().equals(proposed.id()))
-          .filter(other -> normalise(other.name()).equals(normalise(proposed.displayName())))
+          .filter(other -> Organisation.nameKey(other.name()).equals(key))
           .findFirst()
           .ifPresent(other -> result.addViolation(duplicate(other, directory)));
     }
@@ -78,10 +77,5 @@ record OrganisationValidator(PeopleContext context, ValidationResult result) {
             + (archived ? " is archived in the directory." : " is already in the directory.")
             + " If this is a different organisation, enter a town or postcode that tells them"
             + " apart.");
-  }
-
-  /** Ignores case, spacing and punctuation, so that "St. Mary's" matches "St Marys". */
-  private static String normalise(String name) {
-    return name.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
   }
 }

@@ -37,6 +37,7 @@ final class PartnershipArchiveFormat {
                            return_word: who was asked to agree to one before it is sent
                            pack, pack_copy: which papers were put together, and the files made of them
                            minutes_text, minutes_turn: minutes that are not sent, and for whom they wait
+                           import_choice: how the columns of imported files were matched
                            own_note: what people noted for themselves
                            comment_task: who has a draft to comment on, or comments to answer
                            report_task, letterhead: who has to act on a report; the letterhead

@@ -286,6 +286,13 @@ class TableReaderTest {
   }
 
   @Test
+  void survives_being_carried_in_a_form() throws Exception {
+    TableFile file =
+        TableReader.read(TableSamples.workbook(new HSSFWorkbook(), TableReaderTest::fill));
+    assertThat(TableCodec.decode(TableCodec.encode(file))).isEqualTo(file);
+  }
+
+  @Test
   void refuses_zip_bombs() {
     Map<String, String> parts = TableSamples.xlsxParts(TableSamples.EXCEL, "");
     parts.compute("content/main.xml", (name, xml) -> xml + " ".repeat(7 << 20));

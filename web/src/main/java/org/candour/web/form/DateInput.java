@@ -1,5 +1,6 @@
 package org.candour.web.form;
 
+import org.candour.domain.time.TimeOfDayParser;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -21,13 +22,6 @@ import org.candour.domain.time.OnDate;
  * @param errors the error text, worded to follow the field's name
  */
 public record DateInput(Optional<EventTime> when, Optional<String> errors) {
-  private static final Pattern TIME = Pattern.compile("(\\d{1,2})(?:[:. ](\\d{2}))?\\s*(am|pm)?");
-  private static final Pattern HOURS_ALONE = Pattern.compile("(\\d{1,2})(\\d{2})");
-  private static final Pattern TIME_SUFFIX = Pattern.compile("\\s*(o['’]?\\s?clock)?[.\\s]*$");
-
-  /** An hour that is ambiguous without am or pm. */
-  private static final Pattern AMBIGUOUS_HOUR = Pattern.compile("[1-7]");
-
   private static final Pattern DAY = Pattern.compile("(\\d{1,2})(st|nd|rd|th)?");
   private static final Pattern SHORT_YEAR = Pattern.compile("\\d{2}");
   private static final int YEAR_DIGITS = 4;
@@ -105,42 +99,13 @@ public record DateInput(Optional<EventTime> when, Optional<String> errors) {
     if (time.isEmpty()) {
       return new DateInput(Optional.of(new OnDate(date)), Optional.empty());
     }
-    String plain = normaliseTime(time);
-    if (AMBIGUOUS_HOUR.matcher(plain).matches()) {
-      return invalid("must say whether it is " + plain + "am or " + plain + "pm");
+    Optional<String> hour = TimeOfDayParser.ambiguousHour(time);
+    if (hour.isPresent()) {
+      return invalid("must say whether it is " + hour.get() + "am or " + hour.get() + "pm");
     }
-    return time(plain)
+    return TimeOfDayParser.parse(time)
         .map(t -> at(date.atTime(t)))
         .orElse(invalid("must have a time such as 9:15am or 14:30, or no time"));
-  }
-
-  private static String normaliseTime(String time) {
-    String halves = time.toLowerCase(Locale.UK).replace("a.m.", "am").replace("p.m.", "pm");
-    return TIME_SUFFIX.matcher(halves).replaceFirst("");
-  }
-
-  /** Parses a time of day such as 2pm or 0930. Returns empty if it is invalid or ambiguous. */
-  public static Optional<LocalTime> parseTime(String typed) {
-    String plain = normaliseTime(typed.strip());
-    return AMBIGUOUS_HOUR.matcher(plain).matches() ? Optional.empty() : time(plain);
-  }
-
-  private static Optional<LocalTime> time(String plain) {
-    if (plain.matches("(12 ?)?(noon|midday)")) {
-      return Optional.of(LocalTime.NOON);
-    }
-    Matcher parts = TIME.matcher(HOURS_ALONE.matcher(plain).replaceFirst("$1:$2"));
-    if (!parts.matches()) {
-      return Optional.empty();
-    }
-    int hour = Integer.parseInt(parts.group(1));
-    int minute = parts.group(2) == null ? 0 : Integer.parseInt(parts.group(2));
-    String half = parts.group(3);
-    if (minute > 59 || (half == null ? hour > 23 : hour < 1 || hour > 12)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        LocalTime.of(half == null ? hour : hour % 12 + ("pm".equals(half) ? 12 : 0), minute));
   }
 
   private static DateInput at(LocalDateTime local) {

@@ -1,5 +1,6 @@
 package org.candour.web.returns;
 
+import org.candour.web.common.savedforms.FormBodyFilter;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -48,9 +49,6 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ChronologyController {
   private static final int REFUSED = 422;
-
-  /** The body size limit, which allows for a whole imported spreadsheet in one field. */
-  private static final int MAX_BODY_BYTES = 8 * 1024 * 1024;
 
   private static final int MAX_ATTEMPTS = 4;
 
@@ -117,12 +115,9 @@ public class ChronologyController {
     return draftChronology.field().parts().stream().map(GroupSubfield::field).toList();
   }
 
-  /**
-   * Adds, edits or removes an entry, answers "none" or accepts imported entries, according to the
-   * {@code do} field.
-   */
+  /** Adds, edits or removes an entry, or answers "none", according to the {@code do} field. */
   @POST
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response write(MultivaluedMap<String, String> form, @Context SecurityContext security) {
     TenantUser user = PageCallerResolver.tenantUser(partnership, security);
     FormData formData = new FormData(form);
@@ -136,21 +131,6 @@ public class ChronologyController {
     return switch (formData.text("do")) {
       case "remove" -> execute(user, formData, now -> now.save(all -> without(all, was)));
       case "none" -> execute(user, formData, now -> now.save(new Value.Nil()));
-      case "take" -> {
-        List<Map<String, Value>> read =
-            ChronologyImportCodec.decode(draftChronology.field(), formData.text("read"));
-        boolean instead = formData.is("how", "instead");
-        yield execute(
-            user,
-            formData,
-            now ->
-                now.save(
-                    all -> {
-                      List<Map<String, Value>> both = new ArrayList<>(instead ? List.of() : all);
-                      both.addAll(read);
-                      return both;
-                    }));
-      }
       default -> entry(user, draftChronology, formData, was);
     };
   }

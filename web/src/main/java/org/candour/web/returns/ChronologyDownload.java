@@ -20,7 +20,6 @@ import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
-import org.candour.web.sheet.ChronologyWorkbookTemplate;
 
 /**
  * Downloads a chronology as a workbook with its columns and current entries. It renders no page, so

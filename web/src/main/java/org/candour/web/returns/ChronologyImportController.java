@@ -1,5 +1,10 @@
 package org.candour.web.returns;
 
+import org.candour.application.imports.ImportSource;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.form.FormData;
+import org.candour.web.imports.ImportPage;
+import org.candour.web.imports.ImportFlow;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -27,21 +32,14 @@ import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.form.FieldError;
-import org.candour.web.sheet.ParsedChronology;
-import org.candour.web.sheet.SpreadsheetReader;
-import org.candour.web.sheet.UnreadableSpreadsheetException;
 
-/**
- * Imports a chronology from a spreadsheet. The parsed entries are previewed, and saved only once
- * the user confirms.
- */
+/** Imports a chronology from a spreadsheet or Word table. */
 @Path(
     "p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/return/{agency}/chronology/sheet")
 @Controller
 @RequestScoped
 public class ChronologyImportController {
-  private static final int MAX_FILE_BYTES = 8 * 1024 * 1024;
-  private static final String FILE = "file";
+  private static final String TITLE = "Import a chronology";
 
   @Inject Casework casework;
   @Inject PageResponses pages;
@@ -64,55 +62,48 @@ public class ChronologyImportController {
   @GET
   public Response choose(@Context SecurityContext security) {
     ReturnView view = open(security);
-    return DraftChronology.of(view)
-        .filter(draftChronology -> view.sent().isEmpty())
-        .map(
-            draftChronology ->
-                show(200, ChronologyImportPage.uploadForm(draftChronology, List.of())))
+    return flow(view, security)
+        .filter(flow -> view.sent().isEmpty())
+        .map(ImportFlow::start)
         .orElseGet(() -> PageResponses.redirectTo(ReturnPage.url(view)));
   }
 
   @POST
   @AcceptsFileUpload
-  @MaxBodySize(MAX_FILE_BYTES)
+  @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
   public Response read(
       MultivaluedMap<String, String> form,
       @Context HttpServletRequest http,
       @Context SecurityContext security) {
     ReturnView view = open(security);
-    Optional<DraftChronology> asked = DraftChronology.of(view);
-    if (asked.isEmpty()) {
-      return PageResponses.redirectTo(ReturnPage.url(view));
-    }
-    DraftChronology draftChronology = asked.get();
-    Optional<UploadedFormFile> file = UploadedFormFile.of(http);
-    if (file.isEmpty()) {
-      return refused(draftChronology, "Select a file");
-    }
-    if (file.get().tooLarge()) {
-      return refused(
-          draftChronology,
-          "The file must be 8 MB or smaller. Copy only the entries into the template, without pictures, and upload that");
-    }
-    try {
-      ParsedChronology read =
-          ParsedChronology.of(
-              SpreadsheetReader.read(file.get().content()),
-              draftChronology.field(),
-              LondonTime.dayOf(casework.now()));
-      return show(
-          read.errors().isEmpty() ? 200 : 422,
-          ChronologyImportPage.of(draftChronology, file.get().name(), read));
-    } catch (UnreadableSpreadsheetException none) {
-      return refused(draftChronology, none.says());
-    }
+    return flow(view, security)
+        .map(
+            flow ->
+                flow.submit(
+                    new FormData(form),
+                    UploadedFormFile.of(http),
+                    saved -> PageResponses.redirectTo(flow.wording().back(), FlashMessage.CHRONOLOGY)))
+        .orElseGet(() -> PageResponses.redirectTo(ReturnPage.url(view)));
   }
 
-  private Response refused(DraftChronology draftChronology, String says) {
-    return show(
-        422,
-        ChronologyImportPage.uploadForm(draftChronology, List.of(FieldError.input(FILE, says))));
+  private Optional<ImportFlow> flow(ReturnView view, SecurityContext security) {
+    String chronology = ReturnPage.url(view) + ChronologyPage.PATH;
+    ImportPage.Wording wording =
+        new ImportPage.Wording(
+            CaseHeader.name(view.inCase()),
+            TITLE,
+            "Use your own file, with a column for the date and one for what happened. Or start from"
+                + " our spreadsheet, which has any entries that you have already made.",
+            "Up to 5,000 entries. Dates can be written as 14/1/2026, 12 to 14 Jan 2026 or c. March 2025.",
+            chronology + "/workbook",
+            "Save entries",
+            chronology + "/sheet",
+            chronology);
+    return casework
+        .returns()
+        .chronologyImporter(PageCallerResolver.tenantUser(partnership, security), view)
+        .map(importer -> new ImportFlow(importer, wording, (status, page) -> show(status, view, page)));
   }
 
   private ReturnView open(SecurityContext security) {
@@ -124,11 +115,11 @@ public class ChronologyImportController {
         .orElseThrow(NotFoundException::new);
   }
 
-  private Response show(int status, ChronologyImportPage page) {
+  private Response show(int status, ReturnView view, ImportPage page) {
     return pages.show(
         status,
-        "returns/sheet.vm",
-        CaseHeader.subpage(page.view().inCase(), "Import a chronology").failing(status != 200),
+        ImportFlow.TEMPLATE,
+        CaseHeader.subpage(view.inCase(), TITLE).failing(status != 200),
         page);
   }
 }

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.document.table.UnreadableTableException;
+import org.candour.document.table.TableReader;
+import org.candour.document.table.Sheet;
+import org.candour.document.table.Cell;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.io.ByteArrayOutputStream;
@@ -33,9 +37,6 @@ import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
-import org.candour.web.sheet.SheetTable;
-import org.candour.web.sheet.SpreadsheetReader;
-import org.candour.web.sheet.UnreadableSpreadsheetException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -206,13 +207,13 @@ class ActionPagesTest {
 
   @Test
   void are_a_spreadsheet_in_which_text_stays_text()
-      throws IOException, UnreadableSpreadsheetException {
+      throws IOException, UnreadableTableException {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     SpreadsheetWriter.write(file, new ActionExport(List.of(action(planned(true))), TODAY));
-    SheetTable table = SpreadsheetReader.read(ByteString.of(file.toByteArray())).get(0);
-    List<String> cells = table.rows().get(1).cells();
-    assertEquals("=1+1 & ring <them>.", cells.get(4));
-    assertEquals("2026-03-30", cells.get(6));
-    assertEquals("14 calls in May.", cells.get(9));
+    Sheet table = TableReader.read(file.toByteArray()).sheets().get(0);
+    List<Cell> cells = table.rows().get(1).cells();
+    assertEquals("=1+1 & ring <them>.", cells.get(4).text());
+    assertEquals("2026-03-30", cells.get(6).isoDate());
+    assertEquals("14 calls in May.", cells.get(9).text());
   }
 }

@@ -4,6 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.application.imports.ImportChoices;
+import org.candour.application.imports.ImportSource;
+import org.candour.application.imports.TableImporter;
+import org.candour.application.imports.ImportPreview;
+import org.candour.application.returns.ChronologyTarget;
+import java.io.ByteArrayOutputStream;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +33,6 @@ import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
-import org.candour.web.sheet.ParsedChronology;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -125,56 +130,22 @@ class ChronologyPagesTest {
   }
 
   @Test
-  void preview_an_import_and_carry_it_until_the_user_confirms() {
-    DraftChronology draftChronology = rows(new Value.Text(""));
-    Map<String, Value> part =
+  void offer_a_workbook_that_imports_as_the_same_entries() throws Exception {
+    Map<String, Value> partial =
         Map.of(
             Chronology.DAY, new Value.Partly(2025, Optional.of(3)),
             Chronology.EVENT, new Value.NotKnown());
-    ParsedChronology read =
-        new ParsedChronology(
-            "", List.of(part, EARLY), List.of(), List.of("NHS <number>"), List.of());
-    ChronologyImportPage page = ChronologyImportPage.of(draftChronology, "ours.xlsx", read);
-    assertEquals(List.of(part, EARLY), ChronologyImportCodec.decode(ASKED, page.read()));
-    String html = sheet(page);
-    assertTrue(html.contains("NHS &lt;number&gt;” does not match"), html);
-    assertTrue(html.contains("Save entries"), html);
-  }
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    new ChronologyWorkbookTemplate(ASKED, List.of(partial, EARLY)).file().writeTo(file);
 
-  @Test
-  void list_invalid_cells_and_import_nothing() {
-    ParsedChronology read =
-        new ParsedChronology(
-            "",
-            List.of(EARLY),
-            List.of(),
-            List.of(),
-            List.of(new ParsedChronology.CellError("B17", "“31/2/26” is no date")));
-    String html = sheet(ChronologyImportPage.of(rows(new Value.Text("")), "ours.xlsx", read));
-    assertTrue(html.contains("B17"), html);
-    assertFalse(html.contains("name=\"read\""), html);
-  }
-
-  private static String sheet(ChronologyImportPage page) {
-    return TestPageRenderer.page(
-        "returns/sheet.vm", CaseHeader.subpage(page.view().inCase(), "Chronology"), page);
-  }
-
-  @Test
-  void carry_yes_and_no_columns_through_an_import() {
-    Field asked =
-        Chronology.field(
-            "chronology",
-            "What?",
-            Optional.empty(),
-            Optional.empty(),
-            Map.of(Chronology.SEEN, "Seen?"));
-    List<Map<String, Value>> entries =
-        List.of(
-            Map.of(Chronology.SEEN, new Value.YesNo(true)),
-            Map.of(Chronology.SEEN, new Value.YesNo(false)));
+    ImportPreview<ChronologyTarget.Entry> preview =
+        TableImporter.preview(
+            ImportSource.read(file.toByteArray()),
+            new ChronologyTarget(ASKED, List.of(), LocalDate.of(2026, 12, 24)),
+            ImportChoices.NONE);
 
     assertEquals(
-        entries, ChronologyImportCodec.decode(asked, ChronologyImportCodec.encode(asked, entries)));
+        List.of(partial, EARLY),
+        preview.parsedRows().stream().map(ChronologyTarget.Entry::values).toList());
   }
 }

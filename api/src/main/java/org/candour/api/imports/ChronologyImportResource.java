@@ -1,0 +1,44 @@
+package org.candour.api.imports;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.filter.OutcomeResponses;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.command.TenantUser;
+import org.candour.application.imports.ImportSource;
+import org.candour.application.imports.TableImport;
+import org.candour.application.returns.ReturnLocator;
+import org.candour.http.Heavy;
+import org.candour.http.MaxBodySize;
+import org.eclipse.microprofile.config.Config;
+
+/** REST endpoint that imports entries into the chronology of a draft return. */
+@Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}/chronology/import")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class ChronologyImportResource {
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+  
+
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
+  @Heavy
+  public Response run(@PathParam("partnership") String partnership, @PathParam("reference") String reference, @PathParam("review") String review, @PathParam("step") String step, @PathParam("agency") String agency, JsonRequest json) {
+    TenantUser user = callers.tenantUser(partnership);
+    TableImport importer = casework.returns().view(user, new ReturnLocator(reference, review, step, agency)).flatMap(view -> casework.returns().chronologyImporter(user, view)).orElseThrow(ProblemException::notFound);
+    return OutcomeResponses.withoutETag(
+        ImportRequest.read(json).run(importer), Response.Status.OK, ImportResponse::of);
+  }
+}

@@ -1,0 +1,65 @@
+package org.candour.application.imports;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A column of an import target.
+ *
+ * @param aliases other headings for it in {@linkplain #normalise normal form}, most likely first;
+ *     {@code *} stands for any words
+ * @param combinable whether several of the file's columns may be joined into it
+ * @param values if not empty, the values to which the user matches the column's distinct texts
+ */
+public record ImportColumn(
+    String id,
+    String label,
+    boolean required,
+    List<String> aliases,
+    boolean combinable,
+    List<ImportOption> values) {
+  private static final int MAX_HEADING_LENGTH = 300;
+  private static final Pattern PARENTHESES = Pattern.compile("(?<=\\S)\\s*\\([^)]*\\)");
+  private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]+");
+
+  public ImportColumn {
+    aliases = List.copyOf(aliases);
+    values = List.copyOf(values);
+  }
+
+  public static ImportColumn optional(String id, String label, String... aliases) {
+    return new ImportColumn(id, label, false, List.of(aliases), false, List.of());
+  }
+
+  /** Returns how well a normalised heading matches, 0 being best, or -1 if it does not. */
+  int rank(String heading) {
+    List<String> names = Stream.concat(Stream.of(normalise(label), normalise(id)), aliases.stream()).toList();
+    for (int i = 0; i < names.size(); i++) {
+      if (matches(names.get(i), heading)) {
+        return i;
+      }
+    }
+    return -1;
+  }
+
+  private static boolean matches(String name, String heading) {
+    if (name.endsWith("*")) {
+      return heading.startsWith(name.substring(0, name.length() - 1));
+    }
+    return name.startsWith("*")
+        ? heading.endsWith(name.substring(1))
+        : heading.replace(" ", "").equals(name.replace(" ", ""));
+  }
+
+  /** Returns a heading in lower case, without punctuation, line breaks or text in parentheses. */
+  static String normalise(String heading) {
+    String start = heading.substring(0, Math.min(heading.length(), MAX_HEADING_LENGTH));
+    return normaliseValue(PARENTHESES.matcher(start).replaceAll(" "));
+  }
+
+  static String normaliseValue(String text) {
+    return PUNCTUATION.matcher(text.toLowerCase(Locale.UK)).replaceAll(" ").strip();
+  }
+}

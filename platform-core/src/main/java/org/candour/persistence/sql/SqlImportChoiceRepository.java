@@ -1,0 +1,33 @@
+package org.candour.persistence.sql;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.candour.application.store.imports.ImportChoiceRepository;
+import org.candour.domain.tenancy.PartnershipId;
+
+/** The SQL implementation of {@link ImportChoiceRepository}. */
+public record SqlImportChoiceRepository(Sql sql) implements ImportChoiceRepository {
+  @Override
+  public Map<String, String> of(PartnershipId partnership, String scope) {
+    return sql
+        .query(
+            "select fingerprint, choice from import_choice where partnership = ? and scope = ?",
+            row -> Map.entry(row.getString(1), row.getString(2)),
+            List.of(partnership.value(), scope))
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  @Override
+  public void put(PartnershipId partnership, String scope, String fingerprint, String choice) {
+    sql.update(
+        "insert into import_choice (partnership, scope, fingerprint, choice) values (?, ?, ?, ?)"
+            + " on duplicate key update choice = ?",
+        partnership.value(),
+        scope,
+        fingerprint,
+        choice,
+        choice);
+  }
+}
