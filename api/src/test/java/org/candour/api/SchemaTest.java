@@ -2,7 +2,6 @@ package org.candour.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.candour.api.imports.ImportResponse;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
@@ -54,6 +53,7 @@ import org.candour.api.frameworks.FrameworkCheckResource;
 import org.candour.api.frameworks.FrameworksResource;
 import org.candour.api.frameworks.PartnershipsResource;
 import org.candour.api.frameworks.PolicyResponse;
+import org.candour.api.imports.ImportResponse;
 import org.candour.api.json.WireCodes;
 import org.candour.api.meetings.AgendaItemResponse;
 import org.candour.api.meetings.AttendeeResponse;

@@ -20,24 +20,34 @@ import org.candour.application.imports.TableImport;
 import org.candour.application.returns.ReturnLocator;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
-import org.eclipse.microprofile.config.Config;
 
 /** REST endpoint that imports entries into the chronology of a draft return. */
-@Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}/chronology/import")
+@Path(
+    "partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}/chronology/import")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class ChronologyImportResource {
   @Inject ApiCallerResolver callers;
   @Inject Casework casework;
-  
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
-  public Response run(@PathParam("partnership") String partnership, @PathParam("reference") String reference, @PathParam("review") String review, @PathParam("step") String step, @PathParam("agency") String agency, JsonRequest json) {
+  public Response run(
+      @PathParam("partnership") String partnership,
+      @PathParam("reference") String reference,
+      @PathParam("review") String review,
+      @PathParam("step") String step,
+      @PathParam("agency") String agency,
+      JsonRequest json) {
     TenantUser user = callers.tenantUser(partnership);
-    TableImport importer = casework.returns().view(user, new ReturnLocator(reference, review, step, agency)).flatMap(view -> casework.returns().chronologyImporter(user, view)).orElseThrow(ProblemException::notFound);
+    TableImport importer =
+        casework
+            .returns()
+            .view(user, new ReturnLocator(reference, review, step, agency))
+            .flatMap(view -> casework.returns().chronologyImporter(user, view))
+            .orElseThrow(ProblemException::notFound);
     return OutcomeResponses.withoutETag(
         ImportRequest.read(json).run(importer), Response.Status.OK, ImportResponse::of);
   }

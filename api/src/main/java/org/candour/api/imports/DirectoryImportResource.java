@@ -17,7 +17,6 @@ import org.candour.application.Casework;
 import org.candour.application.command.TenantUser;
 import org.candour.application.imports.ImportSource;
 import org.candour.application.imports.TableImport;
-import org.candour.application.returns.ReturnLocator;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.eclipse.microprofile.config.Config;
@@ -35,10 +34,11 @@ public class DirectoryImportResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
-  public Response run(@PathParam("partnership") String partnership,  JsonRequest json) {
+  public Response run(@PathParam("partnership") String partnership, JsonRequest json) {
     TenantUser user = callers.tenantUser(partnership);
     boolean handOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
-    TableImport importer = casework.organisations().importer(user, handOver).orElseThrow(ProblemException::notFound);
+    TableImport importer =
+        casework.organisations().importer(user, handOver).orElseThrow(ProblemException::notFound);
     return OutcomeResponses.withoutETag(
         ImportRequest.read(json).run(importer), Response.Status.OK, ImportResponse::of);
   }

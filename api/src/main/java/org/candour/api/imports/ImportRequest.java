@@ -1,17 +1,17 @@
 package org.candour.api.imports;
 
-import org.candour.application.imports.ImportOption;
-import java.util.stream.Stream;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.api.json.JsonRequest;
 import org.candour.application.command.Outcome;
 import org.candour.application.imports.ImportChoices;
 import org.candour.application.imports.ImportChoices.ColumnText;
 import org.candour.application.imports.ImportChoices.SheetChoice;
+import org.candour.application.imports.ImportOption;
 import org.candour.application.imports.ImportPreview;
 import org.candour.application.imports.ImportResult;
 import org.candour.application.imports.ImportSource;
@@ -41,7 +41,9 @@ record ImportRequest(ByteString file, ImportChoices choices, boolean save) {
         .forEach(value -> values.put(value.getKey(), value.getValue()));
     ImportRequest request =
         new ImportRequest(
-            file(json), new ImportChoices(sheets, values, json.texts("options")), json.flag("save"));
+            file(json),
+            new ImportChoices(sheets, values, json.texts("options")),
+            json.flag("save"));
     json.validate();
     return request;
   }
@@ -82,7 +84,9 @@ record ImportRequest(ByteString file, ImportChoices choices, boolean save) {
       return new Outcome.Refused<>(
           preview.problems().stream().map(problem -> Reason.input("file", problem)).toList());
     }
-    return save ? importer.confirm(tables, choices) : new Outcome.Done<>(ImportResult.unsaved(preview));
+    return save
+        ? importer.confirm(tables, choices)
+        : new Outcome.Done<>(ImportResult.unsaved(preview));
   }
 
   /** Finds a choice that had no effect, because a misspelt id would otherwise go unnoticed. */
@@ -93,15 +97,21 @@ record ImportRequest(ByteString file, ImportChoices choices, boolean save) {
       if (sheet.isEmpty()) {
         return unknown("sheets", "Sheet " + chosen.getKey());
       }
-      for (Map.Entry<String, String> column : chosen.getValue().columns().orElse(Map.of()).entrySet()) {
+      for (Map.Entry<String, String> column :
+          chosen.getValue().columns().orElse(Map.of()).entrySet()) {
         if (sheet.get().columns().stream()
-            .noneMatch(found -> found.letter().equals(column.getKey()) && found.target().equals(column.getValue()))) {
+            .noneMatch(
+                found ->
+                    found.letter().equals(column.getKey())
+                        && found.target().equals(column.getValue()))) {
           return unknown("sheets", "A column of sheet " + chosen.getKey() + ", or its target,");
         }
       }
     }
     List<String> offered =
-        Stream.concat(Stream.of(ImportOption.HIDDEN_ROWS), preview.options().stream()).map(ImportOption::id).toList();
+        Stream.concat(Stream.of(ImportOption.HIDDEN_ROWS), preview.options().stream())
+            .map(ImportOption::id)
+            .toList();
     return offered.containsAll(choices.options())
         ? Optional.empty()
         : unknown("options", "One of the options");

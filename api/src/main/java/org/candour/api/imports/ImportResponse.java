@@ -44,13 +44,15 @@ public record ImportResponse(
       List<String> notes) {}
 
   /** A column of the file, and the target column that it feeds. */
-  public record ColumnResponse(String letter, String heading, boolean hidden, Optional<String> target) {}
+  public record ColumnResponse(
+      String letter, String heading, boolean hidden, Optional<String> target) {}
 
   /** A distinct text in a column with fixed values, and the value that it stands for. */
   public record ValueResponse(String column, String text, int rows, Optional<String> value) {}
 
   /** A column that can be imported into. */
-  public record TargetResponse(String id, String label, boolean required, List<OptionResponse> values) {}
+  public record TargetResponse(
+      String id, String label, boolean required, List<OptionResponse> values) {}
 
   /** An option of the import, or a value of a column. */
   public record OptionResponse(String id, String label) {}
@@ -61,17 +63,25 @@ public record ImportResponse(
         result.saved(),
         preview.rowsRead(),
         preview.headings(),
-        preview.taken().stream().map(row -> new TakenRow(row.sheet(), row.row(), row.cells())).toList(),
+        preview.taken().stream()
+            .map(row -> new TakenRow(row.sheet(), row.row(), row.cells()))
+            .toList(),
         messages(preview.leftOut()),
         messages(preview.guesses()),
         preview.notes(),
         preview.problems(),
         preview.sheets().stream().map(ImportResponse::sheet).toList(),
         preview.values().stream()
-            .map(match -> new ValueResponse(match.column(), match.text(), match.rows(), given(match.value())))
+            .map(
+                match ->
+                    new ValueResponse(
+                        match.column(), match.text(), match.rows(), given(match.value())))
             .toList(),
         preview.columns().stream()
-            .map(column -> new TargetResponse(column.id(), column.label(), column.required(), options(column.values())))
+            .map(
+                column ->
+                    new TargetResponse(
+                        column.id(), column.label(), column.required(), options(column.values())))
             .toList(),
         options(preview.options()),
         result.links().stream().map(PeopleResponse.InvitationLinkResponse::of).toList());
@@ -87,13 +97,18 @@ public record ImportResponse(
         Optional.of(sheet.headingRow()).filter(row -> row > 0),
         sheet.remembered(),
         sheet.columns().stream()
-            .map(column -> new ColumnResponse(column.letter(), column.heading(), column.hidden(), given(column.target())))
+            .map(
+                column ->
+                    new ColumnResponse(
+                        column.letter(), column.heading(), column.hidden(), given(column.target())))
             .toList(),
         sheet.notes());
   }
 
   private static List<RowMessage> messages(List<ImportPreview.RowMessage> messages) {
-    return messages.stream().map(row -> new RowMessage(row.sheet(), row.row(), row.message())).toList();
+    return messages.stream()
+        .map(row -> new RowMessage(row.sheet(), row.row(), row.message()))
+        .toList();
   }
 
   private static List<OptionResponse> options(List<ImportOption> options) {

@@ -2,10 +2,10 @@ package org.candour.deploy.benchmark;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.candour.deploy.launch.DemoSignInClient;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
+import org.candour.deploy.launch.DemoSignInClient;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;

@@ -1,7 +1,7 @@
 package org.candour.application.command;
 
-import org.candour.domain.body.Organisation;
 import java.util.Optional;
+import org.candour.domain.body.Organisation;
 import org.candour.domain.storage.Stored;
 
 /**

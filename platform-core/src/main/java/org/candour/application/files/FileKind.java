@@ -1,11 +1,11 @@
 package org.candour.application.files;
 
-import org.candour.document.office.OfficeInspector;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.candour.document.office.OfficeInspector;
 
 /** The accepted file types, detected from the content rather than the file name. */
 public enum FileKind {
@@ -98,7 +98,8 @@ public enum FileKind {
     Optional<FileKind> text = text(start, length, name);
     // readers accept other bytes before a PDF's header, but a text may merely mention it
     boolean latePdf =
-        begins.contains("%PDF-") && text.filter(kind -> kind.extensions().contains(extension(name))).isEmpty();
+        begins.contains("%PDF-")
+            && text.filter(kind -> kind.extensions().contains(extension(name))).isEmpty();
     return Arrays.stream(values())
         .filter(kind -> kind.matchesMagic(begins))
         .findFirst()
@@ -119,7 +120,8 @@ public enum FileKind {
   }
 
   /**
-   * Detects plain text, which has no control characters other than tabs, line or page breaks and the end-of-file mark.
+   * Detects plain text, which has no control characters other than tabs, line or page breaks and
+   * the end-of-file mark.
    */
   private static Optional<FileKind> text(byte[] start, int length, String name) {
     boolean wide = length > 1 && (start[0] & 0xff) + (start[1] & 0xff) == 0xff + 0xfe;

@@ -1,7 +1,7 @@
 package org.candour.application.files;
 
-import org.candour.document.office.OfficeFormat;
 import java.util.Locale;
+import org.candour.document.office.OfficeFormat;
 import org.candour.domain.rule.Reason;
 
 /** Thrown when an uploaded file is rejected. Carries the reason for the user. */
@@ -62,7 +62,9 @@ final class RejectedFileException extends Exception {
 
   static RejectedFileException restricted(String name) {
     return new RejectedFileException(
-        "“" + name + "” is encrypted by a sensitivity label or restricted access, so other agencies could not open it.",
+        "“"
+            + name
+            + "” is encrypted by a sensitivity label or restricted access, so other agencies could not open it.",
         "Save a copy without the restriction, or ask your IT team to, and attach that.");
   }
 

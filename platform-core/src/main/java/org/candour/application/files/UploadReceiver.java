@@ -1,6 +1,5 @@
 package org.candour.application.files;
 
-import org.candour.document.office.OfficeInspector;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.GeneralSecurityException;
@@ -14,6 +13,7 @@ import org.candour.application.store.Store;
 import org.candour.application.store.files.ChunkStore;
 import org.candour.application.store.files.FileRepository;
 import org.candour.application.store.files.FileRow.Scan;
+import org.candour.document.office.OfficeInspector;
 import org.candour.document.pdf.PdfLockDetector;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
@@ -104,7 +104,9 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig storage) {
         mayBeLocked |= detected.isPresent() && detected.get().mayBeLocked(piece, length);
         if (next == 0
             && detected.isPresent()
-            && !detected.get().hasEndMarker(tail(number == 0 ? new byte[0] : other, piece, length))) {
+            && !detected
+                .get()
+                .hasEndMarker(tail(number == 0 ? new byte[0] : other, piece, length))) {
           throw RejectedFileException.truncated(name);
         }
         byte[] encrypted = cipher.encrypt(number, next == 0, piece, length);

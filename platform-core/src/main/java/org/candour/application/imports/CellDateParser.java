@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param monthFirst whether 5/3/24 is in May
  */
 public record CellDateParser(LocalDate today, boolean monthFirst) {
-  private static final String HINT = " Enter a date such as 14/1/2026, a month and year, or a year.";
+  private static final String HINT =
+      " Enter a date such as 14/1/2026, a month and year, or a year.";
   private static final int MAX_LENGTH = 120;
   private static final String ORDINAL = "(?:st|nd|rd|th)?";
   private static final String REST = "(?:(?:t(?=\\d)|[ ,:_]+(?:at |@ ?|- )?)(.+)|\\.)?";
@@ -44,11 +45,15 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
       Pattern.compile("(\\d{4})(?:[-/.](\\d{1,2})[-/.](\\d{1,2})|(\\d{2})(\\d{2}))" + REST);
   private static final Pattern DAY =
       Pattern.compile(
-          "(\\d{1,2})" + ORDINAL + "(?: of)?(?:[-/. ]+(?=\\d)|[-/. ]*(?=[a-z]))(\\d{1,2}|[a-z]{3,9})"
-              + "(?:[-/.,' ]+|(?<=[a-z]))(\\d{4}|\\d{2})" + REST);
+          "(\\d{1,2})"
+              + ORDINAL
+              + "(?: of)?(?:[-/. ]+(?=\\d)|[-/. ]*(?=[a-z]))(\\d{1,2}|[a-z]{3,9})"
+              + "(?:[-/.,' ]+|(?<=[a-z]))(\\d{4}|\\d{2})"
+              + REST);
   private static final Pattern NAMED_MONTH_FIRST =
       Pattern.compile("([a-z]{3,9})\\.? (\\d{1,2})" + ORDINAL + ",? (\\d{4})" + REST);
-  private static final Pattern NUMERIC = Pattern.compile("\\??(\\d{1,2})[-/.](\\d{1,2})[-/.]\\d{2}.*");
+  private static final Pattern NUMERIC =
+      Pattern.compile("\\??(\\d{1,2})[-/.](\\d{1,2})[-/.]\\d{2}.*");
   private static final Pattern MONTH =
       Pattern.compile("(\\d{1,2}|[a-z]{3,9})[-/., ]+(\\d{4})|(\\d{4})-(\\d{2})");
   private static final Pattern SHORT_MONTH = Pattern.compile("([a-z]{3,4})-(\\d{2})");
@@ -82,7 +87,10 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
       }
     } catch (AmbiguousYearException ambiguous) {
       throw new InvalidDateException(
-          ImportRow.quote(typed) + " may be in " + ambiguous.getMessage() + ". Write the year with 4 numbers.");
+          ImportRow.quote(typed)
+              + " may be in "
+              + ambiguous.getMessage()
+              + ". Write the year with 4 numbers.");
     } catch (DateTimeException | IllegalArgumentException impossible) {
       throw new InvalidDateException(
           ImportRow.quote(typed)
@@ -90,7 +98,8 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
               + (monthFirst ? "month before the day." : "day before the month."));
     }
     return date.orElseThrow(
-        () -> new InvalidDateException(ImportRow.quote(typed) + " cannot be read as a date." + HINT));
+        () ->
+            new InvalidDateException(ImportRow.quote(typed) + " cannot be read as a date." + HINT));
   }
 
   /** How the numbers in a date such as 5/3/24 can be ordered. */
@@ -123,7 +132,8 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
     } else if (about.matches()) {
       date = single(about.group(1) != null ? about.group(1) : about.group(2));
     }
-    return date.map(found -> CellDate.of(found.value()).withQualifier(typed).withGuess(found.guess()));
+    return date.map(
+        found -> CellDate.of(found.value()).withQualifier(typed).withGuess(found.guess()));
   }
 
   private Optional<CellDate> range(String text) {
@@ -136,11 +146,15 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
       Optional<CellDate> end = trySingle(plain.substring(separator.end()));
       Optional<CellDate> start = end.flatMap(to -> trySingle(from).or(() -> shortStart(from, to)));
       if (start.isPresent() && !firstDay(start.get()).isAfter(firstDay(end.get()))) {
-        String word = separator.group().matches(" (and|&) ") && !text.startsWith("between") ? "and " : "to ";
+        String word =
+            separator.group().matches(" (and|&) ") && !text.startsWith("between") ? "and " : "to ";
         return Optional.of(
-            start.get()
+            start
+                .get()
                 .withQualifier(
-                    word + end.get().value().words() + end.get().time().map(time -> " " + time).orElse("")));
+                    word
+                        + end.get().value().words()
+                        + end.get().time().map(time -> " " + time).orElse("")));
       }
     }
     return Optional.empty();
@@ -241,7 +255,9 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
       return Optional.of(at(date.atTime(time.get()), true));
     }
     boolean times = rest.matches("\\d\\d?[:.]\\d\\d ?(-|to) ?\\d\\d?[:.]\\d\\d");
-    return times || !rest.matches(".*\\d.*") ? Optional.of(plain.withQualifier(rest)) : Optional.empty();
+    return times || !rest.matches(".*\\d.*")
+        ? Optional.of(plain.withQualifier(rest))
+        : Optional.empty();
   }
 
   private static CellDate inLondon(LocalDate date, LocalTime time, String zone) {

@@ -1,5 +1,6 @@
 package org.candour.application.imports;
 
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -35,7 +36,8 @@ public record ImportColumn(
 
   /** Returns how well a normalised heading matches, 0 being best, or -1 if it does not. */
   int rank(String heading) {
-    List<String> names = Stream.concat(Stream.of(normalise(label), normalise(id)), aliases.stream()).toList();
+    List<String> names =
+        Stream.concat(Stream.of(normalise(label), normalise(id)), aliases.stream()).toList();
     for (int i = 0; i < names.size(); i++) {
       if (matches(names.get(i), heading)) {
         return i;
@@ -60,6 +62,9 @@ public record ImportColumn(
   }
 
   static String normaliseValue(String text) {
-    return PUNCTUATION.matcher(text.toLowerCase(Locale.UK)).replaceAll(" ").strip();
+    return PUNCTUATION
+        .matcher(Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.UK))
+        .replaceAll(" ")
+        .strip();
   }
 }

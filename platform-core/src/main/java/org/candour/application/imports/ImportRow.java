@@ -10,7 +10,9 @@ import org.candour.document.table.Row;
 import org.candour.document.table.Sheet;
 import org.candour.domain.form.TextInput;
 
-/** A row as a target's parser sees it: by target column, with a place for rejections and guesses. */
+/**
+ * A row as a target's parser sees it: by target column, with a place for rejections and guesses.
+ */
 public final class ImportRow {
   /** What people type in a cell that has no value. */
   private static final Set<String> DASHES = Set.of("-", "–", "—", "--");

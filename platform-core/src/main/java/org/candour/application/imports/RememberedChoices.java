@@ -49,7 +49,8 @@ record RememberedChoices(Map<String, String> byFingerprint) {
     Map<String, String> choices = new HashMap<>();
     for (SheetMatch sheet : preview.sheets()) {
       if (sheet.headingRow() > 0) {
-        String key = headingsKey(sheet.columns().stream().map(c -> c.letter() + " " + c.heading()).toList());
+        String key =
+            headingsKey(sheet.columns().stream().map(c -> c.letter() + " " + c.heading()).toList());
         choices.put(fingerprint(sheet.number() + key), Boolean.toString(sheet.included()));
         if (sheet.included()) {
           choices.put(fingerprint(key), encode(sheet.columns()));

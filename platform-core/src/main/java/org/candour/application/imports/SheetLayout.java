@@ -57,7 +57,8 @@ record SheetLayout(
   private boolean couldBeHeadings() {
     return remembered
         || targets.size() > 1
-        || headings.stream().noneMatch(text -> !text.isEmpty() && Character.isDigit(text.charAt(0)));
+        || headings.stream()
+            .noneMatch(text -> !text.isEmpty() && Character.isDigit(text.charAt(0)));
   }
 
   private long width() {
@@ -67,7 +68,8 @@ record SheetLayout(
   private static SheetLayout at(
       Row row, Sheet sheet, List<ImportColumn> columns, RememberedChoices remembered) {
     List<String> headings = headingsIn(row);
-    SheetLayout guessed = new SheetLayout(row.number(), headings, guess(row, sheet, columns), false);
+    SheetLayout guessed =
+        new SheetLayout(row.number(), headings, guess(row, sheet, columns), false);
     return remembered
         .columns(guessed.letteredHeadings())
         .map(earlier -> guessed.with(earlier, sheet, columns).targets())
@@ -85,7 +87,8 @@ record SheetLayout(
   }
 
   /** Gives each target column its best heading, so that "Date of contact" beats "Date of birth". */
-  private static SortedMap<Integer, String> guess(Row row, Sheet sheet, List<ImportColumn> columns) {
+  private static SortedMap<Integer, String> guess(
+      Row row, Sheet sheet, List<ImportColumn> columns) {
     record Candidate(int rank, int position, String target) {}
     List<Candidate> candidates = new ArrayList<>();
     for (int position = 0; position < row.cells().size(); position++) {

@@ -1,10 +1,10 @@
 package org.candour.application.imports;
 
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,7 +42,8 @@ public final class TableImporter<T> {
   }
 
   /** Previews a file without regard to earlier imports. */
-  public static <T> ImportPreview<T> preview(TableFile file, ImportTarget<T> target, ImportChoices choices) {
+  public static <T> ImportPreview<T> preview(
+      TableFile file, ImportTarget<T> target, ImportChoices choices) {
     return preview(file, target, choices, new RememberedChoices(Map.of()));
   }
 
@@ -138,7 +139,8 @@ public final class TableImporter<T> {
           name + " is too long to read to the end. Copy the rows you need into a new file.");
     }
     if (!layout.missing(columns).isEmpty()) {
-      return Optional.of("In " + name + ", match a column to " + labels(layout.missing(columns)) + ".");
+      return Optional.of(
+          "In " + name + ", match a column to " + labels(layout.missing(columns)) + ".");
     }
     return columns.stream()
         .filter(column -> !column.combinable() && layout.positionsOf(column.id()).size() > 1)
@@ -182,7 +184,8 @@ public final class TableImporter<T> {
       return Optional.of("Nothing in the columns that are imported.");
     }
     if (layout.targets().keySet().stream()
-        .allMatch(at -> ImportRow.excerpt(ImportRow.text(row.cell(at))).equals(layout.heading(at)))) {
+        .allMatch(
+            at -> ImportRow.excerpt(ImportRow.text(row.cell(at))).equals(layout.heading(at)))) {
       return Optional.of("Repeats the headings.");
     }
     if (filled.stream().map(row::cell).allMatch(cell -> cell.struck() || cell.merged())

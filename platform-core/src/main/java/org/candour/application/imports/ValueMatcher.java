@@ -7,7 +7,9 @@ import java.util.Optional;
 import org.candour.application.imports.ImportChoices.ColumnText;
 import org.candour.application.imports.ImportPreview.ValueMatch;
 
-/** Matches the texts in columns with fixed values, and counts each distinct text for the preview. */
+/**
+ * Matches the texts in columns with fixed values, and counts each distinct text for the preview.
+ */
 final class ValueMatcher {
   /** Further texts are still matched by name, but the user is not asked about them. */
   private static final int MAX_LISTED = 100;

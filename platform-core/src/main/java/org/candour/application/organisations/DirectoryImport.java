@@ -7,13 +7,13 @@ import org.candour.application.command.CommandOptions;
 import org.candour.application.command.ImportOrganisations;
 import org.candour.application.command.ImportOrganisations.Item;
 import org.candour.application.command.Outcome;
+import org.candour.application.crypto.IssuedInvitationLink;
 import org.candour.application.imports.ImportChoices;
 import org.candour.application.imports.ImportPreview;
 import org.candour.application.imports.ImportResult;
 import org.candour.application.imports.ImportService;
 import org.candour.application.imports.TableImport;
 import org.candour.application.people.ContactEnroller;
-import org.candour.application.crypto.IssuedInvitationLink;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
@@ -44,7 +44,8 @@ record DirectoryImport(
             CommandOptions.now(),
             Optional.empty(),
             context ->
-                new CommandRunner.Written<>(new ImportResult(preview, true, add(context, command)), ""),
+                new CommandRunner.Written<>(
+                    new ImportResult(preview, true, add(context, command)), ""),
             repeated -> new Outcome.Done<>(ImportResult.unsaved(preview)));
     if (outcome instanceof Outcome.Done<ImportResult>) {
       imports().remember(preview);
@@ -52,7 +53,8 @@ record DirectoryImport(
     return outcome;
   }
 
-  private static List<IssuedInvitationLink> add(CommandContext context, ImportOrganisations command) {
+  private static List<IssuedInvitationLink> add(
+      CommandContext context, ImportOrganisations command) {
     if (!context.caller().inBusinessUnit()) {
       throw new RollbackException(new Outcome.NotFound<>("organisation"));
     }
@@ -63,7 +65,10 @@ record DirectoryImport(
     List<IssuedInvitationLink> links = new ArrayList<>();
     for (int i = 0; i < ids.size(); i++) {
       String id = ids.get(i);
-      command.items().get(i).contact()
+      command
+          .items()
+          .get(i)
+          .contact()
           .flatMap(contact -> enroller.enrol(id, contact, OrganisationService.CONTACT).link())
           .ifPresent(links::add);
     }

@@ -47,14 +47,19 @@ final class DirectoryRowParser implements ImportTarget.RowParser<Item> {
         .policyAgencies()
         .forEach(
             agency ->
-                unavailable.put(Organisation.nameKey(agency.name()), "Already an agency in the policy."));
+                unavailable.put(
+                    Organisation.nameKey(agency.name()), "Already an agency in the policy."));
     for (Organisation existing : directory.organisations()) {
       String key = Organisation.nameKey(existing.displayName());
       listed.add(key);
       known.put(
           key,
           new OrganisationDetails(
-              existing.agency(), existing.name(), existing.location(), existing.mailbox(), existing.telephone()));
+              existing.agency(),
+              existing.name(),
+              existing.location(),
+              existing.mailbox(),
+              existing.telephone()));
       if (existing.archived()) {
         unavailable.put(key, "Archived in the directory. Restore it there if you need it.");
       }
@@ -92,7 +97,9 @@ final class DirectoryRowParser implements ImportTarget.RowParser<Item> {
     }
     if (contact.isPresent() && contacts >= MAX_CONTACTS) {
       return row.reject(
-          "One import adds up to " + MAX_CONTACTS + " contacts. Import the same file again for the rest.");
+          "One import adds up to "
+              + MAX_CONTACTS
+              + " contacts. Import the same file again for the rest.");
     }
     OrganisationDetails earlier = known.putIfAbsent(key, details);
     if (earlier != null) {
@@ -113,7 +120,8 @@ final class DirectoryRowParser implements ImportTarget.RowParser<Item> {
   private String repeat(String key, OrganisationDetails earlier, OrganisationDetails details) {
     boolean differs =
         (details.mailbox().isPresent() && !details.mailbox().equals(earlier.mailbox()))
-            || (details.telephone().isPresent() && !details.telephone().equals(earlier.telephone()));
+            || (details.telephone().isPresent()
+                && !details.telephone().equals(earlier.telephone()));
     return (listed.contains(key) ? "Already in the directory" : "Already in an earlier row")
         + (differs
             ? ", with other details, which are kept. If this is a different organisation, give a"
@@ -149,14 +157,18 @@ final class DirectoryRowParser implements ImportTarget.RowParser<Item> {
   }
 
   private static Optional<String> optional(ImportRow row, String column) {
-    return Optional.of(row.line(column)).filter(text -> !text.matches("(?i)|n/a|none|not known|tbc"));
+    return Optional.of(row.line(column))
+        .filter(text -> !text.matches("(?i)|n/a|none|not known|tbc"));
   }
 
   private static Optional<String> email(ImportRow row, String column) {
     Optional<String> address = optional(row, column).map(WorkEmailAddress::extract);
     address
         .filter(text -> !WorkEmailAddress.isValid(text))
-        .ifPresent(text -> row.reject(column, quote(text) + " is not one email address, like name@example.org."));
+        .ifPresent(
+            text ->
+                row.reject(
+                    column, quote(text) + " is not one email address, like name@example.org."));
     return address;
   }
 
@@ -168,7 +180,10 @@ final class DirectoryRowParser implements ImportTarget.RowParser<Item> {
     }
     number
         .filter(text -> !ContactDetails.isTelephoneNumber(text))
-        .ifPresent(text -> row.reject(column, quote(text) + " is not a telephone number, like 01632 960 001."));
+        .ifPresent(
+            text ->
+                row.reject(
+                    column, quote(text) + " is not a telephone number, like 01632 960 001."));
     return number;
   }
 

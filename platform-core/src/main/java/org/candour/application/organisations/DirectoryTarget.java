@@ -35,34 +35,71 @@ record DirectoryTarget(DirectoryView directory) implements ImportTarget<ImportOr
             "Name",
             true,
             List.of(
-                "organisation", "organisation name", "organization", "establishment name",
-                "establishment", "school", "school name", "practice", "practice name", "surgery",
-                "provider", "provider name", "setting", "setting name", "name of *"),
+                "organisation",
+                "organisation name",
+                "organization",
+                "establishment name",
+                "establishment",
+                "school",
+                "school name",
+                "practice",
+                "practice name",
+                "surgery",
+                "provider",
+                "provider name",
+                "setting",
+                "setting name",
+                "name of *"),
             false,
             List.of()),
         ImportColumn.optional(LOCATION, "Town or postcode", "town", "postcode", "locality", "area"),
         new ImportColumn(
             AGENCY, "Comes under", false, List.of("sector", "type", "category"), false, agencies),
         ImportColumn.optional(
-            MAILBOX, "Team mailbox", "email", "email address", "safeguarding email", "office email",
-            "main email", "school email"),
+            MAILBOX,
+            "Team mailbox",
+            "email",
+            "email address",
+            "safeguarding email",
+            "office email",
+            "main email",
+            "school email"),
         ImportColumn.optional(
-            TELEPHONE, "Main telephone number", "telephone number", "telephone num", "phone",
-            "phone number", "tel", "tel no"),
+            TELEPHONE,
+            "Main telephone number",
+            "telephone number",
+            "telephone num",
+            "phone",
+            "phone number",
+            "tel",
+            "tel no"),
         ImportColumn.optional(
-            CONTACT_NAME, "Contact’s name", "contact", "safeguarding lead",
-            "designated safeguarding lead", "dsl", "dsl name"),
+            CONTACT_NAME,
+            "Contact’s name",
+            "contact",
+            "safeguarding lead",
+            "designated safeguarding lead",
+            "dsl",
+            "dsl name"),
         ImportColumn.optional(
-            CONTACT_EMAIL, "Contact’s email address", "contact email address",
-            "safeguarding lead email", "dsl email"),
+            CONTACT_EMAIL,
+            "Contact’s email address",
+            "contact email address",
+            "safeguarding lead email",
+            "dsl email"),
         ImportColumn.optional(
-            CONTACT_TELEPHONE, "Contact’s telephone number", "contact phone", "dsl phone", "mobile"));
+            CONTACT_TELEPHONE,
+            "Contact’s telephone number",
+            "contact phone",
+            "dsl phone",
+            "mobile"));
   }
 
   @Override
   public List<ImportOption> options() {
     return List.of(
-        new ImportOption(INVITE_CONTACTS, "Add the contacts too, and invite those without an account"));
+        new ImportOption(
+            INVITE_CONTACTS, "Add the contacts too, and invite those without an account"));
   }
 
   @Override
@@ -87,6 +124,9 @@ record DirectoryTarget(DirectoryView directory) implements ImportTarget<ImportOr
   }
 
   private static String describe(NewContact contact) {
-    return contact.name() + ", " + contact.address() + contact.telephone().map(n -> ", " + n).orElse("");
+    return contact.name()
+        + ", "
+        + contact.address()
+        + contact.telephone().map(n -> ", " + n).orElse("");
   }
 }

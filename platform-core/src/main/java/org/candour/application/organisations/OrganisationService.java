@@ -1,11 +1,11 @@
 package org.candour.application.organisations;
 
-import org.candour.application.imports.TableImport;
 import java.util.Optional;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.OrganisationCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
+import org.candour.application.imports.TableImport;
 import org.candour.application.people.ContactEnroller;
 import org.candour.application.people.EnrolledContact;
 import org.candour.application.request.Caller;

@@ -1,6 +1,5 @@
 package org.candour.application.organisations;
 
-import org.candour.domain.body.Organisation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import org.candour.application.command.OrganisationDetails;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
+import org.candour.domain.body.Organisation;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.OrganisationEvent;
@@ -53,7 +53,9 @@ public record OrganisationWriter(CommandContext context) {
   }
 
   void change(String id, OrganisationDetails details, boolean archived) {
-    append(PartnershipJournal.of(context.request()).journal(), List.of(toEvent(id, details, archived)));
+    append(
+        PartnershipJournal.of(context.request()).journal(),
+        List.of(toEvent(id, details, archived)));
   }
 
   private void append(PartnershipData.Journal journal, List<JournalEvent> events) {
@@ -61,21 +63,21 @@ public record OrganisationWriter(CommandContext context) {
         .append(journal, context.proposal(events), false, context.caller().framework());
   }
 
-  private static OrganisationEvent.OrganisationRecorded toEvent(String id, OrganisationDetails details, boolean archived) {
+  private static OrganisationEvent.OrganisationRecorded toEvent(
+      String id, OrganisationDetails details, boolean archived) {
     Map<String, Value> answers = new HashMap<>();
     put(
         answers,
         OrganisationEvent.OrganisationRecorded.MAILBOX,
         details.mailbox().map(WorkEmailAddress::extract));
     put(answers, OrganisationEvent.OrganisationRecorded.TELEPHONE, details.telephone());
-    return
-        new OrganisationEvent.OrganisationRecorded(
-            id,
-            details.agency(),
-            oneLine(details.name()),
-            oneLine(details.location()),
-            archived,
-            answers);
+    return new OrganisationEvent.OrganisationRecorded(
+        id,
+        details.agency(),
+        oneLine(details.name()),
+        oneLine(details.location()),
+        archived,
+        answers);
   }
 
   private static void put(Map<String, Value> answers, String key, Optional<String> text) {

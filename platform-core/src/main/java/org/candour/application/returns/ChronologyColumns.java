@@ -60,7 +60,8 @@ final class ChronologyColumns {
     }
     columns.add(ImportColumn.optional(END_DATE, "End date", "date to", "finish date"));
     columns.add(ImportColumn.optional(END_TIME, "End time", "finish time"));
-    columns.add(ImportColumn.optional(SEQUENCE, "Order within a day", "sequence", "seq", "event ref"));
+    columns.add(
+        ImportColumn.optional(SEQUENCE, "Order within a day", "sequence", "seq", "event ref"));
     return columns;
   }
 }

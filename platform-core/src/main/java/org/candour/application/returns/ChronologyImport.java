@@ -60,7 +60,8 @@ record ChronologyImport(ReturnService returns, TenantUser user, ReturnView view,
       if (outcome instanceof Outcome.Changed<ReturnLocator> && attempt == MAX_ATTEMPTS) {
         return new Outcome.Refused<>(
             List.of(
-                Reason.input("file", "A colleague is changing this chronology, so nothing was imported.")
+                Reason.input(
+                        "file", "A colleague is changing this chronology, so nothing was imported.")
                     .withRemedy("Try again.")));
       }
       current =

@@ -83,7 +83,8 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
       Field field = part.field();
       if (row.text(field.id()).isEmpty()) {
         if (part.needed()) {
-          row.reject(field.id(), quote(field.label()) + " is empty. Fill it in, or write “not known”.");
+          row.reject(
+              field.id(), quote(field.label()) + " is empty. Fill it in, or write “not known”.");
         }
       } else if (!field.id().equals(Chronology.DAY)) {
         value(row, field).ifPresent(value -> entry.put(field.id(), value));
@@ -155,7 +156,9 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
     if (NOT_KNOWN.contains(lower)) {
       return Optional.of(new Value.NotKnown());
     }
-    row.reject(field.id(), "Enter yes, no or not known for " + quote(field.label()) + ", or leave it blank.");
+    row.reject(
+        field.id(),
+        "Enter yes, no or not known for " + quote(field.label()) + ", or leave it blank.");
     return Optional.empty();
   }
 
@@ -170,7 +173,8 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
     if (TIME_AS_NUMBER.matcher(text).matches()) {
       guessed = CellTimeParser.parse(text + "0");
     } else if (FRACTION_OF_DAY.matcher(text).matches()) {
-      guessed = Optional.of(LocalTime.MIN.plusMinutes(Math.round(Double.parseDouble(text) * 24 * 60)));
+      guessed =
+          Optional.of(LocalTime.MIN.plusMinutes(Math.round(Double.parseDouble(text) * 24 * 60)));
     }
     if (guessed.isPresent()) {
       row.guess(column, quote(text) + " is read as " + guessed.get() + ".");
@@ -203,7 +207,8 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
     if (chronology.parts().stream().anyMatch(part -> part.field().id().equals(Chronology.TIME))) {
       entry.put(Chronology.TIME, new Value.Text(text));
     } else {
-      entry.computeIfPresent(Chronology.EVENT, (id, event) -> new Value.Text(text + ": " + event.words()));
+      entry.computeIfPresent(
+          Chronology.EVENT, (id, event) -> new Value.Text(text + ": " + event.words()));
     }
   }
 
@@ -229,7 +234,8 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
       Value value = entry.get(id);
       if (value != null) {
         if (value.knownDay().filter(day -> day.first().isAfter(today)).isPresent()) {
-          row.reject(id, quote(value.words()) + " is in the future. Write the date on which it happened.");
+          row.reject(
+              id, quote(value.words()) + " is in the future. Write the date on which it happened.");
         }
         part.field().validate(value).ifPresent(reason -> row.reject(id, reason.says()));
       }

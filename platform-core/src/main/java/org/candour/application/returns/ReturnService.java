@@ -2,7 +2,6 @@ package org.candour.application.returns;
 
 import static java.util.Comparator.naturalOrder;
 
-import org.candour.application.imports.TableImport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,7 @@ import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.ReturnCommand;
 import org.candour.application.command.TenantUser;
+import org.candour.application.imports.TableImport;
 import org.candour.application.mail.OutboxRepository;
 import org.candour.application.mail.OutboxRow;
 import org.candour.application.request.CommandRunner;

@@ -1,8 +1,5 @@
 package org.candour.document.table;
 
-import org.apache.poi.poifs.filesystem.POIFSFileSystem;
-import org.candour.document.office.OleContainer;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +12,8 @@ import org.apache.poi.hwpf.usermodel.Table;
 import org.apache.poi.hwpf.usermodel.TableCell;
 import org.apache.poi.hwpf.usermodel.TableIterator;
 import org.apache.poi.hwpf.usermodel.TableRow;
+import org.apache.poi.poifs.filesystem.POIFSFileSystem;
+import org.candour.document.office.OleContainer;
 
 /** Reads the tables of a Word 97-2003 document with POI. */
 final class DocReader {
@@ -22,7 +21,7 @@ final class DocReader {
 
   static void read(byte[] content, TableCollector tables) throws IOException {
     try (POIFSFileSystem ole = OleContainer.open(content);
- HWPFDocument document = new HWPFDocument(ole)) {
+        HWPFDocument document = new HWPFDocument(ole)) {
       for (TableIterator all = new TableIterator(document.getRange()); all.hasNext(); ) {
         Table table = all.next();
         for (int row = 0; row < table.numRows() && !tables.isFull(); row++) {

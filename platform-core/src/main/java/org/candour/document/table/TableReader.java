@@ -123,10 +123,16 @@ public final class TableReader {
         CHOOSE_ANOTHER);
     String text = TextDecoder.decode(content, tables);
     refuse(MARKUP, text, SAVE_AGAIN);
-    if (text.indexOf('\0') >= 0) {
+    if (isBinary(text)) {
       throw new UnreadableTableException("This type of file cannot be read.", CHOOSE_ANOTHER);
     }
     CsvReader.read(text, tables);
+  }
+
+  /** Tolerates the odd control character, which database exports leave in text. */
+  private static boolean isBinary(String text) {
+    long controls = text.chars().filter(c -> c < '\t' || (c > '\r' && c < 0x1b)).count();
+    return controls > 2 + text.length() / 50;
   }
 
   private static void refuse(Map<Pattern, String> formats, String start, String remedy)

@@ -1,7 +1,5 @@
 package org.candour.document.table;
 
-import org.candour.document.office.OleContainer;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -39,6 +37,7 @@ import org.apache.poi.poifs.filesystem.POIFSFileSystem;
 import org.apache.poi.ss.usermodel.BuiltinFormats;
 import org.apache.poi.ss.usermodel.FormulaError;
 import org.apache.poi.ss.util.CellRangeAddress;
+import org.candour.document.office.OleContainer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads an Excel 97-2003 workbook from POI's stream of records. */

@@ -1,6 +1,5 @@
 package org.candour.engine.people;
 
-import java.util.Locale;
 import java.util.stream.Stream;
 import org.candour.domain.body.Agency;
 import org.candour.domain.body.Organisation;
@@ -53,12 +52,16 @@ record OrganisationValidator(PeopleContext context, ValidationResult result) {
       result.addViolation(Reason.input("name", "Enter the name of the organisation."));
     } else if (proposed.name().length() > Organisation.MAX_NAME_LENGTH) {
       result.addViolation(
-          Reason.input("name", "The name must be " + Organisation.MAX_NAME_LENGTH + " characters or fewer."));
+          Reason.input(
+              "name",
+              "The name must be " + Organisation.MAX_NAME_LENGTH + " characters or fewer."));
     } else if (proposed.location().length() > Organisation.MAX_LOCATION_LENGTH) {
       result.addViolation(
           Reason.input(
               "location",
-              "The town or postcode must be " + Organisation.MAX_LOCATION_LENGTH + " characters or fewer."));
+              "The town or postcode must be "
+                  + Organisation.MAX_LOCATION_LENGTH
+                  + " characters or fewer."));
     } else {
       String key = Organisation.nameKey(proposed.displayName());
       Stream.concat(context.framework().policyAgencies().stream(), directory.asAgencies().stream())

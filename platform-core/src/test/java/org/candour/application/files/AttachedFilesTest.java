@@ -309,7 +309,11 @@ class AttachedFilesTest {
     assertEquals(1, ground.rows());
     assertEquals(
         "“a.docx” is password protected.",
-        message(ground.attach("manager", ground.theCase(), sent("a.docx", FileIdentifierTest.ole("EncryptedPackage")))));
+        message(
+            ground.attach(
+                "manager",
+                ground.theCase(),
+                sent("a.docx", FileIdentifierTest.ole("EncryptedPackage")))));
     byte[] mail = FileIdentifierTest.ole("__properties_version1.0", "attachment/EncryptedPackage");
     done(ground.attach("manager", ground.theCase(), sent("a.msg", mail)));
     assertEquals(2, ground.rows());

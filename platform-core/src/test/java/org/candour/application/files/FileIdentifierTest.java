@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("Identifying an office attachment")
 class FileIdentifierTest {
-  private static final String SLIDES = "openxmlformats-officedocument.presentationml.presentation.main";
+  private static final String SLIDES =
+      "openxmlformats-officedocument.presentationml.presentation.main";
 
   /** Builds an OLE file with streams of zeros at the given paths. */
   static byte[] ole(String... paths) throws IOException {
@@ -65,7 +66,8 @@ class FileIdentifierTest {
     TableSamples.WORD + ", Report, Report.docx",
     "openxmlformats-officedocument.wordprocessingml.template.main, Form.dotx, Form.dotx"
   })
-  void goes_by_the_main_part_whatever_is_embedded(String type, String name, String kept) throws Exception {
+  void goes_by_the_main_part_whatever_is_embedded(String type, String name, String kept)
+      throws Exception {
     Map<String, String> parts = openXml(type, "<main/>");
     parts.put("word/embeddings/xl/ppt/Other.xlsx", "word/ xl/ ppt/");
     assertThat(keptAs(zip(parts), name)).isEqualTo(kept);
@@ -77,7 +79,8 @@ class FileIdentifierTest {
     assertThat(keptAs(workbook, "Calls.doc")).isEqualTo("Calls.doc.xls");
     assertThat(keptAs(ole("WordDocument", "ObjectPool/Workbook"), "a.doc")).isEqualTo("a.doc");
     assertThat(keptAs(ole("PowerPoint Document"), "a.ppt")).isEqualTo("a.ppt");
-    assertThat(keptAs(ole("__properties_version1.0", "part/WordDocument"), "a.msg")).isEqualTo("a.msg");
+    assertThat(keptAs(ole("__properties_version1.0", "part/WordDocument"), "a.msg"))
+        .isEqualTo("a.msg");
   }
 
   private static Map<String, String> openDocument(String part, String content) {
@@ -102,7 +105,8 @@ class FileIdentifierTest {
     assertRefused(ole(wordHeader, "WordDocument"), "password");
     assertRefused(ole("PowerPoint Document", "EncryptedSummary"), "password");
     assertRefused(ole("EncryptedPackage", "EncryptionInfo"), "password");
-    assertRefused(zip(openDocument("META-INF/manifest.xml", "<m><encryption-data/></m>")), "password");
+    assertRefused(
+        zip(openDocument("META-INF/manifest.xml", "<m><encryption-data/></m>")), "password");
     assertRefused(
         ole("EncryptedPackage", "\u0006DataSpaces/TransformInfo/DRMEncryptedTransform/Primary"),
         "sensitivity label");

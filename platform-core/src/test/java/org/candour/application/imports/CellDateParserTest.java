@@ -10,7 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A date in a cell")
 class CellDateParserTest {
-  private static final CellDateParser PARSER = new CellDateParser(LocalDate.of(2026, 12, 24), false);
+  private static final CellDateParser PARSER =
+      new CellDateParser(LocalDate.of(2026, 12, 24), false);
 
   @ParameterizedTest
   @CsvSource(
@@ -54,9 +55,15 @@ class CellDateParserTest {
           46036                     | 14 January 2026
           Mar-25                    | March 2025
           """)
-  void is_read_as_people_type_it_and_systems_export_it(String typed, String meaning) throws Exception {
+  void is_read_as_people_type_it_and_systems_export_it(String typed, String meaning)
+      throws Exception {
     CellDate date = PARSER.parse(typed);
-    assertThat(String.join(" ", date.value().words(), date.time().map(Object::toString).orElse("") + date.qualifier()).strip())
+    assertThat(
+            String.join(
+                    " ",
+                    date.value().words(),
+                    date.time().map(Object::toString).orElse("") + date.qualifier())
+                .strip())
         .isEqualTo(meaning);
   }
 

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 @OnDatabase
 @DisplayName("Importing organisations")
 class DirectoryImportTest {
-  private static final Map<ColumnText, String> UNDER_SCHOOLS = Map.of(new ColumnText("agency", ""), "schools");
+  private static final Map<ColumnText, String> UNDER_SCHOOLS =
+      Map.of(new ColumnText("agency", ""), "schools");
 
   private static TableImport importer(DirectoryFixture unit) {
     return unit.casework().organisations().importer(unit.who("ann"), true).orElseThrow();
@@ -69,33 +70,50 @@ class DirectoryImportTest {
   void remembers_columns_and_values_for_the_next_file(TestStore db) throws Exception {
     DirectoryFixture unit = DirectoryFixture.on(db);
     SheetChoice columns =
-        new SheetChoice(Optional.of(true), Optional.of(1), Optional.of(Map.of("A", "agency", "B", "name")));
+        new SheetChoice(
+            Optional.of(true), Optional.of(1), Optional.of(Map.of("A", "agency", "B", "name")));
     done(
         importer(unit)
             .confirm(
                 csv("Phase,Title\nPrimary,Mill School"),
-                new ImportChoices(Map.of(1, columns), Map.of(new ColumnText("agency", "Primary"), "schools"), Set.of())));
+                new ImportChoices(
+                    Map.of(1, columns),
+                    Map.of(new ColumnText("agency", "Primary"), "schools"),
+                    Set.of())));
 
     ImportPreview<?> next =
-        importer(unit).preview(csv("Our list\nPHASE, Title\nprimary,Weir School\nNursery,Acorns"), ImportChoices.NONE);
+        importer(unit)
+            .preview(
+                csv("Our list\nPHASE, Title\nprimary,Weir School\nNursery,Acorns"),
+                ImportChoices.NONE);
 
     assertThat(next.sheets().get(0).remembered()).isTrue();
     assertThat(next.taken()).extracting(row -> row.cells().get(0)).containsExactly("Weir School");
-    assertThat(next.values()).extracting(ImportPreview.ValueMatch::value).containsExactly("schools", "");
+    assertThat(next.values())
+        .extracting(ImportPreview.ValueMatch::value)
+        .containsExactly("schools", "");
   }
 
   @Test
   void invites_contacts_only_when_asked_and_each_person_once(TestStore db) throws Exception {
     DirectoryFixture unit = DirectoryFixture.on(db);
-    TableFile file = csv("Name,DSL,DSL email\nMill School,Jo,jo@school.example\nWeir School,Jo,jo@school.example");
-    assertThat(done(importer(unit).confirm(file, new ImportChoices(Map.of(), UNDER_SCHOOLS, Set.of()))).links()).isEmpty();
+    TableFile file =
+        csv(
+            "Name,DSL,DSL email\nMill School,Jo,jo@school.example\nWeir School,Jo,jo@school.example");
+    assertThat(
+            done(importer(unit).confirm(file, new ImportChoices(Map.of(), UNDER_SCHOOLS, Set.of())))
+                .links())
+        .isEmpty();
     assertThat(unit.directory().contactsOf("org-1")).isEmpty();
 
-    ImportChoices withContacts = new ImportChoices(Map.of(), UNDER_SCHOOLS, Set.of("invite-contacts"));
+    ImportChoices withContacts =
+        new ImportChoices(Map.of(), UNDER_SCHOOLS, Set.of("invite-contacts"));
     assertThat(done(importer(unit).confirm(file, withContacts)).links()).hasSize(1);
 
     assertThat(unit.directory().organisations()).hasSize(2);
-    assertThat(unit.directory().contactsOf("org-2")).extracting(Contact::name).containsExactly("Jo");
+    assertThat(unit.directory().contactsOf("org-2"))
+        .extracting(Contact::name)
+        .containsExactly("Jo");
     assertThat(importer(unit).preview(file, withContacts).taken()).isEmpty();
   }
 

@@ -34,12 +34,13 @@ class ChronologyTargetTest {
   private static final ChronologyTarget EMPTY = target(Chronology.defaultColumns());
 
   private static ChronologyTarget target(Map<String, String> columns) {
-    Field field = Chronology.field("chronology", "What?", Optional.empty(), Optional.empty(), columns);
+    Field field =
+        Chronology.field("chronology", "What?", Optional.empty(), Optional.empty(), columns);
     return new ChronologyTarget(field, List.of(), TODAY);
   }
 
-  private static ImportPreview<Entry> preview(byte[] file, ChronologyTarget target, ImportChoices choices)
-      throws UnreadableTableException {
+  private static ImportPreview<Entry> preview(
+      byte[] file, ChronologyTarget target, ImportChoices choices) throws UnreadableTableException {
     ImportPreview<Entry> preview = TableImporter.preview(ImportSource.read(file), target, choices);
     assertThat(preview.taken().size() + preview.leftOut().size()).isEqualTo(preview.rowsRead());
     assertThat(preview.leftOut()).noneMatch(row -> row.message().isBlank());
@@ -76,12 +77,16 @@ class ChronologyTargetTest {
             4/3/2019,,,
             """);
 
-    assertThat(taken(preview)).containsExactly("14 January 2026|09:30||Seen, with a \"friend\"\nand well|");
+    assertThat(taken(preview))
+        .containsExactly("14 January 2026|09:30||Seen, with a \"friend\"\nand well|");
     assertThat(preview.sheets().get(0).columns())
         .extracting(ColumnMatch::target)
         .containsExactly("", "event", "day", "meaning");
     assertThat(messages(preview.leftOut()))
-        .containsExactly("1 Above the headings.", "3 The headings.", "5 Nothing in the columns that are imported.");
+        .containsExactly(
+            "1 Above the headings.",
+            "3 The headings.",
+            "5 Nothing in the columns that are imported.");
   }
 
   @Test
@@ -101,7 +106,8 @@ class ChronologyTargetTest {
             """
                 .formatted("x".repeat(201)));
 
-    assertThat(taken(preview)).containsExactly("December 2026|after school||=SUM(A1) was on the wall|");
+    assertThat(taken(preview))
+        .containsExactly("December 2026|after school||=SUM(A1) was on the wall|");
     assertThat(preview.canSave()).isTrue();
     assertThat(String.join("\n", messages(preview.leftOut())))
         .containsSubsequence(
@@ -124,8 +130,16 @@ class ChronologyTargetTest {
             "2 Column D: “with a bruise” is under no heading and is not imported.");
 
     SheetChoice combined =
-        new SheetChoice(Optional.empty(), Optional.empty(), Optional.of(Map.of("A", "day", "C", "event", "D", "event")));
-    assertThat(taken(preview(csv.getBytes(UTF_8), EMPTY, new ImportChoices(Map.of(1, combined), Map.of(), Set.of()))))
+        new SheetChoice(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(Map.of("A", "day", "C", "event", "D", "event")));
+    assertThat(
+            taken(
+                preview(
+                    csv.getBytes(UTF_8),
+                    EMPTY,
+                    new ImportChoices(Map.of(1, combined), Map.of(), Set.of()))))
         .containsExactly("3 May 2024|||Seen at home\nwith a bruise|");
   }
 
@@ -162,7 +176,10 @@ class ChronologyTargetTest {
   @Test
   void warns_of_american_dates_and_reads_them_on_request() throws Exception {
     String csv = "Date,Event\n05/13/2024,Seen\n05/03/2024,Rang\n";
-    assertThat(messages(preview(csv).guesses())).singleElement().asString().contains("5 March 2024", "other way round");
+    assertThat(messages(preview(csv).guesses()))
+        .singleElement()
+        .asString()
+        .contains("5 March 2024", "other way round");
     assertThat(taken(preview(csv.getBytes(UTF_8), EMPTY, option("month-first"))))
         .containsExactly("13 May 2024|||Seen|", "3 May 2024|||Rang|");
   }
@@ -181,7 +198,8 @@ class ChronologyTargetTest {
 
     assertThat(messages(preview.leftOut()).get(1)).contains("4 ", "author’s note");
     assertThat(taken(preview)).contains("22 May 2016|to 24 May 2016 10:00|GP|First|");
-    assertThat(events(EMPTY.with(preview.parsedRows(), Set.of()))).containsExactly("Unsure", "First", "Second");
+    assertThat(events(EMPTY.with(preview.parsedRows(), Set.of())))
+        .containsExactly("Unsure", "First", "Second");
   }
 
   private static List<String> events(Value.Rows rows) {
@@ -190,7 +208,8 @@ class ChronologyTargetTest {
 
   @Test
   void keeps_the_order_within_a_day_when_the_newest_come_first() throws Exception {
-    List<Entry> rows = preview("Date,Event\n2/1/26,Third\n1/1/26,Second\n1/1/26,First\n").parsedRows();
+    List<Entry> rows =
+        preview("Date,Event\n2/1/26,Third\n1/1/26,Second\n1/1/26,First\n").parsedRows();
     assertThat(events(EMPTY.with(rows, Set.of()))).containsExactly("First", "Second", "Third");
   }
 
@@ -198,7 +217,8 @@ class ChronologyTargetTest {
   void adds_nothing_from_the_same_file_twice_unless_it_replaces() throws Exception {
     String csv = "Date,Event\n1/1/26,Rang\n1/1/26,Rang\n";
     ChronologyTarget filled =
-        new ChronologyTarget(EMPTY.field(), EMPTY.with(preview(csv).parsedRows(), Set.of()).rows(), TODAY);
+        new ChronologyTarget(
+            EMPTY.field(), EMPTY.with(preview(csv).parsedRows(), Set.of()).rows(), TODAY);
 
     assertThat(filled.existing()).hasSize(2);
     assertThat(preview(csv.getBytes(UTF_8), filled, ImportChoices.NONE).taken()).isEmpty();
@@ -210,23 +230,35 @@ class ChronologyTargetTest {
   void fits_the_policys_own_columns() throws Exception {
     String csv = "Date,Event,Child seen\nc. 14/1/26,A visit,Y\n3/1/26,A letter,maybe\n";
     ImportPreview<Entry> preview =
-        preview(csv.getBytes(UTF_8), target(Map.of(Chronology.SEEN, "Was the child seen?")), ImportChoices.NONE);
+        preview(
+            csv.getBytes(UTF_8),
+            target(Map.of(Chronology.SEEN, "Was the child seen?")),
+            ImportChoices.NONE);
 
     assertThat(preview.parsedRows())
         .singleElement()
-        .extracting(entry -> entry.values().get(Chronology.EVENT), entry -> entry.values().get(Chronology.SEEN))
+        .extracting(
+            entry -> entry.values().get(Chronology.EVENT),
+            entry -> entry.values().get(Chronology.SEEN))
         .containsExactly(new Value.Text("c. 14/1/26: A visit"), new Value.YesNo(true));
-    assertThat(messages(preview.leftOut()).get(1)).startsWith("3 Column C: Enter yes, no or not known");
+    assertThat(messages(preview.leftOut()).get(1))
+        .startsWith("3 Column C: Enter yes, no or not known");
   }
 
   @Test
   void counts_only_entries_towards_the_limit() throws Exception {
-    assertThat(preview("Date,Event\n" + "1/1/2026,Seen\n\n\n".repeat(4_000)).taken()).hasSize(4_000);
-    assertThat(preview("Date,Event,Week\n1/1/2026,Seen,1\n" + ",,1\n".repeat(6_000)).canSave()).isTrue();
+    assertThat(preview("Date,Event\n" + "1/1/2026,Seen\n\n\n".repeat(4_000)).taken())
+        .hasSize(4_000);
+    assertThat(preview("Date,Event,Week\n1/1/2026,Seen,1\n" + ",,1\n".repeat(6_000)).canSave())
+        .isTrue();
     assertThat(preview("Date,Event\n" + "1/1/2026,Seen\n".repeat(5_001)).problems())
-        .singleElement().asString().contains("the limit is 5,000");
+        .singleElement()
+        .asString()
+        .contains("the limit is 5,000");
     assertThat(preview("Date,Event\n" + "1/1/2026,Seen\n".repeat(100_000)).problems())
-        .singleElement().asString().contains("too long to read");
+        .singleElement()
+        .asString()
+        .contains("too long to read");
   }
 
   @Test
@@ -234,13 +266,22 @@ class ChronologyTargetTest {
     String row = "<row><c t='str'><v>%s</v></c><c t='str'><v>%s</v></c></row>";
     byte[] book =
         TableSamples.xlsx(
-            "<sheetData>" + row.formatted("Date", "Event")
-                + row.formatted("1/1/26", "Seen at home. ".repeat(30)).repeat(2_000) + "</sheetData>");
+            "<sheetData>"
+                + row.formatted("Date", "Event")
+                + row.formatted("1/1/26", "Seen at home. ".repeat(30)).repeat(2_000)
+                + "</sheetData>");
     ImportSource.read(book); // loads the library's classes
     long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
 
     assertThat(preview(book, EMPTY, ImportChoices.NONE).taken()).hasSize(2_000);
-    assertThat(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start).isLessThan(2_000_000_000L);
+    assertThat(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start)
+        .isLessThan(2_000_000_000L);
+  }
+
+  @Test
+  void tolerates_wide_letters_and_a_stray_control_character() throws Exception {
+    assertThat(taken(preview("Ｄａｔｅ,Event\n1/1/26,Seen\0well")))
+        .containsExactly("1 January 2026|||Seen well|");
   }
 
   @Test

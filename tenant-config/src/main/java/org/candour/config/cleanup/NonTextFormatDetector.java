@@ -1,15 +1,15 @@
 package org.candour.config.cleanup;
 
-import org.candour.document.office.OfficeInspector;
-import org.candour.document.office.OfficeFormat;
-import org.candour.document.office.OfficeFile;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.Map;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.candour.application.files.FileKind;
 import org.candour.config.error.NonTextFormat;
+import org.candour.document.office.OfficeFile;
+import org.candour.document.office.OfficeFormat;
+import org.candour.document.office.OfficeInspector;
 
 /** Detects a file that is not plain text from its magic bytes, regardless of its name. */
 final class NonTextFormatDetector {

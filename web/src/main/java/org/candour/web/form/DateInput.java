@@ -1,10 +1,8 @@
 package org.candour.web.form;
 
-import org.candour.domain.time.TimeOfDayParser;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.LocalTime;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -13,6 +11,7 @@ import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
+import org.candour.domain.time.TimeOfDayParser;
 
 /**
  * A date parsed from day, month and year fields, with an optional time. Dates and times are London

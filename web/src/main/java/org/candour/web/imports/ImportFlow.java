@@ -23,7 +23,9 @@ import org.candour.web.form.OutcomePage;
  * @param show renders {@link #TEMPLATE} with a status
  */
 public record ImportFlow(
-    TableImport importer, ImportPage.Wording wording, BiFunction<Integer, ImportPage, Response> show) {
+    TableImport importer,
+    ImportPage.Wording wording,
+    BiFunction<Integer, ImportPage, Response> show) {
   public static final String TEMPLATE = "imports/import.vm";
 
   public Response start() {
@@ -46,7 +48,8 @@ public record ImportFlow(
       return again.apply(List.of());
     }
     List<FieldError> changed =
-        List.of(FieldError.input("", "The preview has changed since you saw it. Check it, then save."));
+        List.of(
+            FieldError.input("", "The preview has changed since you saw it. Check it, then save."));
     if (!form.showed(preview)) {
       return again.apply(changed);
     }

@@ -84,11 +84,16 @@ public record ImportPage(Wording wording, List<Preview> previews, ErrorSummary e
     private static String describe(ColumnMatch column) {
       return (column.hidden() ? "hidden column " : "column ")
           + column.letter()
-          + (column.heading().isEmpty() ? ", which has no heading" : ", “" + column.heading() + "”");
+          + (column.heading().isEmpty()
+              ? ", which has no heading"
+              : ", “" + column.heading() + "”");
     }
 
     public ImportColumn column(String id) {
-      return result.columns().stream().filter(column -> column.id().equals(id)).findFirst().orElseThrow();
+      return result.columns().stream()
+          .filter(column -> column.id().equals(id))
+          .findFirst()
+          .orElseThrow();
     }
   }
 
@@ -97,7 +102,11 @@ public record ImportPage(Wording wording, List<Preview> previews, ErrorSummary e
   }
 
   static ImportPage preview(
-      Wording wording, String fileName, TableFile file, ImportPreview<?> result, List<FieldError> errors) {
+      Wording wording,
+      String fileName,
+      TableFile file,
+      ImportPreview<?> result,
+      List<FieldError> errors) {
     boolean nameSheets = result.sheets().size() > 1;
     List<FieldError> all = new ArrayList<>(errors);
     result.problems().forEach(problem -> all.add(FieldError.input("choices", problem)));

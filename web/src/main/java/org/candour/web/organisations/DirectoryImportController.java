@@ -66,7 +66,8 @@ public class DirectoryImportController {
       @Context SecurityContext security) {
     Caller caller = caller(security);
     return flow(caller)
-        .submit(new FormData(form), UploadedFormFile.of(http), result -> saved(caller, result, http));
+        .submit(
+            new FormData(form), UploadedFormFile.of(http), result -> saved(caller, result, http));
   }
 
   private Response saved(Caller caller, ImportResult result, HttpServletRequest http) {
@@ -74,7 +75,8 @@ public class DirectoryImportController {
     return pages.show(
         "organisations/imported.vm",
         page(caller)
-            .withBanner(String.format(Locale.UK, "%,d %s imported.", rows, rows == 1 ? "row" : "rows")),
+            .withBanner(
+                String.format(Locale.UK, "%,d %s imported.", rows, rows == 1 ? "row" : "rows")),
         new ImportedPage(
             result.links().stream().map(link -> InvitationLinkPage.of(link, http)).toList(),
             OrganisationsController.url(caller)));
@@ -84,7 +86,10 @@ public class DirectoryImportController {
     String directory = OrganisationsController.url(caller);
     boolean handOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
     return new ImportFlow(
-        casework.organisations().importer(caller.who(), handOver).orElseThrow(NotFoundException::new),
+        casework
+            .organisations()
+            .importer(caller.who(), handOver)
+            .orElseThrow(NotFoundException::new),
         new ImportPage.Wording(
             "",
             TITLE,

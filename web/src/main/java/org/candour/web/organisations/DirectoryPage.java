@@ -19,7 +19,13 @@ import org.candour.web.common.Link;
  * @param search the text that the list is filtered by
  */
 public record DirectoryPage(
-    List<Link> tabs, String url, String addUrl, String importUrl, String search, int total, List<Group> groups) {
+    List<Link> tabs,
+    String url,
+    String addUrl,
+    String importUrl,
+    String search,
+    int total,
+    List<Group> groups) {
 
   /** The organisations under one agency, or the archived ones. */
   public record Group(String name, List<Row> rows) {}

@@ -1,6 +1,5 @@
 package org.candour.web.returns;
 
-import org.candour.web.common.savedforms.FormBodyFilter;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -35,6 +34,7 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormAnswers;

@@ -1,10 +1,5 @@
 package org.candour.web.returns;
 
-import org.candour.application.imports.ImportSource;
-import org.candour.web.common.FlashMessage;
-import org.candour.web.form.FormData;
-import org.candour.web.imports.ImportPage;
-import org.candour.web.imports.ImportFlow;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -18,20 +13,22 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
+import org.candour.application.imports.ImportSource;
 import org.candour.application.returns.ReturnLocator;
 import org.candour.application.returns.ReturnView;
-import org.candour.domain.time.LondonTime;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AcceptsFileUpload;
+import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.UploadedFormFile;
-import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.imports.ImportFlow;
+import org.candour.web.imports.ImportPage;
 
 /** Imports a chronology from a spreadsheet or Word table. */
 @Path(
@@ -83,7 +80,8 @@ public class ChronologyImportController {
                 flow.submit(
                     new FormData(form),
                     UploadedFormFile.of(http),
-                    saved -> PageResponses.redirectTo(flow.wording().back(), FlashMessage.CHRONOLOGY)))
+                    saved ->
+                        PageResponses.redirectTo(flow.wording().back(), FlashMessage.CHRONOLOGY)))
         .orElseGet(() -> PageResponses.redirectTo(ReturnPage.url(view)));
   }
 
@@ -103,7 +101,9 @@ public class ChronologyImportController {
     return casework
         .returns()
         .chronologyImporter(PageCallerResolver.tenantUser(partnership, security), view)
-        .map(importer -> new ImportFlow(importer, wording, (status, page) -> show(status, view, page)));
+        .map(
+            importer ->
+                new ImportFlow(importer, wording, (status, page) -> show(status, view, page)));
   }
 
   private ReturnView open(SecurityContext security) {

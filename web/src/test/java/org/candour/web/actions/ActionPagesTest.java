@@ -4,10 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.candour.document.table.UnreadableTableException;
-import org.candour.document.table.TableReader;
-import org.candour.document.table.Sheet;
-import org.candour.document.table.Cell;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.io.ByteArrayOutputStream;
@@ -23,13 +19,16 @@ import org.candour.application.actions.ActionView;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.ActionCommand;
 import org.candour.application.request.ListRows;
+import org.candour.document.table.Cell;
+import org.candour.document.table.Sheet;
+import org.candour.document.table.TableReader;
+import org.candour.document.table.UnreadableTableException;
 import org.candour.document.xlsx.SpreadsheetWriter;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.pathway.Step;
-import org.candour.proof.ByteString;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
@@ -206,8 +205,7 @@ class ActionPagesTest {
   }
 
   @Test
-  void are_a_spreadsheet_in_which_text_stays_text()
-      throws IOException, UnreadableTableException {
+  void are_a_spreadsheet_in_which_text_stays_text() throws IOException, UnreadableTableException {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     SpreadsheetWriter.write(file, new ActionExport(List.of(action(planned(true))), TODAY));
     Sheet table = TableReader.read(file.toByteArray()).sheets().get(0);

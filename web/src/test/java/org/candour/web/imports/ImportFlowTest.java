@@ -31,7 +31,12 @@ import org.junit.jupiter.api.Test;
 class ImportFlowTest {
   private static final ChronologyTarget TARGET =
       new ChronologyTarget(
-          Chronology.field("chronology", "What?", Optional.empty(), Optional.empty(), Chronology.defaultColumns()),
+          Chronology.field(
+              "chronology",
+              "What?",
+              Optional.empty(),
+              Optional.empty(),
+              Chronology.defaultColumns()),
           List.of(),
           LocalDate.of(2026, 12, 24));
 
@@ -59,7 +64,8 @@ class ImportFlowTest {
               html =
                   TestPageRenderer.page(
                       ImportFlow.TEMPLATE,
-                      CaseHeader.subpage(CasePageFixture.all().findFirst().orElseThrow().view(), "Import"),
+                      CaseHeader.subpage(
+                          CasePageFixture.all().findFirst().orElseThrow().view(), "Import"),
                       page);
               return null;
             })
@@ -73,7 +79,9 @@ class ImportFlowTest {
   }
 
   private void upload(String csv) {
-    submit(new MultivaluedHashMap<>(), Optional.of(new UploadedFormFile("ours.csv", ByteString.utf8(csv), false)));
+    submit(
+        new MultivaluedHashMap<>(),
+        Optional.of(new UploadedFormFile("ours.csv", ByteString.utf8(csv), false)));
   }
 
   /** Submits the preview's form as a browser would, with some fields changed. */
@@ -83,7 +91,10 @@ class ImportFlowTest {
         List.of(
             "type=\"hidden\" name=\"([^\"]+)\" value=\"([^\"]*)\"",
             "<select[^>]* name=\"([^\"]+)\"(?:(?!</select>).)*?value=\"([^\"]*)\" selected")) {
-      Pattern.compile(field).matcher(html).results().forEach(found -> form.putSingle(found.group(1), found.group(2)));
+      Pattern.compile(field)
+          .matcher(html)
+          .results()
+          .forEach(found -> form.putSingle(found.group(1), found.group(2)));
     }
     form.putSingle("do", button);
     for (int i = 0; i < changes.length; i += 2) {
@@ -98,7 +109,8 @@ class ImportFlowTest {
 
     assertThat(html)
         .contains("5 rows read", "1 row to import", "4 rows left out", "Seen &lt;b&gt;")
-        .contains("Rows 4 to 5", "is not a real date", "Not imported: column C, “NHS &lt;number&gt;”");
+        .contains(
+            "Rows 4 to 5", "is not a real date", "Not imported: column C, “NHS &lt;number&gt;”");
     press("take");
     assertThat(saved).containsExactly(List.of("1 January 2026", "", "", "Seen <b>", ""));
   }
