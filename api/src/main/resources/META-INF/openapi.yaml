@@ -3235,6 +3235,67 @@ paths:
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/recommendations:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getRecommendations
+      tags: [cases]
+      summary: List a case's recommendations
+      description: >
+        To respond to one, record the entry `answer-recommendation`.
+      responses:
+        "200":
+          description: What the caller may see.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseRecommendations" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/contacts:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getContacts
+      tags: [cases]
+      summary: Get contact with the family and practitioners
+      description: >
+        Not found for anyone but the business unit, the family contact and the reviewer. To change it, record an entry
+        such as `change-contact-details`, `record-contact` or `make-promise`.
+      responses:
+        "200":
+          description: What the caller may see.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseContacts" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/contacts/{member}/letters/{letter}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: member, in: path, required: true, schema: { type: string }, description: "The id of a relative or practitioner, or `subject`." }
+      - { name: letter, in: path, required: true, schema: { type: string, enum: [invitation, delay, report, publication] }, description: "One of the person's `letters`." }
+    get:
+      operationId: getContactLetter
+      tags: [cases]
+      summary: Download a letter to a family member or practitioner
+      description: The letter is a draft for its sender to edit. Candour does not send or store it.
+      parameters:
+        - { name: format, in: query, schema: { type: string, enum: [word, pdf] }, description: The default is Word. }
+      responses:
+        "200":
+          description: The letter, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/cases/{reference}/family/genogram:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -9089,6 +9150,99 @@ components:
         reports: { type: boolean, description: Whether the caller may report progress. }
         evidence: { type: array, items: { type: string }, description: "The names of the files attached to the action, in the same way as to a step of its review." }
         said: { type: array, items: { $ref: "#/components/schemas/ActionSaid" } }
+        measure: { description: "In the same format as a case's facts." }
+        awaitsCheck: { type: boolean, description: Whether the action is completed and its impact has yet to be checked. }
+        checkDue: { type: string, format: date }
+        checkMethod: { description: "In the same format as a case's facts." }
+        checks: { type: array, items: { $ref: "#/components/schemas/ImpactCheck" } }
+    ImpactCheck:
+      type: object
+      required: [place, when, result, evidence]
+      additionalProperties: false
+      properties:
+        place: { type: integer, format: int64, description: The sequence number of its journal entry. }
+        when: { type: string }
+        result: { type: string, enum: [improved, unchanged, too-early] }
+        evidence: { description: "In the same format as a case's facts." }
+    CaseRecommendations:
+      type: object
+      required: [recommendations]
+      additionalProperties: false
+      properties:
+        recommendations: { type: array, items: { $ref: "#/components/schemas/CaseRecommendation" } }
+    CaseRecommendation:
+      type: object
+      required: [recommendation, review, text, answered, actions]
+      additionalProperties: false
+      properties:
+        recommendation: { type: string }
+        review: { type: string }
+        text: { description: "In the same format as a case's facts." }
+        answered: { type: boolean, description: "Whether it has an action, or a reason for having none." }
+        response: { type: string, enum: [accepted, not-accepted, met-another-way, superseded] }
+        reason: { description: "In the same format as a case's facts." }
+        supersededBy: { type: string }
+        actions: { type: array, items: { type: string } }
+    CaseContacts:
+      type: object
+      required: [people, promises, significantDates]
+      additionalProperties: false
+      properties:
+        lead: { type: string, description: The person who leads contact with the family. }
+        people: { type: array, items: { $ref: "#/components/schemas/ContactedPerson" } }
+        promises: { type: array, items: { $ref: "#/components/schemas/FamilyPromise" } }
+        significantDates: { type: array, items: { $ref: "#/components/schemas/SignificantDate" } }
+    ContactedPerson:
+      type: object
+      required: [member, name, description, practitioner, doNotContact, details, owed, log, letters]
+      additionalProperties: false
+      properties:
+        member: { type: string }
+        name: { type: string }
+        description: { type: string, description: "Their relationship to the subject, or their role and organisation." }
+        practitioner: { type: boolean }
+        doNotContact: { type: boolean }
+        details: { type: array, items: { $ref: "#/components/schemas/Fact" } }
+        owed: { type: array, items: { $ref: "#/components/schemas/OwedContact" } }
+        log: { type: array, items: { $ref: "#/components/schemas/LoggedContact" } }
+        letters: { type: array, items: { type: string } }
+    OwedContact:
+      type: object
+      required: [review, step, name]
+      additionalProperties: false
+      properties:
+        review: { type: string }
+        step: { type: string }
+        name: { type: string }
+    LoggedContact:
+      type: object
+      required: [place, when]
+      additionalProperties: false
+      properties:
+        place: { type: integer, format: int64, description: The sequence number of its journal entry. }
+        when: { type: string }
+        review: { type: string }
+        step: { type: string }
+        outcome: { type: string, description: "As in `record-contact`." }
+        note: { type: string }
+    FamilyPromise:
+      type: object
+      required: [promise, member, text, due, open]
+      additionalProperties: false
+      properties:
+        promise: { type: string }
+        member: { type: string }
+        text: { type: string }
+        due: { type: string, format: date }
+        open: { type: boolean }
+        note: { type: string, description: What was done about it. }
+    SignificantDate:
+      type: object
+      required: [day, description]
+      additionalProperties: false
+      properties:
+        day: { type: string, format: date }
+        description: { type: string }
     ActionSaid:
       type: object
       required: [place, when, by, came]

@@ -241,6 +241,8 @@
         adult-abuse-serious: { notKnown: true }
       relatives:
         - details: { name: Sandra Wickes, relationship: sister, born: P62Y3M, household: false }
+        - details: { name: Martin Tolley, relationship: son, born: P38Y10M9D, household: false }
+        - details: { name: Joan Tolley, relationship: mother, born: P89Y1M3D, household: false }
       answers:
         reason: Raymond, who had care and support needs, died at home. Four agencies knew of his self-neglect and each thought another was leading.
         line-manager: Team manager, community mental health
@@ -281,6 +283,17 @@
     - { by: grace-adeyemi, do: do-step, review: review-1, step: outcome-to-review-group, basis: report, happened: T-10 09:30 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: log-copied, basis: report, happened: T-10 09:40 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: communications-and-legal, basis: report, happened: T-8 11:00 }
+    - { by: grace-adeyemi, do: name-family-contact, person: ruth-kessler }
+    - { by: grace-adeyemi, do: change-contact-details, member: relative-1, details: { telephone: 01632 960 214, postal-address: "4 Example Close, Milton Keynes", preferences: "By telephone, after 2pm", advocate: "Bev Okoro, Example Advocacy, 01632 960 880" } }
+    - { by: grace-adeyemi, do: change-contact-details, member: relative-2, details: { email: m.tolley@example.org, safety-warning: He is not in touch with his aunt. Do not pass on his details or invite them to the same meeting. } }
+    - { by: grace-adeyemi, do: change-contact-details, member: relative-3, details: { language: Large print, left-out: "She has advanced dementia, and her daughter has asked us not to write to her." } }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-told, member: relative-1, outcome: done, note: "Rang, then sent the letter. She wants to know why no one visited.", basis: report, happened: T-8 14:30 }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-told, member: relative-2, outcome: done, note: "Emailed the letter. He will think about taking part.", basis: report, happened: T-7 10:00 }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-invited, member: relative-1, outcome: done, note: "She would like to meet the reviewer with her advocate.", basis: report, happened: T-6 14:00 }
+    - { by: grace-adeyemi, do: make-promise, member: relative-1, text: Send her the terms of reference before they are final., due: T+4 }
+    - { by: grace-adeyemi, do: add-practitioner, details: { name: Alison Pryce, role: Care co-ordinator, organisation: Community mental health team } }
+    - { by: grace-adeyemi, do: add-practitioner, details: { name: Dev Mistry, role: Community safety officer, organisation: Fire and rescue } }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: practitioners-invited, member: practitioner-1, outcome: done, note: "Invited to the practitioner event.", basis: report, happened: T-5 11:00 }
     - by: grace-adeyemi
       do: agree-actions
       review: review-1
@@ -366,6 +379,65 @@
     - { by: grace-adeyemi, minutes: panel, part: other-business, text: The next meeting is online. }
     - { by: grace-adeyemi, minutes: panel }
     - { by: helen-marsh, minutes: panel, back: Please record the hospital's apologies. }
+
+- what: a learning exercise whose actions are being checked for impact
+  lines:
+    - by: grace-adeyemi
+      refer: learning-exercise
+      agency: mkuh
+      basis: report
+      happened: T-230 10:00
+      facts: { subject: adult, subject-name: Edith Varley, incident-on: T-236, died: false, near-miss: true, threshold-disputed: false }
+      answers:
+        reason: Edith was discharged on a Friday evening before her care had restarted. A neighbour found her two days later.
+        group-member: Priya Nair
+        group-member-agrees: true
+        statutory-instead: false
+        threshold-disputed: false
+    - { by: grace-adeyemi, do: decide, review: review-1, step: suitability, option: accepted, answers: { feedback: A near miss with learning for three agencies. }, basis: report, happened: T-226 10:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: referrer-answered, basis: report, happened: T-225 10:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-to-members, basis: report, happened: T-225 11:00 }
+    - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkuh], basis: report, happened: T-225 11:30 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, answers: { what-is-known: The ward left a message for the care agency and did not wait for a reply. }, basis: report, happened: T-212 10:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: desktop-exercise, basis: report, happened: T-195 14:00 }
+    - by: grace-adeyemi
+      do: agree-actions
+      review: review-1
+      recommends: Confirm that care has restarted before anyone who lives alone is discharged.
+      basis: report
+      happened: T-190 10:00
+      actions:
+        - { what: Add a confirmed restart time to the discharge checklist., measure: 19 of 20 sampled discharges record one., agency: mkuh, by: T-150 }
+        - { what: Give wards a weekend number for the care brokerage team., measure: Every weekend call is answered within an hour., agency: mkcc, by: T-140 }
+    - by: grace-adeyemi
+      do: agree-actions
+      review: review-1
+      recommends: Ring people who live alone on the day after they leave hospital.
+      basis: report
+      happened: T-190 10:00
+      actions:
+        - { what: Start next-day calls on the two wards for older people., measure: 8 in 10 people are rung the next day., agency: mkuh, by: T-110 }
+        - { what: Extend next-day calls to the mental health wards., measure: 8 in 10 people are rung the next day., agency: cnwl, by: T+30 }
+    - by: grace-adeyemi
+      do: agree-actions
+      review: review-1
+      recommends: Stop all discharges after 5pm on Fridays.
+      basis: report
+      happened: T-190 10:00
+    - { by: grace-adeyemi, do: answer-recommendation, recommendation: recommendation-3, response: not-accepted, reason: Longer stays carry their own risks. Confirming care first deals with the cause., basis: report, happened: T-189 10:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: learning, answer: plan, basis: report, happened: T-188 10:00 }
+    - { by: grace-adeyemi, report: action-1, progress: done, text: "The checklist was changed on every ward.", basis: report, happened: T-155 10:00 }
+    - { by: grace-adeyemi, do: answer-action, action: action-1, accepts: true, basis: report, happened: T-154 10:00 }
+    - { by: grace-adeyemi, report: action-2, progress: done, text: "The number is on every ward board.", basis: report, happened: T-142 10:00 }
+    - { by: grace-adeyemi, do: answer-action, action: action-2, accepts: true, basis: report, happened: T-141 10:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: progress-reported, basis: report, happened: T-130 10:00 }
+    - { by: grace-adeyemi, report: action-3, progress: done, text: "Both wards now make the calls.", basis: report, happened: T-112 10:00 }
+    - { by: grace-adeyemi, do: answer-action, action: action-3, accepts: true, basis: report, happened: T-111 10:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: progress-reported, basis: report, happened: T-70 10:00 }
+    - { by: grace-adeyemi, do: record-impact, action: action-1, result: improved, evidence: All 20 sampled discharges recorded a restart time. Before the change 11 did., basis: report, happened: T-32 10:00 }
+    - { by: grace-adeyemi, do: record-impact, action: action-2, result: unchanged, evidence: Six of ten weekend calls went to voicemail., basis: report, happened: T-18 10:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: progress-reported, basis: report, happened: T-10 10:00 }
+    - { by: grace-adeyemi, do: book-impact-check, action: action-3, "on": T+12, method: An audit of one month of call logs. }
 
 - what: the Community Safety Partnership, with its last meeting published and a financial motion to put today
   lines:

@@ -648,9 +648,9 @@ reviews:
         set by case: The framework does not set a deadline.
       family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: business-manager, after: [reviewer-commissioned], rule: DU-S-02, for each: family member }
       family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: business-manager, after: [reviewer-commissioned], rule: DU-S-02, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [family-invited], rule: DU-S-02, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [reviewer-commissioned], rule: DU-S-02, for each: family member }
       practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: business-manager, after: [reviewer-commissioned], rule: DU-S-01, for each: practitioner }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: business-manager, after: [practitioners-invited], rule: DU-S-01, for each: practitioner }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: business-manager, after: [reviewer-commissioned], rule: DU-S-01, for each: practitioner }
       practice-report:
         duty: Practice review report completed
         task: Complete the practice review report
@@ -669,7 +669,7 @@ reviews:
           report-says: { name: What are the report's findings?, hint: Enter them here or attach the report., takes: text }
         set by case: The framework does not set a deadline.
       family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: business-manager, after: [practice-report], rule: DU-S-02, for each: family member }
-      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: business-manager, after: [family-shown-report], rule: DU-S-02, for each: family member }
+      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: business-manager, after: [practice-report], rule: DU-S-02, for each: family member }
       action-plan: { duty: Action plan agreed, task: Agree the action plan, done: Action plan agreed, who: business-manager, after: [practice-report], rule: DU-Q-02, makes: actions, answers: { agreed: Agreed, none-needed: No actions are needed } }
       progress-reported: { duty: Progress on actions reported, task: Report progress on the actions, done: Progress on actions reported, who: business-manager, after: [{ action-plan: agreed }], rule: DU-Q-02, reports on actions: yes, tells: learning-group, limits: [{ every: 3 months, of: action-plan }] }
       impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: business-manager, rule: DU-O-11, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
@@ -1030,7 +1030,7 @@ reviews:
         tells: the family
         set by case: Once the review is agreed. The framework does not set a deadline.
       family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: business-manager, after: [{ sar-decision: [sar, discretionary-sar] }], rule: DU-S-02, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [family-invited], rule: DU-S-02, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [{ sar-decision: [sar, discretionary-sar] }], rule: DU-S-02, for each: family member }
       terms-of-reference:
         duty: Terms of reference drafted
         task: Draft the terms of reference

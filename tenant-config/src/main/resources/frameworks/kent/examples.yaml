@@ -886,8 +886,8 @@ examples:
     from: report-finished
     given: [{ add: [family member, family member] }, { contact: family-invited, with: first }]
     rows:
-      - { then: { steps: { family-told: open, family-invited: open, family-contributed: waits } } }
-      - { when: { do: family-contributed }, then: { refused: [KE-S-02] } }
+      - { then: { steps: { family-told: open, family-invited: open, family-told-date: waits } } }
+      - { when: { do: family-told-date }, then: { refused: [KE-S-02] } }
       - { when: { contact: family-invited, with: second, result: decided not to, note: A suspect. }, then: { steps: { family-invited: met, family-contributed: open } } }
       - { when: { by: hospitals, contact: family-invited, with: second }, then: { refused: [KE-S-01] } }
       - { when: { add: promise }, then: { steps: { family-promises: open } } }

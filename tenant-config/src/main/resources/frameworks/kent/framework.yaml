@@ -653,9 +653,9 @@ reviews:
         set by case: The framework does not set a deadline.
       family-told: { duty: Family told about the review and the sharing of their information, task: Tell the family about the review, done: Family told about the review, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-02, for each: family member, also carries: [KE-S-05] }
       family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-01, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [family-invited], rule: KE-S-02, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-02, for each: family member }
       practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-03, for each: practitioner }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: partnership-manager, after: [practitioners-invited], rule: KE-S-03, for each: practitioner }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-03, for each: practitioner }
       final-report:
         duty: Final report completed
         task: Complete the final report
@@ -1050,9 +1050,9 @@ reviews:
         set by case: The framework does not set a deadline.
       family-told: { duty: Family told about the review and the sharing of their information, task: Tell the family about the review, done: Family told about the review, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-02, for each: family member, also carries: [KE-S-05] }
       family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-01, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [family-invited], rule: KE-S-02, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-02, for each: family member }
       practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-03, for each: practitioner }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: partnership-manager, after: [practitioners-invited], rule: KE-S-03, for each: practitioner }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-03, for each: practitioner }
       final-report:
         duty: Final report completed
         task: Complete the final report

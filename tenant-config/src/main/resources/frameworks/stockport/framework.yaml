@@ -534,7 +534,7 @@ reviews:
         day set by: [board-chair, board-administrator]
       family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: head-of-safeguarding, after: [{ chair-decision: scr }], rule: ST-S-01, for each: family member }
       family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: head-of-safeguarding, after: [{ chair-decision: scr }], rule: ST-S-01, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: head-of-safeguarding, after: [family-invited], rule: ST-S-01, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: head-of-safeguarding, after: [{ chair-decision: scr }], rule: ST-S-01, for each: family member }
       scr-interviews-held: { duty: Practitioners interviewed, task: Interview the practitioners, done: Practitioners interviewed, who: head-of-safeguarding, after: [scr-scope-agreed], rule: ST-S-03, for each: practitioner }
       family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: head-of-safeguarding, after: [{ scr-sign-off: signed-off }], rule: ST-S-01, for each: family member }
       family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: head-of-safeguarding, after: [scr-publication], rule: ST-S-01, for each: family member }
@@ -712,7 +712,7 @@ reviews:
         assumed: The chronologies can be combined while some are outstanding.
         set by case: The policy does not set a deadline.
       practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: head-of-safeguarding, after: [dates-circulated], rule: ST-S-02, for each: practitioner }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: head-of-safeguarding, after: [practitioners-invited], rule: ST-S-02, for each: practitioner }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: head-of-safeguarding, after: [dates-circulated], rule: ST-S-02, for each: practitioner }
       discussion:
         duty: Open discussion held
         task: Hold the case discussion

@@ -301,9 +301,9 @@ reviews:
         assumed: This comes from an earlier edition of the guidance, as quoted in partnerships' own policies. The family is also shown the report and told the publication date.
         set by case: Guidance does not set a deadline.
       family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [family-invited], rule: NA-C-22, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: family member }
       practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: practitioner }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: business-manager, after: [practitioners-invited], rule: NA-C-22, for each: practitioner }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: practitioner }
       report:
         duty: Report completed
         task: Complete the report
@@ -345,7 +345,7 @@ reviews:
             closed office days count: yes
             before: publication
       family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: business-manager, after: [report], rule: NA-C-22, for each: family member }
-      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: business-manager, after: [family-shown-report], rule: NA-C-22, for each: family member }
+      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: business-manager, after: [report], rule: NA-C-22, for each: family member }
       action-plan: { duty: Action plan agreed, task: Agree the action plan, done: Action plan agreed, who: business-manager, after: [report], rule: NA-C-31, makes: actions, answers: { agreed: Agreed, none-needed: No actions are needed } }
       progress-reported: { duty: Progress on actions reported, task: Report progress on the actions, done: Progress on actions reported, who: business-manager, after: [{ action-plan: agreed }], rule: NA-C-31, reports on actions: yes, tells: safeguarding-partners, limits: [{ every: 3 months, of: action-plan }] }
       impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: business-manager, rule: NA-C-31, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }

@@ -17,6 +17,7 @@ import org.candour.application.casemigration.DryRunService;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.commission.CommissionService;
+import org.candour.application.contacts.ContactService;
 import org.candour.application.documents.DocumentService;
 import org.candour.application.erasure.ErasureService;
 import org.candour.application.files.AttachmentSearch;
@@ -207,6 +208,10 @@ public class Casework {
 
   public LetterService letters() {
     return new LetterService(queries);
+  }
+
+  public ContactService contacts() {
+    return new ContactService(queries);
   }
 
   public ClosureService closures() {

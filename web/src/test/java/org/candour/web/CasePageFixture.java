@@ -251,7 +251,7 @@ public final class CasePageFixture {
         Optional.empty());
   }
 
-  private CaseFile caseFile() {
+  public CaseFile caseFile() {
     return new CaseFile(
         JournalSubject.ofCase("case"),
         journal,

@@ -6,8 +6,10 @@ import java.util.Optional;
 import org.candour.api.json.JsonResponse;
 import org.candour.application.actions.ActionView;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.ActionImpact;
 import org.candour.engine.assessment.ActionStatus;
 
 /**
@@ -33,8 +35,17 @@ public record ActionResponse(
     ActionStatus.State state,
     boolean reports,
     List<String> evidence,
-    List<ActionUpdateResponse> said)
+    List<ActionUpdateResponse> said,
+    Optional<Value> measure,
+    boolean awaitsCheck,
+    Optional<LocalDate> checkDue,
+    Optional<Value> checkMethod,
+    List<ImpactCheckResponse> checks)
     implements JsonResponse {
+
+  /** The result of a check of whether practice changed. */
+  public record ImpactCheckResponse(
+      long place, EventTime when, ActionPlanEvent.ImpactChecked.Result result, Value evidence) {}
 
   /**
    * A progress report or a response to one.
@@ -69,6 +80,16 @@ public record ActionResponse(
                         view.name(update.by()),
                         update.came(),
                         update.text()))
+            .toList(),
+        action.impact().measure(),
+        action.awaitsCheck(),
+        view.checkDue(),
+        action.impact().booking().flatMap(ActionImpact.Booking::method),
+        action.impact().checks().stream()
+            .map(
+                check ->
+                    new ImpactCheckResponse(
+                        check.place(), check.when(), check.result(), check.evidence()))
             .toList());
   }
 }

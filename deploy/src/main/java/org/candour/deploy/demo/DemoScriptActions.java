@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
+import org.candour.api.filter.CommandOptionsParser;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.json.WireCodes;
 import org.candour.api.view.FrameworkAnswerParsers;
@@ -150,9 +151,9 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
             json.text("report"),
             json.oneOf("progress", PROGRESS, Progress.UNDER_WAY),
             json.narrative("text"));
+    CommandOptions options = CommandOptionsParser.of(json);
     json.validate();
-    DemoScriptRunner.requireSuccess(
-        casework.actions().report(user, reference, report, CommandOptions.now()));
+    DemoScriptRunner.requireSuccess(casework.actions().report(user, reference, report, options));
   }
 
   /**

@@ -35,6 +35,7 @@ class ActionsIT extends BrowserTest {
     page.navigate(aCase + "/actions/add");
     page.locator("#recommends").fill("Say who leads.");
     page.locator("#what-1").fill("Name the lead on the ward board.");
+    page.locator("#measure-1").fill("Every ward has done it.");
     page.locator("#owner-1").selectOption("mkuh");
     v.date("by-1", LocalDate.now(ZoneId.of("Europe/London")).plusDays(30));
     assertAccessible(page);

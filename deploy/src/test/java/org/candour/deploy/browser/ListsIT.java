@@ -87,6 +87,7 @@ class ListsIT extends BrowserTest {
 
     page.navigate(aCase + "/actions/add");
     page.locator("#what-1").fill("=1+1 is no sum.");
+    page.locator("#measure-1").fill("Every ward has done it.");
     page.locator("#owner-1").selectOption("mkuh");
     v.date("by-1", today().plusDays(30));
     v.press("Save");

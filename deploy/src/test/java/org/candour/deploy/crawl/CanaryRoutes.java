@@ -22,6 +22,8 @@ final class CanaryRoutes {
           "getCase",
           "getJournal",
           "getFamily",
+          "getContacts",
+          "getRecommendations",
           "listSharedNotes",
           "getCommission",
           "listYourReviews",
@@ -140,7 +142,11 @@ final class CanaryRoutes {
       case "place" -> places(path);
       case "member" -> List.of("relative-1", "relative-2");
       case "section" -> List.of("analysis");
-      case "letter" -> List.of("national", "agency", "referrer");
+      case "letter" ->
+          path.contains("/contacts/")
+              ? List.of("invitation")
+              : List.of("national", "agency", "referrer");
+      case "promise" -> List.of("promise-1");
       case "part" -> subject.ids("item");
       case "act" -> List.of(path.contains("/duties/") ? "do" : "decide");
       case "version" -> List.of("1");

@@ -300,6 +300,9 @@ final class CanaryScenarios {
     steps.manageAccess();
     steps.callMeeting("safeguarding-partners", "decision", NO_SECRET);
     steps.attend(Map.of("@DECIDER", "health"));
+    opened.onCase(
+        UNIT,
+        "{'do': 'record-contact', 'review': 'review-1', 'step': 'family-invited', 'member': 'relative-1', 'outcome': 'done', 'note': '$CONTACT_STEP_NOTE', 'why': 'She rang us first.'}");
     steps.decide("none", Map.of(), NO_SECRET);
     steps.confirmMinutes();
     steps.scrutinise();

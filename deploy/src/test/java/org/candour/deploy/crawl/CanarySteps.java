@@ -44,6 +44,17 @@ final class CanarySteps {
         "{'do': 'change-family-member', 'member': 'relative-1', 'details': {'note': '$RELATIVE_NOTE'}}");
     subject.onCase(UNIT, add, Canary.REMOVED_RELATIVE);
     subject.onCase(UNIT, "{'do': 'remove-relative', 'member': 'relative-2'}");
+    subject.onCase(
+        UNIT,
+        "{'do': 'change-contact-details', 'member': 'relative-1', 'details': {'safety-warning': '$CONTACT_DETAIL'}}");
+    subject.onCase(UNIT, "{'do': 'add-practitioner', 'details': {'name': '$PRACTITIONER_NAME'}}");
+    subject.onCase(UNIT, "{'do': 'note-contact', 'member': 'relative-1', 'note': '$CONTACT_NOTE'}");
+    subject.onCase(
+        UNIT,
+        "{'do': 'make-promise', 'member': 'relative-1', 'text': '$PROMISE', 'due': '%s'}",
+        day(7));
+    subject.onCase(
+        UNIT, "{'do': 'close-promise', 'promise': 'promise-1', 'note': '$PROMISE_OUTCOME'}");
   }
 
   void attach(Role role, String step, Canary canary) {
@@ -381,6 +392,26 @@ final class CanarySteps {
     subject.onCase(
         UNIT,
         "{'do': 'answer-action', 'action': 'action-1', 'accepts': false, 'text': '$ACTION_FEEDBACK'}");
+    checkImpact();
+  }
+
+  private void checkImpact() {
+    subject.onCase(
+        UNIT,
+        "{'do': 'answer-recommendation', 'recommendation': 'recommendation-1', 'response': 'accepted', 'reason': '$RECOMMENDATION_RESPONSE'}");
+    subject.onCase(
+        UNIT, "{'do': 'set-measure', 'action': 'action-2', 'measure': '$ACTION_MEASURE'}");
+    subject.post(
+        UNIT, subject.caseUrl() + "/actions/action-2", "{'progress': 'done', 'text': 'Done.'}");
+    subject.onCase(UNIT, "{'do': 'answer-action', 'action': 'action-2', 'accepts': true}");
+    subject.onCase(
+        UNIT,
+        "{'do': 'book-impact-check', 'action': 'action-2', 'on': '%s', 'method': '$IMPACT_METHOD'}",
+        day(1));
+    subject.onCase(
+        UNIT,
+        "{'do': 'record-impact', 'action': 'action-2', 'result': 'too-early', 'evidence': '$IMPACT_EVIDENCE', 'next': '%s'}",
+        day(60));
   }
 
   void scrutinise() {

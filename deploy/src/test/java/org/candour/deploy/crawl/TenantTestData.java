@@ -267,6 +267,11 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("note", "note-1");
     post(unit, aCase + "/entries", "{'do': 'add-relative', 'details': {'relationship': 'mother'}}");
     all.put("member", "relative-1");
+    post(
+        unit,
+        aCase + "/entries",
+        "{'do': 'make-promise', 'member': 'relative-1', 'text': 'Ring back.', 'due': '2099-01-01'}");
+    all.put("promise", "promise-1");
     all.put("remove-relative:member", "subject"); // refused, so that the relative remains
     all.put("getDeadlinesSheet:due", "all");
     all.put("getActionsSheet:which", "open");

@@ -118,6 +118,7 @@ class AttacksIT extends AbstractHttpTestCase {
             "action",
             "guide",
             "member",
+            "promise",
             "section")) {
       parts.put(part, "x");
     }

@@ -219,6 +219,7 @@ class BusinessManagerIT extends AbstractUserStory {
     grace.follows("Add recommendations and actions");
     grace.answers("recommends", "Say who leads.");
     grace.answers("what-1", "Name the lead on the ward board.");
+    grace.answers("measure-1", "Every ward board names the lead.");
     grace.answers("owner-1", "mkuh");
     grace.day("by-1", TODAY.plusDays(30));
     grace.presses("Save");

@@ -23,7 +23,10 @@ public record ActionExport(List<ActionView> actions, LocalDate today)
           SpreadsheetColumn.text("Overdue", 10),
           SpreadsheetColumn.text("Progress and impact", 60),
           SpreadsheetColumn.day("Last updated"),
-          SpreadsheetColumn.text("Evidence", 40));
+          SpreadsheetColumn.text("Evidence", 40),
+          SpreadsheetColumn.text("Measure of success", 40),
+          SpreadsheetColumn.day("Impact check due"),
+          SpreadsheetColumn.text("Impact check", 60));
 
   @Override
   public void writeTo(SpreadsheetWriter workbook) throws IOException {
@@ -49,7 +52,10 @@ public record ActionExport(List<ActionView> actions, LocalDate today)
               .map(Update::when)
               .<Object>map(when -> when.day())
               .orElse(""),
-          String.join("\n", actionView.evidence()));
+          String.join("\n", actionView.evidence()),
+          actionView.measure(),
+          actionView.checkDue().<Object>map(day -> day).orElse(""),
+          actionView.checkResult());
     }
   }
 }

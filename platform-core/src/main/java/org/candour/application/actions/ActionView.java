@@ -1,9 +1,11 @@
 package org.candour.application.actions;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.request.Caller;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ActionStatus.State;
@@ -19,6 +21,7 @@ import org.candour.engine.assessment.ActionStatus.State;
  * @param evidence the names of the attached files
  * @param reports whether the viewer may report progress
  * @param names the names of the people it mentions, by person id
+ * @param checkDue the date of the impact check that it awaits
  */
 public record ActionView(
     Caller caller,
@@ -30,7 +33,35 @@ public record ActionView(
     List<String> came,
     List<String> evidence,
     boolean reports,
-    Map<String, String> names) {
+    Map<String, String> names,
+    Optional<LocalDate> checkDue) {
+
+  /** Creates the view of an action whose impact check has no date. */
+  public ActionView(
+      Caller caller,
+      String reference,
+      boolean inCase,
+      ActionStatus action,
+      String owner,
+      Optional<String> recommendation,
+      List<String> came,
+      List<String> evidence,
+      boolean reports,
+      Map<String, String> names) {
+    this(
+        caller,
+        reference,
+        inCase,
+        action,
+        owner,
+        recommendation,
+        came,
+        evidence,
+        reports,
+        names,
+        Optional.empty());
+  }
+
   public ActionView {
     came = List.copyOf(came);
     evidence = List.copyOf(evidence);
@@ -55,6 +86,19 @@ public record ActionView(
     return (isDone() ? action.outcome() : action.progress())
         .flatMap(ActionStatus.Update::text)
         .map(text -> text.words())
+        .orElse("");
+  }
+
+  /** Returns the measure of success, or an empty string. */
+  public String measure() {
+    return action.impact().measure().map(Value::words).orElse("");
+  }
+
+  /** Returns the result of the latest impact check and its evidence, or an empty string. */
+  public String checkResult() {
+    return action
+        .latestCheck()
+        .map(check -> check.result().label() + ". " + check.evidence().words())
         .orElse("");
   }
 

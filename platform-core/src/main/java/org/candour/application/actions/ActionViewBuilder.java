@@ -44,7 +44,11 @@ record ActionViewBuilder(RequestContext request) {
             .map(PersonId::value)
             .distinct()
             .filter(names::containsKey)
-            .collect(Collectors.toMap(Function.identity(), names::get)));
+            .collect(Collectors.toMap(Function.identity(), names::get)),
+        seen.loaded()
+            .assessment()
+            .review(action.review())
+            .flatMap(review -> action.checkDue(review.type())));
   }
 
   private static List<String> evidence(

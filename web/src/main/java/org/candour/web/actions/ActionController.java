@@ -17,12 +17,17 @@ import java.util.List;
 import org.candour.application.Casework;
 import org.candour.application.access.AccessView.AgencyRepresentatives;
 import org.candour.application.actions.ActionView;
+import org.candour.application.cases.CaseView;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ActionStatus;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.CommandForm;
+import org.candour.web.cases.CommandFormHandler;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
@@ -81,6 +86,40 @@ public class ActionController {
                     reasons.stream().map(ActionController::toFieldError).toList(),
                     null))
         : show(422, view, formData, wrong, null);
+  }
+
+  @GET
+  @Path("{form: measure|book|check}")
+  public Response impactForm(@PathParam("form") String form, @Context SecurityContext security) {
+    return impactHandler(form, security).show();
+  }
+
+  @POST
+  @Path("{form: measure|book|check}")
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response impact(
+      @PathParam("form") String form,
+      MultivaluedMap<String, String> sent,
+      @Context SecurityContext security) {
+    return impactHandler(form, security).submit(new FormData(sent));
+  }
+
+  private CommandFormHandler impactHandler(String form, SecurityContext security) {
+    CaseView view = callers.openCase(partnership, reference, security);
+    ActionStatus action =
+        view.assessment()
+            .plan()
+            .action(ActionView.id(number))
+            .filter(found -> view.caller().inBusinessUnit())
+            .orElseThrow(NotFoundException::new);
+    CommandForm chosen =
+        switch (form) {
+          case "measure" -> PlanForms.measure(action);
+          case "book" -> PlanForms.booking(action);
+          default -> PlanForms.result(action);
+        };
+    String url = CaseHeader.url(view.caller(), view.reference()) + Urls.of("actions", number);
+    return new CommandFormHandler(casework, pages, view, chosen, url + Urls.of(form), url);
   }
 
   private Outcome<?> execute(ActionView view, ActionForm form, CommandOptions options) {

@@ -2,6 +2,7 @@ package org.candour.web.actions;
 
 import java.time.LocalDate;
 import org.candour.application.actions.ActionView;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ActionStatus.State;
@@ -15,6 +16,7 @@ import org.candour.web.common.Urls;
  * @param progress the latest progress report; empty if there is none
  * @param changed what was done and what changed as a result; empty until reported
  * @param recommendation the recommendation that the action addresses; empty if there is none
+ * @param check the result of its impact check; empty if there is none
  */
 public record ActionLine(
     String name,
@@ -28,7 +30,9 @@ public record ActionLine(
     String progress,
     String changed,
     String recommendation,
-    String type) {
+    String type,
+    String measure,
+    String check) {
 
   static ActionLine of(ActionView view, LocalDate today) {
     ActionStatus action = view.action();
@@ -42,11 +46,36 @@ public record ActionLine(
         action.what().words(),
         view.whose(),
         LondonTime.format(action.by()),
-        badge(action.state(), action.by(), today),
+        badge(view, today),
         view.isDone() ? "" : view.latestReport(),
         view.isDone() ? view.latestReport() : "",
         view.recommendation().orElse(""),
-        view.came().stream().findFirst().orElse(""));
+        view.came().stream().findFirst().orElse(""),
+        view.measure(),
+        view.checkResult());
+  }
+
+  private static Badge badge(ActionView view, LocalDate today) {
+    ActionStatus action = view.action();
+    if (action.awaitsCheck()) {
+      return view.checkDue()
+          .map(
+              day ->
+                  new Badge(
+                      today.isAfter(day) ? Badge.Look.OVER : Badge.Look.TRACK,
+                      "Completed. Impact check "
+                          + (today.isAfter(day) ? "was due " : "due ")
+                          + LondonTime.format(day)))
+          .orElse(new Badge(Badge.Look.TRACK, "Completed. Impact check to be booked"));
+    }
+    return action
+        .latestCheck()
+        .map(
+            check ->
+                check.result() == ActionPlanEvent.ImpactChecked.Result.IMPROVED
+                    ? new Badge(Badge.Look.DONE, "Impact checked: improved")
+                    : new Badge(Badge.Look.RISK, "Impact checked: unchanged"))
+        .orElseGet(() -> badge(action.state(), action.by(), today));
   }
 
   static Badge badge(State state, LocalDate by, LocalDate today) {

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.UUID;
 import org.candour.application.access.AccessView.AgencyRepresentatives;
 import org.candour.application.actions.ActionView;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
+import org.candour.engine.assessment.ActionImpact;
+import org.candour.engine.assessment.ActionStatus;
 import org.candour.web.common.Urls;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
@@ -41,7 +44,17 @@ public record ActionPage(
     List<String> evidence,
     String files,
     String key,
-    ErrorSummary errors) {
+    ErrorSummary errors,
+    Impact impact) {
+
+  /**
+   * The action's impact checks.
+   *
+   * @param method how the next check will be made; empty if none is booked
+   * @param manages whether the user may set the measure and record checks
+   * @param completed whether the action can be checked
+   */
+  public record Impact(String method, List<Update> checks, boolean manages, boolean completed) {}
 
   /** A report or a response to one. */
   public record Update(String came, String when, String by, String text) {}
@@ -83,7 +96,25 @@ public record ActionPage(
                 + "/files?to="
                 + Urls.encode(view.action().review() + "/" + view.action().action()),
         UUID.randomUUID().toString(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(wrong),
+        new Impact(
+            view.action()
+                .impact()
+                .booking()
+                .flatMap(ActionImpact.Booking::method)
+                .map(Value::words)
+                .orElse(""),
+            view.action().impact().checks().stream()
+                .map(
+                    check ->
+                        new Update(
+                            check.result().label(),
+                            check.when().words(),
+                            "",
+                            check.evidence().words()))
+                .toList(),
+            manages,
+            view.action().state() == ActionStatus.State.ACCEPTED));
   }
 
   private static Question.Parts parts(LocalDate day) {

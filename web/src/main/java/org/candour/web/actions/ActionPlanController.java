@@ -18,11 +18,14 @@ import java.util.List;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ActionPlan;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.CommandFormHandler;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
@@ -101,6 +104,40 @@ public class ActionPlanController {
                 openAsBusinessUnit(security),
                 formData,
                 reasons.stream().map(addActionsForm::errors).toList()));
+  }
+
+  @GET
+  @Path("recommendations/{number}")
+  public Response respondForm(
+      @PathParam("number") String number, @Context SecurityContext security) {
+    return responseHandler(number, security).show();
+  }
+
+  @POST
+  @Path("recommendations/{number}")
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response respond(
+      @PathParam("number") String number,
+      MultivaluedMap<String, String> sent,
+      @Context SecurityContext security) {
+    return responseHandler(number, security).submit(new FormData(sent));
+  }
+
+  private CommandFormHandler responseHandler(String number, SecurityContext security) {
+    CaseView view = openAsBusinessUnit(security);
+    ActionPlan plan = view.assessment().plan();
+    String url = CaseHeader.url(view.caller(), view.reference()) + "/actions";
+    return plan.recommendation("recommendation-" + number)
+        .map(
+            found ->
+                new CommandFormHandler(
+                    casework,
+                    pages,
+                    view,
+                    PlanForms.response(plan, found),
+                    url + Urls.of("recommendations", number),
+                    url))
+        .orElseThrow(NotFoundException::new);
   }
 
   private Response show(int status, CaseView view, FormData formData, List<FieldError> wrong) {

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.actions.ActionView;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.criteria.Value;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Badge;
 
 /**
  * View model of a case's action plan: each recommendation with its actions, then the actions that
@@ -24,8 +26,17 @@ public record ActionPlanPage(
    *
    * @param title empty for actions that address no recommendation
    * @param add the URL for adding an action to it; empty if the user may not add any
+   * @param status the response to the recommendation, if the part has one
+   * @param respond the URL for recording that response; empty if the user may not
    */
-  public record Part(String title, String text, List<ActionLine> actions, String add) {}
+  public record Part(
+      String title,
+      String text,
+      List<ActionLine> actions,
+      String add,
+      List<Badge> status,
+      String reason,
+      String respond) {}
 
   static ActionPlanPage of(CaseView view, List<ActionView> actions, LocalDate today) {
     String base = CaseHeader.url(view.caller(), view.reference()) + "/actions";
@@ -44,14 +55,39 @@ public record ActionPlanPage(
               "Recommendation " + ActionView.number(id),
               recommendation.text().words(),
               lines(actions, Optional.of(id), today),
-              add.isEmpty() ? "" : add + "?recommendation=" + id));
+              add.isEmpty() || recommendation.needsNoAction() ? "" : add + "?recommendation=" + id,
+              List.of(status(view.assessment().plan(), recommendation)),
+              reason(recommendation),
+              add.isEmpty() ? "" : base + "/recommendations/" + ActionView.number(id)));
     }
     List<ActionLine> others = lines(actions, Optional.empty(), today);
     if (!others.isEmpty()) {
-      parts.add(new Part("", "", others, ""));
+      parts.add(new Part("", "", others, "", List.of(), "", ""));
     }
     return new ActionPlanPage(
         CaseHeader.of(view, "/actions"), parts, PlanNotificationDuties.of(view), add);
+  }
+
+  private static Badge status(ActionPlan plan, ActionPlan.Recommendation recommendation) {
+    boolean unanswered = plan.unanswered().contains(recommendation);
+    return plan.response(recommendation)
+        .map(
+            response ->
+                unanswered
+                    ? new Badge(Badge.Look.RISK, response.label() + ", needs an action")
+                    : new Badge(
+                        recommendation.needsNoAction() ? Badge.Look.REST : Badge.Look.DONE,
+                        response.label()))
+        .orElse(new Badge(Badge.Look.RISK, "Awaiting a response"));
+  }
+
+  private static String reason(ActionPlan.Recommendation recommendation) {
+    return recommendation
+            .answer()
+            .flatMap(answer -> answer.supersededBy())
+            .map(id -> "Replaced by recommendation " + ActionView.number(id) + ". ")
+            .orElse("")
+        + recommendation.reason().map(Value::words).orElse("");
   }
 
   private static List<ActionLine> lines(

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.candour.application.command.ActionCommand;
 import org.candour.application.command.ActionCommand.AgreeActions.Agreed;
 import org.candour.application.command.CaseCommand;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
 import org.candour.web.form.CommandOptionFields;
@@ -32,6 +33,7 @@ record AddActionsForm(FormData formData) {
 
   static final String OWNER = "owner-";
   static final String BY = "by-";
+  static final String MEASURE = "measure-";
 
   /** The number of action slots on the page. */
   static final int ROOM = 6;
@@ -39,6 +41,7 @@ record AddActionsForm(FormData formData) {
   private boolean filled(int number) {
     return !formData.text(WHAT + number).isEmpty()
         || !formData.text(OWNER + number).isEmpty()
+        || !formData.text(MEASURE + number).isEmpty()
         || hasDate(number);
   }
 
@@ -64,6 +67,7 @@ record AddActionsForm(FormData formData) {
   private List<FieldError> errors(int number) {
     List<FieldError> wrong =
         new ArrayList<>(CommandOptionFields.checkLength(WHAT + number, formData));
+    wrong.addAll(CommandOptionFields.checkLength(MEASURE + number, formData));
     if (formData.text(WHAT + number).isEmpty()) {
       wrong.add(FieldError.input(WHAT + number, "Enter what needs to be done"));
     }
@@ -97,7 +101,14 @@ record AddActionsForm(FormData formData) {
   private Stream<Agreed> agreed(int number) {
     ActionOwner owner = ActionOwner.parse(formData.text(OWNER + number));
     return DateInput.read(BY + number, formData).when().map(EventTime::day).stream()
-        .map(day -> new Agreed(formData.text(WHAT + number), owner.agency(), owner.person(), day));
+        .map(
+            day ->
+                new Agreed(
+                    formData.text(WHAT + number),
+                    owner.agency(),
+                    owner.person(),
+                    day,
+                    text(MEASURE + number)));
   }
 
   /**
@@ -114,6 +125,12 @@ record AddActionsForm(FormData formData) {
         reason,
         switch (field) {
           case "by" -> BY + first;
+          case ActionPlanEvent.ActionAgreed.MEASURE ->
+              MEASURE
+                  + filledSlots()
+                      .filter(number -> text(MEASURE + number).isEmpty())
+                      .findFirst()
+                      .orElse(first);
           case "review", "step" -> FROM;
           case RECOMMENDATION -> RECOMMENDATION;
           case "why", "happened" -> field;

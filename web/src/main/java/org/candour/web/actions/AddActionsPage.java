@@ -6,6 +6,7 @@ import java.util.stream.IntStream;
 import org.candour.application.access.AccessView.AgencyRepresentatives;
 import org.candour.application.actions.ActionView;
 import org.candour.application.cases.CaseView;
+import org.candour.engine.actions.ActionValidator;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -37,7 +38,13 @@ public record AddActionsPage(
 
   /** The slot for one action. */
   public record Entry(
-      int number, boolean shown, String what, List<ActionOwner.Group> owners, Question.Parts by) {}
+      int number,
+      boolean shown,
+      String what,
+      List<ActionOwner.Group> owners,
+      Question.Parts by,
+      String measure,
+      boolean needsMeasure) {}
 
   /** Returns the slots that are initially collapsed. */
   public List<Entry> more() {
@@ -60,21 +67,32 @@ public record AddActionsPage(
             .toList(),
         formData.text(AddActionsForm.RECOMMENDS),
         IntStream.rangeClosed(1, AddActionsForm.ROOM)
-            .mapToObj(number -> entry(number, agencies, formData))
+            .mapToObj(
+                number ->
+                    entry(
+                        number,
+                        agencies,
+                        formData,
+                        view.assessment().reviews().stream()
+                            .anyMatch(review -> ActionValidator.needsMeasures(review.type()))))
             .toList(),
         CommandOptionFields.of(formData, false, "", wrong),
         ErrorSummary.of(wrong));
   }
 
-  private static Entry entry(int number, List<AgencyRepresentatives> agencies, FormData formData) {
+  private static Entry entry(
+      int number, List<AgencyRepresentatives> agencies, FormData formData, boolean needsMeasure) {
+    String measure = formData.text(AddActionsForm.MEASURE + number);
     String owner = formData.text(AddActionsForm.OWNER + number);
     String what = formData.text(AddActionsForm.WHAT + number);
     return new Entry(
         number,
-        number == 1 || !(owner + what).isEmpty(),
+        number == 1 || !(owner + what + measure).isEmpty(),
         what,
         ActionOwner.groups(agencies, owner),
-        Question.Parts.of(AddActionsForm.BY + number, formData));
+        Question.Parts.of(AddActionsForm.BY + number, formData),
+        measure,
+        needsMeasure);
   }
 
   private static Pick pick(ActionPlan.Recommendation recommendation, FormData formData) {

@@ -2,6 +2,7 @@ package org.candour.web.cases;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.candour.application.cases.CaseView;
 import org.candour.application.commission.CommissionView;
@@ -9,6 +10,7 @@ import org.candour.application.request.PrimaryRole;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.contacts.Contacts;
 import org.candour.web.common.Link;
 
 /** The tabs of a case, in order. A tab is omitted for a reader who cannot use it. */
@@ -18,7 +20,8 @@ enum CaseTab {
   WORKSPACE("Your review", "/reviewer", view -> isReviewer(view) && CommissionView.appliesTo(view)),
   RETURNS("Returns", "/returns", view -> !view.isLimited()),
 
-  FAMILY("Family and chronology", "/family", view -> !view.isLimited()),
+  FAMILY("Family and chronology", "/family", view -> !view.isLimited(), "/contacts"),
+  CONTACTS("Family contact", "/contacts", CaseTab::leadsContactOnly),
 
   MEETINGS("Meetings", "/meetings", view -> !view.isLimited()),
 
@@ -98,5 +101,11 @@ enum CaseTab {
 
   private static boolean isReviewer(CaseView view) {
     return view.caller().role() == PrimaryRole.REVIEWER;
+  }
+
+  /** A lead contact who does not read the case in full has no Family tab to find their page on. */
+  private static boolean leadsContactOnly(CaseView view) {
+    return view.isLimited()
+        && Contacts.lead(view.history()).equals(Optional.of(view.caller().who().person()));
   }
 }

@@ -63,6 +63,7 @@ public class TemplateRenderer {
             ROOT + "form/fields.vm",
             ROOT + "documents/parts.vm",
             ROOT + "family/parts.vm",
+            ROOT + "contacts/parts.vm",
             ROOT + "subjectaccess/parts.vm",
             ROOT + "actions/parts.vm",
             ROOT + "worklist/parts.vm",

@@ -26,6 +26,7 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
+import org.candour.web.contacts.ContactsPage;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
@@ -85,7 +86,14 @@ public class FamilyController {
     return pages.show(
         template,
         CaseHeader.subpage(view, title).withBanner(FlashMessage.textFor(done)),
-        FamilyPage.of(view, filter));
+        FamilyPage.of(
+            view,
+            filter,
+            casework
+                .contacts()
+                .view(view.caller().who(), reference)
+                .map(ContactsPage::summary)
+                .orElse("")));
   }
 
   @GET

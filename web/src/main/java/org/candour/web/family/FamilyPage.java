@@ -19,6 +19,7 @@ import org.candour.web.form.AnswerLine;
  * @param omissions the people whom the genogram does not show, each with the reason
  * @param chronology the merged chronology; none if it has no events
  * @param noChronology why there are no events; empty if the policy asks for no chronology
+ * @param contactSummary the contact that is owed; empty if the user does not handle it
  */
 public record FamilyPage(
     CaseHeader head,
@@ -31,8 +32,14 @@ public record FamilyPage(
     int genogramWidth,
     List<AnswerLine> omissions,
     List<ChronologySection> chronology,
-    String noChronology) {
+    String noChronology,
+    String contactSummary) {
+
   static FamilyPage of(CaseView view, ChronologyFilter filter) {
+    return of(view, filter, "");
+  }
+
+  static FamilyPage of(CaseView view, ChronologyFilter filter, String contactSummary) {
     Family family = view.family();
     Optional<Genogram> genogram = Genogram.of(view);
     CaseChronology chronology = CaseChronology.of(view);
@@ -59,7 +66,8 @@ public record FamilyPage(
             : List.of(
                 ChronologySection.of(
                     chronology, family, CaseHeader.url(view.caller(), view.reference()), filter)),
-        whyEmpty(chronology));
+        whyEmpty(chronology),
+        contactSummary);
   }
 
   private static String whyEmpty(CaseChronology chronology) {

@@ -76,7 +76,11 @@ class ActionPagesTest {
             scenes.framework.agencies().keySet().iterator().next(),
             Optional.empty(),
             LAST,
-            Map.of(ActionAgreed.TEXT, new Value.Text("=1+1 & ring <them>."))));
+            Map.of(
+                ActionAgreed.TEXT,
+                new Value.Text("=1+1 & ring <them>."),
+                ActionAgreed.MEASURE,
+                new Value.Text("Ten calls."))));
     if (done) {
       scenes.with(
           new ActionReported(
@@ -120,6 +124,7 @@ class ActionPagesTest {
     assertTrue(html.contains("Tell &lt;each other&gt; sooner."), html);
     assertTrue(html.contains("<strong>Impact:</strong> 14 calls in May."), html);
     assertTrue(html.contains("Who must be notified"), html);
+    assertTrue(html.contains("Measure: Ten calls.") && html.contains("Accepted"), html);
   }
 
   @Test

@@ -24,6 +24,7 @@ import org.candour.application.command.ProgressCommand;
 import org.candour.application.commission.CommissionView;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.StepItems;
 import org.candour.engine.commission.Commission;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
@@ -85,7 +86,9 @@ public class StepController {
       @Context SecurityContext security) {
     CaseView view = open(security);
     Optional<String> elsewhere =
-        act.equals(DO) && !manual ? MeetingTaskLinks.url(view, review, step) : Optional.empty();
+        act.equals(DO) && !manual
+            ? MeetingTaskLinks.url(view, review, step).or(() -> listUrl(view))
+            : Optional.empty();
     if (elsewhere.isPresent()) {
       return PageResponses.redirectTo(elsewhere.get());
     }
@@ -113,6 +116,20 @@ public class StepController {
             .flatMap(found -> found.type().appointingStep())
             .filter(duty -> duty.id().equals(step))
             .isPresent();
+  }
+
+  /** Returns the page of the list that completes this step, if one does. */
+  private Optional<String> listUrl(CaseView view) {
+    return view.assessment()
+        .review(review)
+        .flatMap(status -> status.step(step))
+        .map(status -> status.step().items())
+        .filter(
+            items -> items.concernsContacts() || items.isFor(StepItems.ForEach.COMPLETED_ACTION))
+        .map(
+            items ->
+                CaseHeader.url(view.caller(), reference)
+                    + (items.concernsContacts() ? "/contacts" : "/actions"));
   }
 
   /** Returns the questions that the signed-off report answers, if this step sends one. */

@@ -21,6 +21,7 @@ import org.candour.engine.assessment.Offer.Act;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.PlanSummary;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
 import org.candour.web.documents.StepDocuments;
@@ -109,6 +110,7 @@ final class StepForm {
         OutstandingReturnsWarning.of(view, place.review(), offer.act()),
         EarlierDecision.answeredBy(
             view, view.assessment().review(place.review()).orElseThrow(), place.step()),
+        PlanSummary.of(view, place.review(), stepStatus.step()),
         choosing,
         choosesFirst() ? chosen().map(Offer.Choice::label).orElse("") : "",
         formData.text("option"),

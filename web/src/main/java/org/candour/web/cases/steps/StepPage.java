@@ -3,6 +3,7 @@ package org.candour.web.cases.steps;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.candour.web.cases.PlanSummary;
 import org.candour.web.common.ReasonView;
 import org.candour.web.documents.StepDocuments;
 import org.candour.web.form.CommandOptionFields;
@@ -36,6 +37,7 @@ public record StepPage(
     List<String> together,
     List<String> notAnswered,
     List<EarlierDecision> earlier,
+    List<PlanSummary> plan,
     boolean choosing,
     String chosen,
     String chosenId,

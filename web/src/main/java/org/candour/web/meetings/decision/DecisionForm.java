@@ -27,6 +27,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.PlanSummary;
 import org.candour.web.cases.TestView;
 import org.candour.web.cases.steps.EarlierDecision;
 import org.candour.web.cases.steps.OutstandingReturnsWarning;
@@ -115,6 +116,7 @@ record DecisionForm(
             ChallengeView.mayAnswer(view)),
         OutstandingReturnsWarning.of(view, item.review()),
         EarlierDecision.answeredBy(view, review, step.id()),
+        PlanSummary.of(view, item.review(), step),
         StepDocuments.atMeeting(view, review, step.id()),
         offer.map(o -> ReasonView.of(o.refused())).orElse(List.of()),
         options(),

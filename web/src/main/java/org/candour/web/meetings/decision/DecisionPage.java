@@ -1,6 +1,7 @@
 package org.candour.web.meetings.decision;
 
 import java.util.List;
+import org.candour.web.cases.PlanSummary;
 import org.candour.web.cases.steps.EarlierDecision;
 import org.candour.web.common.ReasonView;
 import org.candour.web.documents.StepDocuments;
@@ -36,6 +37,7 @@ public record DecisionPage(
     List<ChallengeView> challenges,
     List<String> notAnswered,
     List<EarlierDecision> earlier,
+    List<PlanSummary> plan,
     StepDocuments documents,
     List<ReasonView> refused,
     List<OptionView> options,
