@@ -59,8 +59,6 @@ class ErasedCopiesTest {
           Map.entry(
               "letterhead.address", "the partnership's office; the business unit can clear it"),
           Map.entry("letterhead.email", "a team mailbox; the business unit can clear it"),
-          Map.entry("import_choice.scope", "ids"),
-          Map.entry("import_choice.choice", "column letters and ids"),
           Map.entry("open_task.name", "text from the framework"),
           Map.entry("review_progress.stage", "text from the framework"),
           Map.entry("review_progress.outcome_name", "text from the framework"),

@@ -52,7 +52,8 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
   private final int kept;
   private final Map<Map<String, Value>, Integer> unmatchedExisting = new HashMap<>();
   private final Set<Map<String, Value>> seen = new HashSet<>();
-  private boolean orderInDoubt;
+  private boolean otherOrderSeen;
+  private boolean chosenOrderSeen;
 
   /** Creates a parser that leaves out the entries already in the chronology. */
   ChronologyRowParser(Field chronology, List<Map<String, Value>> existing, CellDateParser dates) {
@@ -68,7 +69,8 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
         rows.stream()
             .map(row -> CellDateParser.order(dateText(row, Chronology.DAY)))
             .collect(Collectors.toSet());
-    orderInDoubt = orders.contains(dates.monthFirst() ? Order.DAY_FIRST : Order.MONTH_FIRST);
+    chosenOrderSeen = orders.contains(dates.monthFirst() ? Order.MONTH_FIRST : Order.DAY_FIRST);
+    otherOrderSeen = orders.contains(dates.monthFirst() ? Order.DAY_FIRST : Order.MONTH_FIRST);
   }
 
   @Override
@@ -126,18 +128,27 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
       if (!date.guess().isEmpty()) {
         row.guess(column, date.guess());
       }
-      if (orderInDoubt && CellDateParser.order(text) == Order.EITHER) {
-        row.guess(
-            column,
-            quote(text)
-                + " is read as "
-                + date.value().words()
-                + ", but other dates in this sheet have the day and month the other way round.");
+      if (otherOrderSeen && CellDateParser.order(text) == Order.EITHER) {
+        queryOrder(row, column, date);
       }
       return Optional.of(date);
     } catch (CellDateParser.InvalidDateException invalid) {
       row.reject(column, String.valueOf(invalid.getMessage()));
       return Optional.empty();
+    }
+  }
+
+  /** Leaves the row out if every unambiguous date in the sheet contradicts the chosen order. */
+  private void queryOrder(ImportRow row, String column, CellDate date) {
+    String doubt =
+        quote(row.line(column))
+            + " is read as "
+            + date.value().words()
+            + ", but other dates in this sheet have the day and month the other way round.";
+    if (chosenOrderSeen) {
+      row.guess(column, doubt);
+    } else {
+      row.reject(column, doubt + " Correct them, or change “Dates have the month first”.");
     }
   }
 

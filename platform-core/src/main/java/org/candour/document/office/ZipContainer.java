@@ -20,11 +20,13 @@ import org.apache.poi.openxml4j.util.ZipEntrySource;
 import org.apache.poi.util.ReplacingInputStream;
 import org.apache.poi.util.XMLHelper;
 import org.jspecify.annotations.Nullable;
+import org.xml.sax.Attributes;
 import org.xml.sax.ContentHandler;
 import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 import org.xml.sax.XMLReader;
 import org.xml.sax.helpers.DefaultHandler;
+import org.xml.sax.helpers.XMLFilterImpl;
 
 /**
  * The parts of a ZIP-based office file. A part is inflated only as it is read, and is never written
@@ -36,6 +38,9 @@ public final class ZipContainer implements ZipEntrySource {
 
   /** The limit for any other part, which POI may load as a tree many times its size. */
   private static final long MAX_LOADED_BYTES = 6L << 20;
+
+  /** The limit for one attribute or comment, which the XML parser buffers whole. */
+  private static final long MAX_TOKEN_BYTES = 8L << 20;
 
   private static final long MAX_TOTAL_BYTES = 160L << 20;
   private static final int MAX_DEPTH = 200;
@@ -52,6 +57,7 @@ public final class ZipContainer implements ZipEntrySource {
 
   private final ZipFile zip;
   private long inflated;
+  private long nextEventBy = Long.MAX_VALUE;
   private boolean exceeded;
   private boolean strict;
   private boolean closed;
@@ -81,13 +87,36 @@ public final class ZipContainer implements ZipEntrySource {
       if (getEntry(name) != null) {
         XMLReader reader = XMLHelper.newXMLReader();
         reader.setProperty("jdk.xml.maxElementDepth", Integer.toString(MAX_DEPTH));
-        reader.setContentHandler(handler);
+        reader.setContentHandler(watching(handler));
         reader.setErrorHandler(new DefaultHandler()); // the default prints to standard error
+        nextEventBy = inflated + MAX_TOKEN_BYTES;
         reader.parse(new InputSource(part));
       }
     } catch (SAXException | ParserConfigurationException malformed) {
       throw new IOException("A part is not well-formed XML", malformed);
+    } finally {
+      nextEventBy = Long.MAX_VALUE;
     }
+  }
+
+  private ContentHandler watching(ContentHandler handler) {
+    XMLFilterImpl filter =
+        new XMLFilterImpl() {
+          @Override
+          public void startElement(String uri, String name, String qualified, Attributes attributes)
+              throws SAXException {
+            nextEventBy = inflated + MAX_TOKEN_BYTES;
+            super.startElement(uri, name, qualified, attributes);
+          }
+
+          @Override
+          public void characters(char[] text, int start, int length) throws SAXException {
+            nextEventBy = inflated + MAX_TOKEN_BYTES;
+            super.characters(text, start, length);
+          }
+        };
+    filter.setContentHandler(handler);
+    return filter;
   }
 
   /** Opens a part for streaming. A missing part is empty. */
@@ -149,7 +178,7 @@ public final class ZipContainer implements ZipEntrySource {
           protected void afterRead(int count) throws IOException {
             read += Math.max(0, count);
             inflated += Math.max(0, count);
-            if (read > limit || inflated > MAX_TOTAL_BYTES) {
+            if (read > limit || inflated > Math.min(MAX_TOTAL_BYTES, nextEventBy)) {
               exceeded = true;
               throw new IOException("The file is too large when unpacked");
             }

@@ -176,7 +176,8 @@ class ChronologyTargetTest {
   @Test
   void warns_of_american_dates_and_reads_them_on_request() throws Exception {
     String csv = "Date,Event\n05/13/2024,Seen\n05/03/2024,Rang\n";
-    assertThat(messages(preview(csv).guesses()))
+    assertThat(preview(csv).taken()).isEmpty();
+    assertThat(messages(preview(csv + "13/05/2024,Wrote").guesses()))
         .singleElement()
         .asString()
         .contains("5 March 2024", "other way round");

@@ -302,6 +302,7 @@ class TableReaderTest {
     for (byte[] bomb :
         List.of(
             TableSamples.zip(parts),
+            TableSamples.xlsx("<x y='" + "1".repeat(9 << 20) + "'/>"),
             TableSamples.xlsx(("<x>" + " ".repeat(1 << 19) + "</x>").repeat(4)),
             TableSamples.docx(TableSamples.WORD, longCell))) {
       assertThatThrownBy(() -> TableReader.read(bomb))

@@ -42,6 +42,7 @@ public class StaticFileServlet extends HttpServlet {
           "case",
           "home",
           "returns",
+          "imports",
           "documents",
           "family",
           "report",
