@@ -175,3 +175,119 @@
     - { by: angela-dunn, report section: learning, review: review-1, text: "A child who is not brought to an appointment should not be discharged until the health visitor has been told. We will send a briefing to all clinics this month." }
     - { by: angela-dunn, report section: national-review, review: review-1, text: "We do not recommend a national review. The themes are well covered by earlier national reviews of neglect." }
     - { by: angela-dunn, report to: marie-lennox, review: review-1 }
+
+- what: an adult review whose draft report has comments to answer
+  lines:
+    - by: angela-dunn
+      refer: safeguarding-adult-review
+      agency: dudley-council
+      basis: report
+      happened: T-80 10:00
+      facts: { adult-name: Doreen Ashcroft, born: P81Y2M9D, incident-on: T-86, in-area: true, adult-died: true, adult-abuse: suspected, adult-abuse-serious: true }
+      relatives:
+        - details: { name: Carol Ashcroft, relationship: sister, born: P76Y5M, household: false }
+      answers:
+        raised-by: professional
+        evidence: Doreen died of infected pressure sores. Her care package had been cut, and district nurses were refused entry for five weeks.
+        lead-consulted: Head of adult safeguarding
+        lead-consulted-on: T-81
+        authorised-by: safeguarding-lead
+        authoriser: Head of adult safeguarding
+        sent-how: service
+        care-needs: true
+        working-concern: true
+    - { by: angela-dunn, do: decide, review: review-1, step: screening, option: complete, basis: report, happened: T-79 10:00 }
+    - { by: angela-dunn, do: endorse, review: review-1, step: panel-chair-screening, outcome: agrees, basis: report, happened: T-78 10:00 }
+    - { by: angela-dunn, do: decide, review: review-1, step: scoping-sign-off, option: agreed, basis: report, happened: T-77 10:00 }
+    - { by: angela-dunn, do: name-agencies, review: review-1, agencies: [dudley-council, icb] }
+    - { by: angela-dunn, do: take-part, agency: dudley-council, person: denise-harper, contact: true }
+    - { by: angela-dunn, do: take-part, agency: icb, person: farah-aziz, contact: true }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-sent, basis: report, happened: T-76 10:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: dudley-council, answer: return, basis: report, happened: T-71 10:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: icb, answer: return, basis: report, happened: T-71 10:00 }
+    - { by: angela-dunn, call: sar-panel, as: panel, startsAt: T-68 10:00, mode: in-room, basis: report, happened: T-75 10:00 }
+    - { by: angela-dunn, at: panel, do: list-item, reference: $case, review: review-1, step: sar-recommendation, basis: report, happened: T-75 10:00 }
+    - { by: angela-dunn, at: panel, do: arrive, person: denise-harper, as: member, mode: in-room, seat: members, basis: report, happened: T-68 10:00 }
+    - { by: angela-dunn, at: panel, do: arrive, person: farah-aziz, as: member, mode: in-room, seat: members, basis: report, happened: T-68 10:00 }
+    - { by: angela-dunn, at: panel, do: arrive, person: jo-stanton, as: member, mode: in-room, seat: members, basis: report, happened: T-68 10:00 }
+    - { by: angela-dunn, at: panel, do: take-chair, person: denise-harper, basis: report, happened: T-68 10:00 }
+    - { by: angela-dunn, at: panel, do: decide-item, item: $item, option: sar, answers: { reasons: "Agencies knew that Doreen was refusing care, and none assessed her capacity." }, basis: report, happened: T-68 11:00 }
+    - { by: angela-dunn, do: decide, review: review-1, step: sar-decision, option: sar, answers: { reasons: I accept the panel's recommendation. }, basis: report, happened: T-66 10:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: referrer-told, basis: report, happened: T-65 10:00 }
+    - { by: angela-dunn, attach: Terms of reference.docx, review: review-1, step: terms-of-reference, document: review-terms, says: ["The review covers the last 18 months.", "It asks how agencies assessed mental capacity, and who was co-ordinating."] }
+    - { by: angela-dunn, do: do-step, review: review-1, step: terms-of-reference, basis: report, happened: T-62 10:00 }
+    - { by: angela-dunn, do: record-candidate, review: review-1, name: Edwin Marsh, address: edwin-marsh@example.org, quote: "6000", basis: report, happened: T-60 10:00 }
+    - { by: angela-dunn, do: appoint-reviewer, review: review-1, candidate: Edwin Marsh, reason: He is independent and has led similar reviews., basis: report, happened: T-60 10:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: first-meeting, basis: report, happened: T-55 10:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: imrs-asked, basis: report, happened: T-54 10:00 }
+    - { by: angela-dunn, attach: Adult social care management review.docx, review: review-1, step: imrs-returned, agency: dudley-council, document: management-review, says: ["We reviewed our records and interviewed the staff involved."] }
+    - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: dudley-council, answers: { author-independent: true, format-kept: true }, basis: report, happened: T-30 10:00 }
+    - { by: angela-dunn, attach: Health management review.docx, review: review-1, step: imrs-returned, agency: icb, document: management-review, says: ["We reviewed our records and interviewed the staff involved."] }
+    - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: icb, answers: { author-independent: true, format-kept: true }, basis: report, happened: T-30 10:00 }
+    - { by: edwin-marsh, attach: Overview report Adult D.docx, review: review-1, step: draft-report, document: review-report, says: ["4.2 District nurses were turned away four times.", "6.1 No agency assessed capacity."] }
+    - { by: edwin-marsh, do: circulate-draft, review: review-1, document: review-report, version: 1, bodies: [sar-panel], closes: T+7, message: "Please check the facts about your own agency, and whether the findings are fair." }
+    - { by: farah-aziz, do: comment-on-draft, review: review-1, document: review-report, version: 1, where: Paragraph 4.2, text: "Our records show five visits, not four. The fifth was on a Sunday." }
+    - { by: farah-aziz, do: comment-on-draft, review: review-1, document: review-report, version: 1, where: Page 14, text: "The finding on capacity should mention that the GP was never told." }
+    - { by: denise-harper, do: comment-on-draft, review: review-1, document: review-report, version: 1, where: Recommendation 3, text: "This does not say who must act, or by when." }
+    - { by: edwin-marsh, do: answer-comment, review: review-1, document: review-report, comment: 1, accepted: true, reply: I will correct this in the next version. }
+
+- what: an adult review whose final draft is waiting for sign-off
+  lines:
+    - by: angela-dunn
+      refer: safeguarding-adult-review
+      agency: dudley-council
+      basis: report
+      happened: T-105 10:00
+      facts: { adult-name: Kenneth Bolam, born: P58Y7M3D, incident-on: T-111, in-area: true, adult-died: true, adult-abuse: suspected, adult-abuse-serious: true }
+      relatives:
+        - details: { name: Alison Bolam, relationship: sister, born: P55Y1M, household: false }
+      answers:
+        raised-by: professional
+        evidence: Kenneth died in a house fire. Hoarding had been reported three times, and no fire safety visit was arranged.
+        lead-consulted: Head of adult safeguarding
+        lead-consulted-on: T-106
+        authorised-by: safeguarding-lead
+        authoriser: Head of adult safeguarding
+        sent-how: service
+        care-needs: true
+        working-concern: true
+    - { by: angela-dunn, do: decide, review: review-1, step: screening, option: complete, basis: report, happened: T-104 10:00 }
+    - { by: angela-dunn, do: endorse, review: review-1, step: panel-chair-screening, outcome: agrees, basis: report, happened: T-103 10:00 }
+    - { by: angela-dunn, do: decide, review: review-1, step: scoping-sign-off, option: agreed, basis: report, happened: T-102 10:00 }
+    - { by: angela-dunn, do: name-agencies, review: review-1, agencies: [dudley-council, icb] }
+    - { by: angela-dunn, do: take-part, agency: dudley-council, person: denise-harper, contact: true }
+    - { by: angela-dunn, do: take-part, agency: icb, person: farah-aziz, contact: true }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-sent, basis: report, happened: T-101 10:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: dudley-council, answer: return, basis: report, happened: T-96 10:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: scoping-returned, agency: icb, answer: return, basis: report, happened: T-96 10:00 }
+    - { by: angela-dunn, call: sar-panel, as: panel, startsAt: T-93 10:00, mode: in-room, basis: report, happened: T-100 10:00 }
+    - { by: angela-dunn, at: panel, do: list-item, reference: $case, review: review-1, step: sar-recommendation, basis: report, happened: T-100 10:00 }
+    - { by: angela-dunn, at: panel, do: arrive, person: denise-harper, as: member, mode: in-room, seat: members, basis: report, happened: T-93 10:00 }
+    - { by: angela-dunn, at: panel, do: arrive, person: farah-aziz, as: member, mode: in-room, seat: members, basis: report, happened: T-93 10:00 }
+    - { by: angela-dunn, at: panel, do: arrive, person: jo-stanton, as: member, mode: in-room, seat: members, basis: report, happened: T-93 10:00 }
+    - { by: angela-dunn, at: panel, do: take-chair, person: denise-harper, basis: report, happened: T-93 10:00 }
+    - { by: angela-dunn, at: panel, do: decide-item, item: $item, option: sar, answers: { reasons: "Three agencies knew of the fire risk, and each closed the case." }, basis: report, happened: T-93 11:00 }
+    - { by: angela-dunn, do: decide, review: review-1, step: sar-decision, option: sar, answers: { reasons: I accept the panel's recommendation. }, basis: report, happened: T-91 10:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: referrer-told, basis: report, happened: T-90 10:00 }
+    - { by: angela-dunn, attach: Terms of reference.docx, review: review-1, step: terms-of-reference, document: review-terms, says: ["The review covers the last 18 months.", "It asks how agencies assessed mental capacity, and who was co-ordinating."] }
+    - { by: angela-dunn, do: do-step, review: review-1, step: terms-of-reference, basis: report, happened: T-87 10:00 }
+    - { by: angela-dunn, do: record-candidate, review: review-1, name: Edwin Marsh, address: edwin-marsh@example.org, quote: "6000", basis: report, happened: T-85 10:00 }
+    - { by: angela-dunn, do: appoint-reviewer, review: review-1, candidate: Edwin Marsh, reason: He is independent and has led similar reviews., basis: report, happened: T-85 10:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: first-meeting, basis: report, happened: T-80 10:00 }
+    - { by: angela-dunn, do: do-step, review: review-1, step: imrs-asked, basis: report, happened: T-79 10:00 }
+    - { by: angela-dunn, attach: Adult social care management review.docx, review: review-1, step: imrs-returned, agency: dudley-council, document: management-review, says: ["We reviewed our records and interviewed the staff involved."] }
+    - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: dudley-council, answers: { author-independent: true, format-kept: true }, basis: report, happened: T-55 10:00 }
+    - { by: angela-dunn, attach: Health management review.docx, review: review-1, step: imrs-returned, agency: icb, document: management-review, says: ["We reviewed our records and interviewed the staff involved."] }
+    - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: icb, answers: { author-independent: true, format-kept: true }, basis: report, happened: T-55 10:00 }
+    - { by: edwin-marsh, attach: Overview report Adult K.docx, review: review-1, step: draft-report, document: review-report, says: ["3.4 The hoarding was reported twice."] }
+    - { by: edwin-marsh, do: circulate-draft, review: review-1, document: review-report, version: 1, bodies: [sar-panel], closes: T+2 }
+    - { by: denise-harper, do: comment-on-draft, review: review-1, document: review-report, version: 1, where: Paragraph 3.4, text: It was reported three times. }
+    - { by: farah-aziz, do: no-comments, review: review-1, document: review-report, version: 1 }
+    - { by: jo-stanton, do: no-comments, review: review-1, document: review-report, version: 1 }
+    - { by: neil-carver, do: no-comments, review: review-1, document: review-report, version: 1 }
+    - { by: edwin-marsh, do: answer-comment, review: review-1, document: review-report, comment: 1, accepted: true, reply: Corrected in version 2. }
+    - { by: edwin-marsh, attach: Overview report Adult K (revised).docx, review: review-1, step: draft-report, document: review-report, says: ["3.4 The hoarding was reported three times."] }
+    - { by: edwin-marsh, attach: Summary report Adult K.docx, review: review-1, step: draft-report, document: review-summary, says: ["Fire risk should always be shared with the fire service."] }
+    - { by: edwin-marsh, do: do-step, review: review-1, step: draft-report, answers: { overview-report: true, draft-summary: true } }
+    - { by: angela-dunn, call: sar-panel, as: final, startsAt: T+4 10:00, mode: in-room }
+    - { by: angela-dunn, at: final, do: list-item, reference: $case, review: review-1, step: final-draft }

@@ -294,6 +294,8 @@
     - { by: grace-adeyemi, do: add-practitioner, details: { name: Alison Pryce, role: Care co-ordinator, organisation: Community mental health team } }
     - { by: grace-adeyemi, do: add-practitioner, details: { name: Dev Mistry, role: Community safety officer, organisation: Fire and rescue } }
     - { by: grace-adeyemi, do: record-contact, review: review-1, step: practitioners-invited, member: practitioner-1, outcome: done, note: "Invited to the practitioner event.", basis: report, happened: T-5 11:00 }
+    - { by: grace-adeyemi, attach: Terms of reference.docx, review: review-1, step: terms-drafted, document: review-terms, says: ["The review covers the two years before Raymond died.", "It asks why no agency led, and how self-neglect was assessed."] }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: terms-drafted }
     - by: grace-adeyemi
       do: agree-actions
       review: review-1

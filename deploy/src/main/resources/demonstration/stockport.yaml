@@ -151,6 +151,7 @@
     - { by: fiona-grant, do: do-step, review: review-1, step: agency-checks, agency: probation, answer: not-involved, basis: report, happened: T-39 14:00 }
     - { by: fiona-grant, do: do-step, review: review-1, step: agency-checks, agency: housing, answer: not-involved, basis: report, happened: T-39 14:20 }
     - { by: fiona-grant, do: do-step, review: review-1, step: agency-checks, agency: voluntary-sector, answer: not-involved, basis: report, happened: T-39 15:00 }
+    - { by: ben-yardley, attach: Terms of reference.docx, review: review-1, step: dates-circulated, document: review-terms, says: ["The review covers the last 12 months.", "It asks what each agency knew, and what it shared."] }
     - { by: ben-yardley, do: do-step, review: review-1, step: dates-circulated, basis: report, happened: T-38 10:00, answers: { chronologies-by: T+3 } }
     - by: fiona-grant
       do: do-step

@@ -696,6 +696,8 @@ examples:
       - { when: { by: housing, do: imrs-returned, without: people-interviewed }, then: { refused: [DU-L-08] } }
       - { when: { by: housing, do: imrs-returned, answers: { terms-answered: none, imr-chronology: none, records-reviewed: none, people-interviewed: none } } }
       - { when: { by: housing, do: imrs-returned, answers: { format-kept: yes } } }
+      - { name: Covered by a review that is not attached, when: { by: housing, do: imrs-returned, answers: { records-reviewed: none }, without: management-review }, then: { refused: [DU-L-08] } }
+      - { name: Every part on the form, when: { by: housing, do: imrs-returned, without: management-review } }
       - { when: { by: housing, do: imrs-returned, answers: { format-kept: no } }, then: { refused: [DU-L-08] } }
       - { when: { by: housing, do: imrs-returned, without: format-kept }, then: { refused: [DU-L-08] } }
 
@@ -740,6 +742,7 @@ examples:
       - { when: { at: 2027-01-31, do: draft-report, without: draft-summary }, then: { marked: { note: [DU-M-09] } } }
       - { when: { at: 2027-01-31, do: draft-report }, then: { marked: { note: none }, steps: { final-draft: open } } }
       - { when: { at: 2027-02-01, do: draft-report }, then: { marked: { note: [DU-H-15], late: none } } }
+      - { name: Without the summary, when: { do: draft-report, without: review-summary }, then: { refused: [DU-M-09] } }
       - { when: { do: draft-report, by: business-manager }, then: { refused: [DU-G-09] } }
       - { when: { decide: final-draft, option: recommended, present: [sar-panel/members] }, then: { refused: [DU-I-07] } }
 
@@ -756,6 +759,7 @@ examples:
       - { when: { endorse: committee-considers, outcome: supports }, then: { refused: [DU-I-07] } }
       - { when: { decide: actions-agreed, option: agreed, present: [adults-board/members] }, then: { refused: [DU-G-09] } }
       - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], chair: nobody }, then: { refused: [DU-B-01] } }
+      - { when: { decide: final-draft, option: sent-back, present: [sar-panel/members] }, then: { steps: { draft-report: open, final-draft: waits } } }
       - { when: { decide: final-draft, option: recommended, by: sar-reviewer }, then: { refused: [DU-I-07] } }
       - { when: { decide: final-draft, option: recommended, present: [sar-panel/members] }, then: { steps: { committee-considers: open, actions-agreed: waits } } }
 
@@ -1119,12 +1123,20 @@ examples:
     from: template-sent
     given: [{ endorse: national-panel, outcome: endorses }, { do: reviewer-commissioned }]
     when: { do: method-agreed }
-    then: { steps: { practice-report: open, practice-published: waits } }
+    then: { steps: { practice-draft: open, practice-report: waits, practice-published: waits } }
+
+  practice-draft:
+    name: The draft is attached before it is submitted, and is not for practitioners
+    rules: [DU-M-05, DU-M-06]
+    from: reviewer-at-work
+    when: { do: practice-draft, without: review-report }
+    then: { refused: [DU-M-06], sees: { practice-review-drafts: [business-manager, not housing] } }
 
   on-the-standard-template:
     name: The report is on the standard template
     rules: [DU-M-06]
     from: reviewer-at-work
+    given: [{ reach: practice-report }]
     rows:
       - { when: { do: practice-report }, then: { steps: { practice-published: open } } }
       - { when: { do: practice-report, answers: { on-template: no } }, then: { refused: [DU-M-06] } }
@@ -1135,6 +1147,7 @@ examples:
   report-written:
     name: The report is written
     from: reviewer-at-work
+    given: [{ reach: practice-report }]
     when: { do: practice-report, answers: { report-says: Invented. } }
 
   published-in-full:
@@ -1151,7 +1164,7 @@ examples:
     rules: [DU-M-04, DU-M-05]
     from: report-written
     given: [{ involve: [housing] }]
-    then: { drafts: [practice-review-report], sees: { practice-review-report: [rapid-review-meeting/police, business-manager, not housing, not sar-reviewer] }, drawn: { practice-review-report: [practice-report] } }
+    then: { drafts: [practice-review-drafts, practice-review-report], sees: { practice-review-report: [rapid-review-meeting/police, business-manager, not housing, not sar-reviewer] }, drawn: { practice-review-report: [practice-report] } }
 
   two-of-three-have-seen-it:
     name: The report is not published while one of three relatives has not seen it

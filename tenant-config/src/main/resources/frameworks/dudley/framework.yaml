@@ -14,6 +14,8 @@ changes: >-
   chronologies say whether the person was seen. A practice review is due to be published within 6 months, as Working Together requires.
   Preparatory tasks close once the decision is made. Reviews are divided into stages. The report to the national Panel is drafted from
   the case record. GP surgeries are added as an agency. Sending a request to agencies completes that task.
+  Terms of reference, management reviews and reports are attached as documents. Drafts can be sent for comment, and a sign-off names one
+  version or sends the draft back.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020
@@ -621,12 +623,31 @@ reviews:
         after: [{ rapid-review: cspr }, national-panel]
         rule: DU-I-02
         set by case: The framework does not set a deadline.
+      practice-terms:
+        duty: Terms of reference drafted
+        task: Draft the terms of reference
+        done: Terms of reference drafted
+        who: business-manager
+        stage: Review
+        after: [{ rapid-review: cspr }, national-panel]
+        newly required: yes
+        rule: DU-G-06
+        asks:
+          review-terms:
+            name: Terms of reference
+            takes: document
+            rule: DU-G-06
+            template: [Purpose of the review, Scope and period under review, Key questions, Agencies involved, Method, Involving the family and practitioners, Timescales]
+            linked from: [fuller-returned]
+            comments from: [rapid-review-meeting]
+        set by case: The policy does not set a deadline.
       fuller-information:
         duty: Further information requested
         task: Request further information from agencies
         done: Further information requested
         who: business-manager
         stage: Review
+        requests: fuller-returned
         after: [{ rapid-review: [cspr, alternative] }, national-panel]
         rule: DU-G-05
         says: More detailed information is requested if the Rapid Review finds potential for learning and decides on a practice review or an alternative review.
@@ -634,6 +655,26 @@ reviews:
         level: refuse unless a reason is given
         assumed: Like commissioning a reviewer, this follows the national Panel's response. No further information is requested if the Panel accepts the rapid review as complete.
         set by case: The framework does not set a deadline.
+      fuller-returned:
+        duty: Management review returned
+        task: Send your management review
+        done: Management review received
+        who: each involved agency
+        stage: Review
+        after: [fuller-information]
+        newly required: yes
+        rule: DU-G-05
+        needed until: practice-sign-off
+        answers: { review: Management review attached, nothing-further: Nothing further to add }
+        asks:
+          management-review:
+            name: Management review
+            takes: document
+            rule: DU-G-05
+            template: [Author and independence from the case, Response to the terms of reference, Chronology, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
+            for: review
+        set by case: The date is given in the request.
+        day set by: business-manager
       method-agreed:
         duty: Methodology agreed with the reviewer
         task: Agree the methodology with the reviewer
@@ -651,6 +692,39 @@ reviews:
       family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [reviewer-commissioned], rule: DU-S-02, for each: family member }
       practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: business-manager, after: [reviewer-commissioned], rule: DU-S-01, for each: practitioner }
       practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: business-manager, after: [reviewer-commissioned], rule: DU-S-01, for each: practitioner }
+      practice-draft:
+        duty: Draft report submitted
+        task: Submit the draft report for sign-off
+        done: Draft report submitted
+        who: practice-reviewer
+        stage: Review
+        after: [method-agreed]
+        newly required: yes
+        rule: DU-M-06
+        asks:
+          review-report:
+            name: Review report
+            takes: document
+            rule: DU-M-06
+            template: [Introduction and method, The child and family, What happened, Views of the family and practitioners, Analysis of systemic or underlying reasons, Good practice, Summary of recommended improvements]
+            comments from: [rapid-review-meeting]
+        set by case: The date is agreed with the author.
+        day set by: business-manager
+      practice-sign-off:
+        decision: Sign-off of the report
+        task: Sign off the report
+        done: Sign-off decision recorded
+        who: rapid-review-meeting
+        stage: Review
+        after: [practice-draft]
+        newly required: yes
+        rule: DU-M-06
+        options: { signed-off: Signed off, sent-back: { name: Sent back for changes, reopens: [practice-draft] } }
+        if they disagree: not set
+        asks:
+          review-report: { name: Review report, takes: document, rule: DU-M-06, signs off: practice-draft }
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: DU-M-06 }
+        set by case: The policy does not set a deadline.
       practice-report:
         duty: Practice review report completed
         task: Complete the practice review report
@@ -658,7 +732,7 @@ reviews:
         event: the report was completed
         who: safeguarding-partner
         stage: Review
-        after: [method-agreed]
+        after: [method-agreed, { practice-sign-off: signed-off }]
         rule: DU-M-06
         says: The standard report template is used for all practice reviews.
         cites: Framework, Child Safeguarding Practice Reviews
@@ -666,7 +740,7 @@ reviews:
         assumed: The safeguarding partners confirm that the report is complete, because they supervise the reviewer.
         asks:
           on-template: { name: Does the report use the standard template?, takes: yes or no, personal: no, must be: yes, rule: DU-M-06 }
-          report-says: { name: What are the report's findings?, hint: Enter them here or attach the report., takes: text }
+          report-says: { name: What are the report's findings?, takes: text }
         set by case: The framework does not set a deadline.
       family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: business-manager, after: [practice-report], rule: DU-S-02, for each: family member }
       family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: business-manager, after: [practice-report], rule: DU-S-02, for each: family member }
@@ -1043,6 +1117,14 @@ reviews:
         cites: Framework, Process
         level: refuse
         set by case: The framework does not set a deadline.
+        asks:
+          review-terms:
+            name: Terms of reference
+            takes: document
+            rule: DU-G-08
+            template: [Purpose of the review, Scope and period under review, Key questions, Agencies involved, Method, Involving the family and practitioners, Timescales]
+            linked from: [imrs-returned, interviews, draft-report]
+            comments from: [sar-panel]
       reviewers-commissioned:
         duty: Reviewers commissioned
         task: Commission the reviewers
@@ -1148,6 +1230,13 @@ reviews:
         level: refuse
         assumed: A manager is independent if they were not involved in the case and did not manage anyone who was.
         asks:
+          management-review:
+            name: Individual management review
+            takes: document
+            rule: DU-L-08
+            template: [Author and independence from the case, Response to the terms of reference, Chronology, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
+            hint: Needed unless you answer every part on this form.
+            covers: [terms-answered, imr-chronology, records-reviewed, people-interviewed]
           author-independent: { name: Is the author independent of the case?, takes: yes or no, personal: no, must be: yes, rule: DU-L-07 }
           terms-answered:
             name: How does your review address the terms of reference?
@@ -1171,6 +1260,7 @@ reviews:
             unless answered: terms-answered
             rule: DU-L-08
         set by case: The SAR Panel sets the deadline.
+        day set by: [sar-panel, business-manager]
       draft-report:
         duty: Draft final report and draft summary presented to the SAR Panel
         task: Present the draft report and summary to the SAR Panel
@@ -1184,14 +1274,29 @@ reviews:
         says: The overview report and draft summary are presented to the SAR Panel, then to the Board to agree the actions, and then to the partnership for oversight.
         cites: Framework, Process
         level: refuse
-        must contain:
+        asks:
+          review-report:
+            name: Overview report
+            takes: document
+            rule: DU-M-09
+            template: [Introduction and method, About the person, What happened and why, Views of the family and practitioners, Findings, Good practice, Recommendations]
+            comments from: [sar-panel, sar-committee]
+          review-summary:
+            name: Summary report
+            takes: document
+            rule: DU-M-09
+            template: [Why the review was held, What was found, What will change]
+            comments from: [sar-panel, sar-committee]
           overview-report:
-            name: The overview report
+            name: Has the overview report been sent to the SAR Panel?
+            takes: yes or no
+            personal: no
+            must be: yes
             rule: DU-M-09
             says: A review produces an overview report and a draft summary report.
             cites: Framework, Process
             level: warn
-          draft-summary: { name: The draft summary, rule: DU-M-09 }
+          draft-summary: { name: Has the draft summary been sent to the SAR Panel?, takes: yes or no, personal: no, must be: yes, rule: DU-M-09 }
         limits:
           - rule: DU-H-15
             says: The draft final report is presented to the SAR Panel five months after the review is commissioned.
@@ -1212,10 +1317,14 @@ reviews:
         says: The SAR Panel agrees the final draft and recommends it to the SAR Committee, then to the Board.
         cites: Framework, Timescales
         level: refuse
-        options: { recommended: Agreed and recommended }
+        options: { recommended: Agreed and recommended, sent-back: { name: Sent back for changes, reopens: [draft-report] } }
         if they disagree: not set
         asks:
+          review-report: { name: Overview report, takes: document, rule: DU-I-07, signs off: draft-report }
+          review-summary: { name: Summary report, takes: document, rule: DU-I-07, signs off: draft-report }
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: DU-I-07 }
           sound-analysis:
+            for: recommended
             name: Does the report provide a sound analysis of what happened, why, and what action is needed?
             takes: yes or no
             personal: no
@@ -1224,14 +1333,15 @@ reviews:
             says: The report should provide a sound analysis of what happened, why, and what action is needed. It should be written in plain English and contain findings of practical value.
             cites: Framework, Learning
             level: warn
-          plain-english: { name: Is the report written in plain English?, takes: yes or no, personal: no, must be: yes, rule: DU-M-08 }
-          practical-findings: { name: Are the findings of practical value to organisations and professionals?, takes: yes or no, personal: no, must be: yes, rule: DU-M-08 }
+          plain-english: { name: Is the report written in plain English?, takes: yes or no, personal: no, for: recommended, must be: yes, rule: DU-M-08 }
+          practical-findings: { name: Are the findings of practical value to organisations and professionals?, takes: yes or no, personal: no, for: recommended, must be: yes, rule: DU-M-08 }
         set by case: After the draft report is presented and before the SAR Committee meets.
       committee-considers:
         endorsement: SAR Committee's view on the final draft
         task: Consider the final draft
         done: SAR Committee's response recorded
         on: final-draft
+        after: [{ final-draft: recommended }]
         who: sar-committee
         stage: Review
         rule: DU-I-07
@@ -1248,6 +1358,9 @@ reviews:
           supports: { name: Supports the final draft, then: goes on }
           sends-back: { name: Returns it to the SAR Panel, then: goes back }
         silence means: waits
+        asks:
+          review-report: { name: Overview report, takes: document, rule: DU-I-07, signs off: draft-report }
+          review-summary: { name: Summary report, takes: document, rule: DU-I-07, signs off: draft-report }
       actions-agreed:
         decision: Board's agreement of the actions
         task: Agree the actions
@@ -1296,10 +1409,14 @@ reviews:
             within: 6 months
             target: yes
             of: sar-decision
-        options: { signed-off: Signed off }
+        options: { signed-off: Signed off, sent-back: { name: Sent back for changes, reopens: [draft-report] } }
         if they disagree: not set
         asks:
+          review-report: { name: Overview report, takes: document, rule: DU-G-02, signs off: draft-report }
+          review-summary: { name: Summary report, takes: document, rule: DU-G-02, signs off: draft-report }
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: DU-G-02 }
           publication-form:
+            for: signed-off
             name: Will the full report or a summary be published?
             one of: { full: The full report, summary: A summary }
             personal: no
@@ -1545,9 +1662,11 @@ reviews:
         when: { fact: audit-of, is: child }
         after: [audit-report]
         rule: DU-A-06
-        options: { ratified: Ratified }
+        options: { ratified: Ratified, sent-back: { name: Sent back for changes, reopens: [audit-report] } }
         if they disagree: not set
         set by case: The framework does not set a deadline.
+        asks:
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: DU-A-06 }
       ratified-for-an-adult:
         decision: Findings on an adult's case ratified
         task: Ratify the findings of the adult's audit
@@ -1558,9 +1677,11 @@ reviews:
         when: { fact: audit-of, is: adult }
         after: [audit-report]
         rule: DU-A-06
-        options: { ratified: Ratified }
+        options: { ratified: Ratified, sent-back: { name: Sent back for changes, reopens: [audit-report] } }
         if they disagree: not set
         set by case: The framework does not set a deadline.
+        asks:
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: DU-A-06 }
       executive-told:
         duty: Findings shared with the Executive
         task: Share the findings with the Executive
@@ -1701,6 +1822,20 @@ papers:
     drawn from: practice-report
     draft until: practice-published
     seen by: [{ who: rapid-review-meeting }, { who: business-manager }, { who: each involved agency, after: practice-published }]
+  practice-review-drafts:
+    name: Drafts of the practice review report
+    review: child-rapid-review
+    rule: DU-M-05
+    drawn from: practice-draft
+    draft until: practice-published
+    seen by: [{ who: rapid-review-meeting }, { who: business-manager }, { who: safeguarding-partner, after: practice-sign-off }, { who: practice-reviewer }]
+  adult-review-drafts:
+    name: Drafts of the overview report and summary
+    review: safeguarding-adult-review
+    rule: DU-G-09
+    drawn from: draft-report
+    draft until: publication
+    seen by: [{ who: sar-panel }, { who: business-manager }, { who: sar-reviewer }, { who: partnership-chair }, { who: sar-committee, after: final-draft }, { who: adults-board, after: committee-considers }, { who: dspp-executive, after: actions-agreed }]
 
 rules:
   - rule: DU-K-01

@@ -485,7 +485,7 @@ examples:
     given: [{ at: 2026-04-20, reach: reviewer-commissioned }]
     rows:
       - { when: { do: final-report }, then: { refused: [KE-G-12] } }
-      - { when: { do: reviewer-commissioned, answer: no-conflict }, then: { steps: { reviewer-commissioned: met, final-report: open } } }
+      - { when: { do: reviewer-commissioned, answer: no-conflict }, then: { steps: { reviewer-commissioned: met, draft-report: open } } }
       - { when: { do: reviewer-commissioned, answer: conflict }, then: { steps: { reviewer-commissioned: met } } }
       - { when: { do: reviewer-commissioned, answer: conflict, without: despite-conflict }, then: { refused: [KE-B-04] } }
       - { when: { do: reviewer-commissioned, by: partnership-manager }, then: { refused: [KE-B-04] } }

@@ -10,6 +10,8 @@ changes: >-
   within 6 months, as Working Together requires. Preparatory tasks close once the decision is made. Reviews are divided into stages. The
   report to the national Panel is drafted from the case record. GP surgeries are added as an agency. Sending a request to agencies
   completes that task.
+  Terms of reference, management reviews and reports are attached as documents. Drafts can be sent for comment, and a sign-off names one
+  version or sends the draft back. The case report is compiled from the agency summaries.
 
 documents:
   Framework: KSCMP Practice Improvement Framework, 2020
@@ -195,6 +197,23 @@ case duties:
     tells: [education-secretary, ofsted]
     even when closed: yes
     set by case: The framework does not set a deadline.
+
+papers:
+  rapid-review-drafts:
+    name: Drafts of the review report
+    review: rapid-review
+    rule: KE-G-12
+    drawn from: draft-report
+    draft until: published
+    seen by: [{ who: rapid-review-group }, { who: partnership-manager }, { who: safeguarding-partner }, { who: independent-reviewer }]
+  practice-review-drafts:
+    name: Drafts of the review report
+    review: practice-review
+    rule: KE-G-12
+    drawn from: draft-report
+    draft until: published
+    seen by: [{ who: practice-review-group }, { who: partnership-manager }, { who: safeguarding-partner }, { who: independent-reviewer }]
+  case-report: { name: Case report, review: rapid-review, rule: KE-M-06, drawn from: [referral, agency-summaries] }
 
 reviews:
   rapid-review:
@@ -656,6 +675,89 @@ reviews:
       family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-02, for each: family member }
       practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-03, for each: practitioner }
       practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-03, for each: practitioner }
+      terms-drafted:
+        duty: Terms of reference drafted
+        task: Draft the terms of reference
+        done: Terms of reference drafted
+        who: partnership-manager
+        stage: Review
+        after: [{ decision: lcspr }]
+        newly required: yes
+        rule: KE-G-11
+        asks:
+          review-terms:
+            name: Terms of reference
+            takes: document
+            rule: KE-G-11
+            template: [Purpose of the review, Scope and period under review, Key questions, Agencies involved, Method, Involving the family and practitioners, Timescales]
+            linked from: [imrs-returned, draft-report]
+            comments from: [rapid-review-group]
+        set by case: The policy does not set a deadline.
+      imrs-asked:
+        duty: Management reviews requested
+        task: Request management reviews
+        done: Management reviews requested
+        who: partnership-manager
+        stage: Review
+        after: [terms-drafted]
+        newly required: yes
+        rule: KE-G-11
+        needed until: report-sign-off
+        requests: imrs-returned
+        set by case: The policy does not set a deadline.
+      imrs-returned:
+        duty: Management review returned
+        task: Send your management review
+        done: Management review received
+        who: each involved agency
+        stage: Review
+        after: [imrs-asked]
+        newly required: yes
+        rule: KE-G-11
+        needed until: report-sign-off
+        answers: { review: Management review attached, nothing-further: Nothing further to add }
+        asks:
+          management-review:
+            name: Management review
+            takes: document
+            rule: KE-G-11
+            template: [Author and independence from the case, Response to the terms of reference, Chronology, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
+            for: review
+        set by case: The date is given in the request.
+        day set by: partnership-manager
+      draft-report:
+        duty: Draft report submitted
+        task: Submit the draft report for sign-off
+        done: Draft report submitted
+        who: independent-reviewer
+        stage: Review
+        after: [reviewer-commissioned]
+        newly required: yes
+        rule: KE-G-12
+        asks:
+          review-report:
+            name: Review report
+            takes: document
+            rule: KE-G-12
+            template: [Introduction and method, The child and family, What happened, Views of the family and practitioners, Analysis of systemic or underlying reasons, Good practice, Summary of recommended improvements]
+            comments from: [rapid-review-group]
+        set by case: The date is agreed with the author.
+        day set by: partnership-manager
+      report-sign-off:
+        decision: Sign-off of the report
+        task: Sign off the report
+        done: Sign-off decision recorded
+        who: rapid-review-group
+        stage: Review
+        after: [draft-report]
+        newly required: yes
+        rule: KE-G-12
+        options: { signed-off: Signed off, sent-back: { name: Sent back for changes, reopens: [draft-report] } }
+        if they disagree: not set
+        asks:
+          review-report: { name: Review report, takes: document, rule: KE-G-12, signs off: draft-report }
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: KE-G-12 }
+        set by case: The policy does not set a deadline.
       final-report:
         duty: Final report completed
         task: Complete the final report
@@ -663,7 +765,7 @@ reviews:
         event: the final report was completed
         who: rapid-review-group
         stage: Review
-        after: [reviewer-commissioned]
+        after: [reviewer-commissioned, { report-sign-off: signed-off }]
         rule: KE-G-12
         says: The final report must include a summary of the recommended improvements and an analysis of any systemic or underlying reasons.
         cites: "Framework, Expectations of the final report"
@@ -1053,6 +1155,89 @@ reviews:
       family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-02, for each: family member }
       practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-03, for each: practitioner }
       practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-03, for each: practitioner }
+      terms-drafted:
+        duty: Terms of reference drafted
+        task: Draft the terms of reference
+        done: Terms of reference drafted
+        who: partnership-manager
+        stage: Review
+        after: [{ decision: lcspr }]
+        newly required: yes
+        rule: KE-G-11
+        asks:
+          review-terms:
+            name: Terms of reference
+            takes: document
+            rule: KE-G-11
+            template: [Purpose of the review, Scope and period under review, Key questions, Agencies involved, Method, Involving the family and practitioners, Timescales]
+            linked from: [imrs-returned, draft-report]
+            comments from: [practice-review-group]
+        set by case: The policy does not set a deadline.
+      imrs-asked:
+        duty: Management reviews requested
+        task: Request management reviews
+        done: Management reviews requested
+        who: partnership-manager
+        stage: Review
+        after: [terms-drafted]
+        newly required: yes
+        rule: KE-G-11
+        needed until: report-sign-off
+        requests: imrs-returned
+        set by case: The policy does not set a deadline.
+      imrs-returned:
+        duty: Management review returned
+        task: Send your management review
+        done: Management review received
+        who: each involved agency
+        stage: Review
+        after: [imrs-asked]
+        newly required: yes
+        rule: KE-G-11
+        needed until: report-sign-off
+        answers: { review: Management review attached, nothing-further: Nothing further to add }
+        asks:
+          management-review:
+            name: Management review
+            takes: document
+            rule: KE-G-11
+            template: [Author and independence from the case, Response to the terms of reference, Chronology, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
+            for: review
+        set by case: The date is given in the request.
+        day set by: partnership-manager
+      draft-report:
+        duty: Draft report submitted
+        task: Submit the draft report for sign-off
+        done: Draft report submitted
+        who: independent-reviewer
+        stage: Review
+        after: [reviewer-commissioned]
+        newly required: yes
+        rule: KE-G-12
+        asks:
+          review-report:
+            name: Review report
+            takes: document
+            rule: KE-G-12
+            template: [Introduction and method, The child and family, What happened, Views of the family and practitioners, Analysis of systemic or underlying reasons, Good practice, Summary of recommended improvements]
+            comments from: [practice-review-group]
+        set by case: The date is agreed with the author.
+        day set by: partnership-manager
+      report-sign-off:
+        decision: Sign-off of the report
+        task: Sign off the report
+        done: Sign-off decision recorded
+        who: practice-review-group
+        stage: Review
+        after: [draft-report]
+        newly required: yes
+        rule: KE-G-12
+        options: { signed-off: Signed off, sent-back: { name: Sent back for changes, reopens: [draft-report] } }
+        if they disagree: not set
+        asks:
+          review-report: { name: Review report, takes: document, rule: KE-G-12, signs off: draft-report }
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: KE-G-12 }
+        set by case: The policy does not set a deadline.
       final-report:
         duty: Final report completed
         task: Complete the final report
@@ -1060,7 +1245,7 @@ reviews:
         event: the final report was completed
         who: practice-review-group
         stage: Review
-        after: [reviewer-commissioned]
+        after: [reviewer-commissioned, { report-sign-off: signed-off }]
         rule: KE-G-12
         asks:
           improvements-summary: { name: What improvements does the report recommend?, takes: text, rule: KE-G-12 }

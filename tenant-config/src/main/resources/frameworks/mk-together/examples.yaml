@@ -937,7 +937,7 @@ examples:
     from: scrutineer-agrees
     when: { at: 2026-03-23, do: outcome-to-review-group }
     then:
-      steps: { reviewer: open, terms-of-reference: open, review-work: waits, final-report: waits, action-plan: waits, learning-bulletin: waits, learning: waits, partnership-considers: waits, report-to-national-panel: waits, publication: waits }
+      steps: { reviewer: open, terms-drafted: open, review-work: waits, final-report: waits, action-plan: waits, learning-bulletin: waits, learning: waits, partnership-considers: waits, report-to-national-panel: waits, publication: waits }
       due: { MK-H-14: 2026-09-17 }
       tells: { learning: [Delivery Group], report-to-national-panel: [Child Safeguarding Practice Review Panel], publication: none }
 
@@ -1039,6 +1039,7 @@ examples:
     name: A quorate Review Group agrees the terms of reference and says which model is proportionate
     rules: [MK-G-13]
     from: child-review-decided
+    given: [{ reach: terms-of-reference }]
     rows:
       - { when: { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police], without: model }, then: { refused: [MK-G-13] } }
       - { when: { decide: terms-of-reference, option: agreed, present: [review-group/hospital, review-group/health, review-group/police] }, then: { refused: [MK-C-10] } }
@@ -1058,9 +1059,35 @@ examples:
     name: No work on the review begins before there is a reviewer
     rules: [MK-B-09]
     from: child-review-decided
-    given: [{ decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police] }]
+    given: [{ reach: terms-of-reference }, { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police] }]
     when: { do: review-work }
     then: { refused: [MK-G-13] }
+
+  draft-report:
+    name: The draft is attached before it is submitted
+    rules: [MK-M-06]
+    from: child-review-decided
+    given: [{ reach: draft-report }]
+    rows:
+      - { when: { do: draft-report, without: review-report }, then: { refused: [MK-M-06] } }
+      - { when: { do: draft-report }, then: { steps: { final-report: open } } }
+
+  draft-sent-back:
+    name: The Review Group can send a draft back
+    rules: [MK-I-10]
+    from: child-review-decided
+    given: [{ reach: final-report }]
+    when: { decide: final-report, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police] }
+    then: { steps: { draft-report: open, final-report: waits } }
+
+  management-reviews:
+    name: Once the terms of reference are agreed, agencies are asked for management reviews
+    rules: [MK-L-05]
+    from: child-review-decided
+    given: [{ involve: [mkuh] }, { reach: imrs-returned }]
+    rows:
+      - { when: { by: mkuh, do: imrs-returned, without: management-review }, then: { refused: [MK-L-05] } }
+      - { when: { by: mkuh, do: imrs-returned, answer: nothing-further } }
 
   report-waits-for-the-work:
     name: No report is signed off before work on the review has begun
@@ -1154,7 +1181,7 @@ examples:
     given: [{ at: 2026-04-14, endorse: scrutineer, outcome: agrees }]
     when: { at: 2026-04-15, do: outcome-to-review-group }
     then:
-      steps: { reviewer: open, terms-of-reference: open, review-work: waits, final-report: waits, action-plan: waits, learning-bulletin: waits, learning: waits, partnership-considers: waits, publication: waits }
+      steps: { reviewer: open, terms-drafted: open, review-work: waits, final-report: waits, action-plan: waits, learning-bulletin: waits, learning: waits, partnership-considers: waits, publication: waits }
       due: { MK-H-14: 2026-10-10 }
       tells: { learning: [Delivery Group] }
 
@@ -1176,6 +1203,7 @@ examples:
     name: The reviewer of an adult's case is independent too, and the model proportionate
     rules: [MK-B-09, MK-G-13]
     from: adult-review-decided
+    given: [{ reach: terms-of-reference }]
     rows:
       - { when: { do: reviewer, answers: { reviewer-independent: no } }, then: { refused: [MK-B-09] } }
       - { when: { do: reviewer, without: reviewer-independent }, then: { refused: [MK-B-09] } }
@@ -1195,7 +1223,7 @@ examples:
     name: No work on an adult's review begins before there is a reviewer
     rules: [MK-B-09]
     from: adult-review-decided
-    given: [{ decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police] }]
+    given: [{ reach: terms-of-reference }, { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police] }]
     when: { do: review-work }
     then: { refused: [MK-G-13] }
 
@@ -1263,7 +1291,7 @@ examples:
     given: [{ at: 2026-03-19, endorse: scrutineer, outcome: agrees }]
     when: { at: 2026-03-23, do: outcome-to-review-group }
     then:
-      steps: { review-panel: open, reviewer: open, terms-of-reference: open, review-work: waits, final-report: waits, action-plan: waits, learning-bulletin: waits, learning: waits, partnership-considers: waits, publication: waits }
+      steps: { review-panel: open, reviewer: open, terms-drafted: open, review-work: waits, final-report: waits, action-plan: waits, learning-bulletin: waits, learning: waits, partnership-considers: waits, publication: waits }
       due: { MK-H-14: 2026-09-17 }
       tells: { learning: [Delivery Group] }
 
@@ -1285,6 +1313,7 @@ examples:
     name: Its panel is not confirmed without the domestic abuse board's chair or the co-ordinator
     rules: [MK-A-28, MK-B-09, MK-G-13]
     from: death-review-decided
+    given: [{ reach: terms-of-reference }]
     rows:
       - { when: { do: review-panel, answers: { dasp-chair-on-panel: no } }, then: { refused: [MK-A-28] } }
       - { when: { do: review-panel, without: dasp-chair-on-panel }, then: { refused: [MK-A-28] } }
@@ -1302,6 +1331,7 @@ examples:
     rules: [MK-A-28]
     from: death-review-decided
     given:
+      - { reach: terms-of-reference }
       - { do: reviewer }
       - { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police] }
     when: { do: review-work }
@@ -1320,6 +1350,7 @@ examples:
     rules: [MK-B-09]
     from: death-review-decided
     given:
+      - { reach: terms-of-reference }
       - { do: review-panel }
       - { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police] }
     when: { do: review-work }

@@ -9,6 +9,8 @@ changes: >-
   Fourth version. Questions, guidance and rules are reworded in plain English, and each step has a name for the task and a name for its
   completion. Chronologies say whether the person was seen and mark key events. Reviews are divided into stages. The report to the
   national Panel is drafted from the case record. GP surgeries are added as an agency.
+  Terms of reference, management reviews and reports are attached as documents. Drafts can be sent for comment, and a sign-off names one
+  version or sends the draft back.
 
 documents:
   Handbook: MK Together Partnership Handbook, October 2024
@@ -816,6 +818,7 @@ reviews:
         of: referral
         target: yes
         asks:
+          strategy-minutes-file: { name: Strategy meeting minutes or equivalent, takes: document }
           decided: { name: What decisions and actions were recorded?, takes: text }
       national-panel-notice:
         duty: National Panel notified
@@ -1130,6 +1133,24 @@ reviews:
         level: refuse
         assumed: Nothing more is committed, and the budget is not changed, until the overspend has been escalated.
         notice says: A review has gone over its budget. The Review Group is escalating the extra spending to the partnership.
+      terms-drafted:
+        duty: Terms of reference drafted
+        task: Draft the terms of reference
+        done: Terms of reference drafted
+        who: mk-together-team
+        stage: Review
+        after: [{ recommendation: lcspr }, outcome-to-review-group]
+        newly required: yes
+        rule: MK-G-13
+        asks:
+          review-terms:
+            name: Terms of reference
+            takes: document
+            rule: MK-G-13
+            template: [Purpose of the review, Scope and period under review, Key questions, Agencies involved, Method, Involving the family and practitioners, Timescales]
+            linked from: [imrs-returned, draft-report]
+            comments from: [review-group]
+        set by case: The policy does not set a deadline.
       terms-of-reference:
         decision: Terms of reference
         task: Agree the terms of reference
@@ -1137,15 +1158,17 @@ reviews:
         event: the Review Group agreed the terms of reference
         who: review-group
         stage: Review
-        after: [{ recommendation: lcspr }, outcome-to-review-group]
+        after: [{ recommendation: lcspr }, outcome-to-review-group, terms-drafted]
         rule: MK-G-13
         says: The Review Group agrees the terms of reference and a proportionate review model before work on the review starts.
         cites: Handbook, Review terms of reference
         level: refuse
-        options: { agreed: Agreed }
+        options: { agreed: Agreed, sent-back: { name: Sent back for changes, reopens: [terms-drafted] } }
         if they disagree: not set
         asks:
-          model: { name: Which review model will be used?, takes: text, rule: MK-G-13 }
+          review-terms: { name: Terms of reference, takes: document, rule: MK-G-13, signs off: terms-drafted }
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: MK-G-13 }
+          model: { name: Which review model will be used?, takes: text, for: agreed, rule: MK-G-13 }
       review-work:
         duty: Work on the review started
         task: Start work on the review
@@ -1161,6 +1184,59 @@ reviews:
       family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], rule: MK-S-01, for each: family member }
       practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], rule: MK-S-01, for each: practitioner }
       practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: mk-together-team, after: [{ recommendation: lcspr }, outcome-to-review-group], rule: MK-S-01, for each: practitioner }
+      imrs-asked:
+        duty: Management reviews requested
+        task: Request management reviews
+        done: Management reviews requested
+        who: mk-together-team
+        stage: Review
+        after: [{ terms-of-reference: agreed }]
+        newly required: yes
+        rule: MK-L-05
+        needed until: final-report
+        requests: imrs-returned
+        set by case: The policy does not set a deadline.
+      imrs-returned:
+        duty: Management review returned
+        task: Send your management review
+        done: Management review received
+        who: each involved agency
+        stage: Review
+        after: [imrs-asked]
+        newly required: yes
+        rule: MK-L-05
+        needed until: final-report
+        answers: { review: Management review attached, nothing-further: Nothing further to add }
+        asks:
+          management-review:
+            name: Management review
+            takes: document
+            rule: MK-L-05
+            template: [Author and independence from the case, Response to the terms of reference, Chronology, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
+            for: review
+        set by case: The date is given in the request.
+        day set by: mk-together-team
+      draft-report:
+        duty: Draft report submitted
+        task: Submit the draft report for sign-off
+        done: Draft report submitted
+        who: independent-reviewer
+        stage: Review
+        after: [review-work]
+        newly required: yes
+        rule: MK-I-10
+        asks:
+          review-report:
+            name: Review report
+            takes: document
+            rule: MK-M-06
+            says: Members of the Review Group read draft reports and comment on them.
+            cites: Handbook, Review terms of reference
+            level: refuse
+            template: [Introduction and method, The child and family, What happened, Views of the family and practitioners, Analysis of systemic or underlying reasons, Good practice, Summary of recommended improvements]
+            comments from: [review-group]
+        set by case: The date is agreed with the author.
+        day set by: mk-together-team
       final-report:
         decision: Final report
         task: Sign off the final report
@@ -1170,7 +1246,7 @@ reviews:
         stage: Review
         clock: Final report due
         milestone: Final report
-        after: [review-work]
+        after: [review-work, draft-report]
         rule: MK-I-10
         says: The Review Group agrees and signs off the final report and the action plan.
         cites: Handbook, Review terms of reference
@@ -1184,8 +1260,11 @@ reviews:
             within: 6 months
             of: recommendation
             target: yes
-        options: { signed-off: Signed off }
+        options: { signed-off: Signed off, sent-back: { name: Sent back for changes, reopens: [draft-report] } }
         if they disagree: not set
+        asks:
+          review-report: { name: Review report, takes: document, rule: MK-I-10, signs off: draft-report }
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: MK-I-10 }
       action-plan:
         decision: Action plan
         task: Sign off the action plan
@@ -1283,8 +1362,10 @@ reviews:
         says: The partnership considers every completed report before it is published.
         cites: Handbook, Arrangements for commissioning and publishing reviews
         level: refuse
-        options: { considered: Considered }
+        options: { considered: Considered, sent-back: { name: Sent back for changes, reopens: [draft-report] } }
         if they disagree: not set
+        asks:
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: MK-G-17 }
       report-to-national-panel:
         duty: Final report sent to the national Panel
         task: Send the final report to the national Panel
@@ -1579,6 +1660,24 @@ reviews:
         tells: mktsp
         rule: MK-R-05
         notice says: A review has gone over its budget. The Review Group is escalating the extra spending to the partnership.
+      terms-drafted:
+        duty: Terms of reference drafted
+        task: Draft the terms of reference
+        done: Terms of reference drafted
+        who: mk-together-team
+        stage: Review
+        after: [{ recommendation: sar }, outcome-to-review-group]
+        newly required: yes
+        rule: MK-G-13
+        asks:
+          review-terms:
+            name: Terms of reference
+            takes: document
+            rule: MK-G-13
+            template: [Purpose of the review, Scope and period under review, Key questions, Agencies involved, Method, Involving the family and practitioners, Timescales]
+            linked from: [imrs-returned, draft-report]
+            comments from: [review-group]
+        set by case: The policy does not set a deadline.
       terms-of-reference:
         decision: Terms of reference
         task: Agree the terms of reference
@@ -1586,12 +1685,14 @@ reviews:
         event: the Review Group agreed the terms of reference
         who: review-group
         stage: Review
-        after: [{ recommendation: sar }, outcome-to-review-group]
+        after: [{ recommendation: sar }, outcome-to-review-group, terms-drafted]
         rule: MK-G-13
-        options: { agreed: Agreed }
+        options: { agreed: Agreed, sent-back: { name: Sent back for changes, reopens: [terms-drafted] } }
         if they disagree: not set
         asks:
-          model: { name: Which review model will be used?, takes: text, rule: MK-G-13 }
+          review-terms: { name: Terms of reference, takes: document, rule: MK-G-13, signs off: terms-drafted }
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: MK-G-13 }
+          model: { name: Which review model will be used?, takes: text, for: agreed, rule: MK-G-13 }
       review-work:
         duty: Work on the review started
         task: Start work on the review
@@ -1607,6 +1708,56 @@ reviews:
       family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], rule: MK-S-01, for each: family member }
       practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], rule: MK-S-01, for each: practitioner }
       practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: mk-together-team, after: [{ recommendation: sar }, outcome-to-review-group], rule: MK-S-01, for each: practitioner }
+      imrs-asked:
+        duty: Management reviews requested
+        task: Request management reviews
+        done: Management reviews requested
+        who: mk-together-team
+        stage: Review
+        after: [{ terms-of-reference: agreed }]
+        newly required: yes
+        rule: MK-L-05
+        needed until: final-report
+        requests: imrs-returned
+        set by case: The policy does not set a deadline.
+      imrs-returned:
+        duty: Management review returned
+        task: Send your management review
+        done: Management review received
+        who: each involved agency
+        stage: Review
+        after: [imrs-asked]
+        newly required: yes
+        rule: MK-L-05
+        needed until: final-report
+        answers: { review: Management review attached, nothing-further: Nothing further to add }
+        asks:
+          management-review:
+            name: Management review
+            takes: document
+            rule: MK-L-05
+            template: [Author and independence from the case, Response to the terms of reference, Chronology, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
+            for: review
+        set by case: The date is given in the request.
+        day set by: mk-together-team
+      draft-report:
+        duty: Draft report submitted
+        task: Submit the draft report for sign-off
+        done: Draft report submitted
+        who: independent-reviewer
+        stage: Review
+        after: [review-work]
+        newly required: yes
+        rule: MK-I-10
+        asks:
+          review-report:
+            name: Review report
+            takes: document
+            rule: MK-M-06
+            template: [Introduction and method, About the person, What happened and why, Views of the family and practitioners, Findings, Good practice, Recommendations]
+            comments from: [review-group]
+        set by case: The date is agreed with the author.
+        day set by: mk-together-team
       final-report:
         decision: Final report
         task: Sign off the final report
@@ -1616,15 +1767,18 @@ reviews:
         stage: Review
         clock: Final report due
         milestone: Final report
-        after: [review-work]
+        after: [review-work, draft-report]
         rule: MK-I-10
         limits:
           - rule: MK-H-14
             within: 6 months
             of: recommendation
             target: yes
-        options: { signed-off: Signed off }
+        options: { signed-off: Signed off, sent-back: { name: Sent back for changes, reopens: [draft-report] } }
         if they disagree: not set
+        asks:
+          review-report: { name: Review report, takes: document, rule: MK-I-10, signs off: draft-report }
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: MK-I-10 }
       action-plan:
         decision: Action plan
         task: Sign off the action plan
@@ -1698,8 +1852,10 @@ reviews:
         stage: Publication
         after: [final-report]
         rule: MK-G-17
-        options: { considered: Considered }
+        options: { considered: Considered, sent-back: { name: Sent back for changes, reopens: [draft-report] } }
         if they disagree: not set
+        asks:
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: MK-G-17 }
       publication:
         duty: Report published
         task: Publish the report
@@ -1930,6 +2086,24 @@ reviews:
         tells: mktsp
         rule: MK-R-05
         notice says: A review has gone over its budget. The Review Group is escalating the extra spending to the partnership.
+      terms-drafted:
+        duty: Terms of reference drafted
+        task: Draft the terms of reference
+        done: Terms of reference drafted
+        who: mk-together-team
+        stage: Review
+        after: [{ recommendation: dhr }, outcome-to-review-group]
+        newly required: yes
+        rule: MK-G-13
+        asks:
+          review-terms:
+            name: Terms of reference
+            takes: document
+            rule: MK-G-13
+            template: [Purpose of the review, Scope and period under review, Key questions, Agencies involved, Method, Involving the family and practitioners, Timescales]
+            linked from: [imrs-returned, draft-report]
+            comments from: [review-group, dhr-panel]
+        set by case: The policy does not set a deadline.
       terms-of-reference:
         decision: Terms of reference
         task: Agree the terms of reference
@@ -1937,12 +2111,14 @@ reviews:
         event: the Review Group agreed the terms of reference
         who: review-group
         stage: Review
-        after: [{ recommendation: dhr }, outcome-to-review-group]
+        after: [{ recommendation: dhr }, outcome-to-review-group, terms-drafted]
         rule: MK-G-13
-        options: { agreed: Agreed }
+        options: { agreed: Agreed, sent-back: { name: Sent back for changes, reopens: [terms-drafted] } }
         if they disagree: not set
         asks:
-          model: { name: Which review model will be used?, takes: text, rule: MK-G-13 }
+          review-terms: { name: Terms of reference, takes: document, rule: MK-G-13, signs off: terms-drafted }
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: MK-G-13 }
+          model: { name: Which review model will be used?, takes: text, for: agreed, rule: MK-G-13 }
       review-work:
         duty: Work on the review started
         task: Start work on the review
@@ -1958,6 +2134,56 @@ reviews:
       family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], rule: MK-S-01, for each: family member }
       practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], rule: MK-S-01, for each: practitioner }
       practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], rule: MK-S-01, for each: practitioner }
+      imrs-asked:
+        duty: Management reviews requested
+        task: Request management reviews
+        done: Management reviews requested
+        who: mk-together-team
+        stage: Review
+        after: [{ terms-of-reference: agreed }]
+        newly required: yes
+        rule: MK-L-05
+        needed until: final-report
+        requests: imrs-returned
+        set by case: The policy does not set a deadline.
+      imrs-returned:
+        duty: Management review returned
+        task: Send your management review
+        done: Management review received
+        who: each involved agency
+        stage: Review
+        after: [imrs-asked]
+        newly required: yes
+        rule: MK-L-05
+        needed until: final-report
+        answers: { review: Management review attached, nothing-further: Nothing further to add }
+        asks:
+          management-review:
+            name: Management review
+            takes: document
+            rule: MK-L-05
+            template: [Author and independence from the case, Response to the terms of reference, Chronology, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
+            for: review
+        set by case: The date is given in the request.
+        day set by: mk-together-team
+      draft-report:
+        duty: Draft report submitted
+        task: Submit the draft report for sign-off
+        done: Draft report submitted
+        who: independent-reviewer
+        stage: Review
+        after: [review-work]
+        newly required: yes
+        rule: MK-I-10
+        asks:
+          review-report:
+            name: Review report
+            takes: document
+            rule: MK-M-06
+            template: [Introduction and method, About the person, What happened and why, Views of the family and practitioners, Findings, Good practice, Recommendations]
+            comments from: [review-group, dhr-panel]
+        set by case: The date is agreed with the author.
+        day set by: mk-together-team
       final-report:
         decision: Final report
         task: Sign off the final report
@@ -1967,15 +2193,18 @@ reviews:
         stage: Review
         clock: Final report due
         milestone: Final report
-        after: [review-work]
+        after: [review-work, draft-report]
         rule: MK-I-10
         limits:
           - rule: MK-H-14
             within: 6 months
             of: recommendation
             target: yes
-        options: { signed-off: Signed off }
+        options: { signed-off: Signed off, sent-back: { name: Sent back for changes, reopens: [draft-report] } }
         if they disagree: not set
+        asks:
+          review-report: { name: Review report, takes: document, rule: MK-I-10, signs off: draft-report }
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: MK-I-10 }
       action-plan:
         decision: Action plan
         task: Sign off the action plan
@@ -2065,8 +2294,10 @@ reviews:
         stage: Publication
         after: [final-report]
         rule: MK-G-17
-        options: { considered: Considered }
+        options: { considered: Considered, sent-back: { name: Sent back for changes, reopens: [draft-report] } }
         if they disagree: not set
+        asks:
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: MK-G-17 }
       publication:
         duty: Report published
         task: Publish the report
@@ -2474,6 +2705,27 @@ papers:
   adult-chronology: { name: Multi-agency chronology, review: adult-rapid-review, rule: MK-L-01, drawn from: agency-information, entries of: chronology, in order of: day }
   death-chronology: { name: Multi-agency chronology, review: domestic-homicide-rapid-review, rule: MK-L-01, drawn from: agency-information, entries of: chronology, in order of: day }
   exercise-chronology: { name: Multi-agency chronology, review: learning-exercise, rule: MK-L-01, drawn from: agency-information, entries of: chronology, in order of: day }
+  child-review-drafts:
+    name: Drafts of the review report
+    review: child-rapid-review
+    rule: MK-M-06
+    drawn from: draft-report
+    draft until: publication
+    seen by: [{ who: review-group }, { who: mk-together-team }, { who: mktsp, after: final-report }, { who: independent-reviewer }]
+  adult-review-drafts:
+    name: Drafts of the review report
+    review: adult-rapid-review
+    rule: MK-M-06
+    drawn from: draft-report
+    draft until: publication
+    seen by: [{ who: review-group }, { who: mk-together-team }, { who: mktsp, after: final-report }, { who: independent-reviewer }]
+  death-review-drafts:
+    name: Drafts of the review report
+    review: domestic-homicide-rapid-review
+    rule: MK-M-06
+    drawn from: draft-report
+    draft until: publication
+    seen by: [{ who: review-group }, { who: dhr-panel }, { who: mk-together-team }, { who: mktsp, after: final-report }, { who: independent-reviewer }]
 
 # Rules that belong to no single step, and rules referred to by "also carries".
 rules:

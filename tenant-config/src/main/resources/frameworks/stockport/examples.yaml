@@ -266,7 +266,7 @@ examples:
     from: recommended
     given: [{ decide: chair-decision, option: scr }, { reach: scr-scope-agreed }]
     rows:
-      - { when: { do: scr-scope-agreed }, then: { steps: { scr-conducted: open } } }
+      - { when: { do: scr-scope-agreed }, then: { steps: { scr-draft: open } } }
       - { when: { do: scr-scope-agreed, without: scr-method }, then: { refused: [ST-G-02] } }
       - { when: { do: scr-scope-agreed, without: scr-terms }, then: { refused: [ST-G-02] } }
       - { when: { do: scr-scope-agreed, without: scr-interviews }, then: { refused: [ST-G-02] } }
@@ -282,7 +282,7 @@ examples:
     rules: [ST-I-06]
     from: scr-carried-out
     rows:
-      - { when: { decide: scr-sign-off, option: signed-off, present: [safeguarding-board/members] }, then: { steps: { scr-publication: open }, options: { scr-sign-off: [signed-off, not-signed-off] } } }
+      - { when: { decide: scr-sign-off, option: signed-off, present: [safeguarding-board/members] }, then: { steps: { scr-publication: open }, options: { scr-sign-off: [signed-off, not-signed-off, sent-back] } } }
       - { when: { decide: scr-sign-off, option: not-signed-off, present: [safeguarding-board/members] }, then: { steps: { scr-publication: not asked } } }
       - { when: { decide: scr-sign-off, option: signed-off, by: board-chair }, then: { refused: [ST-I-06] } }
       - { when: { decide: scr-sign-off, option: signed-off, by: head-of-safeguarding }, then: { refused: [ST-I-06] } }
@@ -474,6 +474,7 @@ examples:
     rows:
       - { then: { due: { ST-H-01: no date, ST-H-03: not running } } }
       - { when: { do: dates-circulated, answers: { chronologies-by: 2026-04-24 } }, then: { steps: { dates-circulated: met }, marked: { note: none } } }
+      - { name: Without the terms of reference, when: { do: dates-circulated, without: review-terms }, then: { refused: [ST-M-04] } }
       - { name: Without the day for chronologies it goes round and is noted, when: { do: dates-circulated, without: chronologies-by }, then: { marked: { note: [ST-H-03] } } }
       - { name: The administrator and the Head of Safeguarding record what an agency has said, when: { by: board-administrator, do: agency-checks, agency: housing, answer: not-involved, happened: 2026-03-20 } }
       - { when: { by: head-of-safeguarding, do: agency-checks, agency: housing, answer: not-involved, happened: 2026-03-20 } }

@@ -9,6 +9,8 @@ changes: >-
   Fourth version. Questions, guidance and rules are reworded in plain English, and each step has a name for the task and a name for its
   completion. Chronologies say whether the child was seen and mark key events. Reviews are divided into stages. The report to the
   national Panel is drafted from the case record. Sending a request to agencies completes that task.
+  Terms of reference and reports are attached as documents. Drafts can be sent for comment, and a sign-off names one version or sends the
+  draft back.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
@@ -511,6 +513,12 @@ reviews:
         after: [scr-panel-agreed]
         rule: ST-G-02
         asks:
+          scr-terms-document:
+            name: Terms of reference of the Serious Case Review
+            takes: document
+            rule: ST-G-02
+            template: [Purpose of the review, Scope and period under review, Key questions, Agencies involved, Method, Involving the family and practitioners, Timescales]
+            linked from: [scr-draft]
           scr-method: { name: Which methodology will the review use?, takes: text, rule: ST-G-02 }
           scr-terms: { name: What are the terms of reference?, takes: text, rule: ST-G-02 }
           scr-interviews: { name: Who will be interviewed?, takes: text, rule: ST-G-02 }
@@ -521,6 +529,24 @@ reviews:
             level: inform
             set by case: The review panel sets the deadline.
             day set by: [board-chair, board-administrator]
+      scr-draft:
+        duty: Draft Serious Case Review submitted
+        task: Submit the draft Serious Case Review for sign-off
+        done: Draft Serious Case Review submitted
+        who: lead-reviewer
+        stage: Review
+        after: [scr-scope-agreed]
+        newly required: yes
+        rule: ST-G-02
+        asks:
+          scr-report:
+            name: Serious Case Review report
+            takes: document
+            rule: ST-G-02
+            template: [Introduction and method, The child and family, What happened, Views of the family and practitioners, Analysis of systemic or underlying reasons, Good practice, Summary of recommended improvements]
+            comments from: [learning-and-improvement-panel, safeguarding-board]
+        set by case: The date is agreed with the author.
+        day set by: [board-chair, board-administrator]
       scr-conducted:
         duty: Serious Case Review carried out
         task: Carry out the Serious Case Review
@@ -528,7 +554,7 @@ reviews:
         event: the Serious Case Review was carried out
         who: head-of-safeguarding
         stage: Review
-        after: [scr-scope-agreed]
+        after: [scr-scope-agreed, scr-draft]
         rule: ST-G-02
         set by case: The review panel sets the deadline.
         day set by: [board-chair, board-administrator]
@@ -554,8 +580,12 @@ reviews:
         options:
           signed-off: { name: Signed off }
           not-signed-off: { name: Not signed off, counts as: not-signed-off }
+          sent-back: { name: Sent back for changes, reopens: [scr-draft] }
         if they disagree: not set
         set by case: The policy does not set a deadline.
+        asks:
+          scr-report: { name: Serious Case Review report, takes: document, rule: ST-I-06, signs off: scr-draft, for: [signed-off, sent-back] }
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: ST-I-06 }
       scr-publication:
         duty: Publication considered
         task: Consider publication
@@ -663,6 +693,16 @@ reviews:
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
         asks:
+          review-terms:
+            name: Terms of reference
+            takes: document
+            rule: ST-M-04
+            says: Each Multi-Agency Learning Review has terms of reference, which the panel sets at first.
+            cites: Policy, Multi-Agency Learning Review
+            level: refuse
+            template: [Purpose of the review, Scope and period under review, Key questions, Agencies involved, Method, Involving the family and practitioners, Timescales]
+            linked from: [chronologies, discussion, malr-draft]
+            comments from: [learning-and-improvement-panel]
           chronologies-by: { name: Due date for chronologies, takes: date, personal: no, rule: ST-H-03 }
         limits:
           - rule: ST-H-01
@@ -727,6 +767,39 @@ reviews:
         level: refuse
         set by case: The panel sets the deadline for each case.
         day set by: [learning-and-improvement-panel, board-administrator]
+      malr-draft:
+        duty: Draft report submitted
+        task: Submit the draft report for sign-off
+        done: Draft report submitted
+        who: head-of-safeguarding
+        stage: Review
+        after: [discussion]
+        newly required: yes
+        rule: ST-G-09
+        asks:
+          review-report:
+            name: Review report or case summary
+            takes: document
+            rule: ST-G-09
+            template: [Terms of reference, Summary of the case, Key findings, Good practice, Recommendations]
+            comments from: [learning-and-improvement-panel]
+        set by case: The date is agreed with the author.
+        day set by: [learning-and-improvement-panel, board-administrator]
+      malr-sign-off:
+        decision: Review panel's agreement of the report
+        task: Record whether the review panel agrees the report
+        done: Sign-off decision recorded
+        who: head-of-safeguarding
+        stage: Review
+        after: [malr-draft]
+        newly required: yes
+        rule: ST-I-07
+        options: { signed-off: Signed off, sent-back: { name: Sent back for changes, reopens: [malr-draft] } }
+        if they disagree: not set
+        asks:
+          review-report: { name: Review report or case summary, takes: document, rule: ST-I-07, signs off: malr-draft }
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: ST-I-07 }
+        set by case: The policy does not set a deadline.
       findings:
         duty: Findings and recommendations agreed
         task: Agree the findings and recommendations
@@ -736,7 +809,7 @@ reviews:
         makes: recommendations
         in place of: [what-must-change]
         stage: Review
-        after: [discussion]
+        after: [discussion, { malr-sign-off: signed-off }]
         rule: ST-I-07
         also carries: [ST-G-03, ST-G-09]
         says: The Multi-Agency Learning Review panel agrees the key findings and recommendations.
@@ -915,6 +988,20 @@ papers:
     drawn from: chronologies
     entries of: chronology
     in order of: day
+  scr-drafts:
+    name: Drafts of the Serious Case Review
+    review: case-referral
+    rule: ST-G-02
+    drawn from: scr-draft
+    draft until: scr-sign-off
+    seen by: [{ who: head-of-safeguarding }, { who: board-administrator }, { who: board-chair }, { who: safeguarding-board, after: scr-conducted }, { who: lead-reviewer }]
+  malr-drafts:
+    name: Drafts of the learning review report
+    review: case-referral
+    rule: ST-G-09
+    drawn from: malr-draft
+    draft until: malr-sign-off
+    seen by: [{ who: learning-and-improvement-panel }, { who: head-of-safeguarding }, { who: board-administrator }, { who: performance-manager, after: malr-sign-off }, { who: safeguarding-board, after: malr-sign-off }]
 
 rules:
   - rule: ST-K-03

@@ -162,6 +162,7 @@ examples:
       - { at: 2026-09-16, do: scoping }
       - { at: 2026-09-30 10:00, decide: decision, option: full-review, present: [community-safety/local-authority, community-safety/health, community-safety/police, community-safety/probation] }
       - { do: chair-appointed }
+      - { at: 2027-03-09, reach: report }
       - { at: 2027-03-09, do: report }
     rows:
       - { then: { due: { NA-D-08: 2027-03-30 }, steps: { quality-assured: open, commissioner-told: open, publication: waits } } }

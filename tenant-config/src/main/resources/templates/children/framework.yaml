@@ -148,6 +148,15 @@ case duties:
     even when closed: yes
     set by case: Guidance does not set a deadline.
 
+papers:
+  rapid-review-drafts:
+    name: Drafts of the review report
+    review: rapid-review
+    rule: NA-C-21
+    drawn from: draft-report
+    draft until: publication
+    seen by: [{ who: safeguarding-partners }, { who: business-manager }, { who: independent-reviewer }]
+
 reviews:
   rapid-review:
     name: Rapid review of a child's case
@@ -304,6 +313,89 @@ reviews:
       family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: family member }
       practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: practitioner }
       practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: practitioner }
+      terms-drafted:
+        duty: Terms of reference drafted
+        task: Draft the terms of reference
+        done: Terms of reference drafted
+        who: business-manager
+        stage: Review
+        after: [{ decision: local-review }]
+        newly required: yes
+        rule: NA-C-21
+        asks:
+          review-terms:
+            name: Terms of reference
+            takes: document
+            rule: NA-C-21
+            template: [Purpose of the review, Scope and period under review, Key questions, Agencies involved, Method, Involving the family and practitioners, Timescales]
+            linked from: [imrs-returned, draft-report]
+            comments from: [safeguarding-partners]
+        set by case: The policy does not set a deadline.
+      imrs-asked:
+        duty: Management reviews requested
+        task: Request management reviews
+        done: Management reviews requested
+        who: business-manager
+        stage: Review
+        after: [terms-drafted]
+        newly required: yes
+        rule: NA-C-29
+        needed until: report-sign-off
+        requests: imrs-returned
+        set by case: The policy does not set a deadline.
+      imrs-returned:
+        duty: Management review returned
+        task: Send your management review
+        done: Management review received
+        who: each involved agency
+        stage: Review
+        after: [imrs-asked]
+        newly required: yes
+        rule: NA-C-29
+        needed until: report-sign-off
+        answers: { review: Management review attached, nothing-further: Nothing further to add }
+        asks:
+          management-review:
+            name: Management review
+            takes: document
+            rule: NA-C-29
+            template: [Author and independence from the case, Response to the terms of reference, Chronology, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
+            for: review
+        set by case: The date is given in the request.
+        day set by: business-manager
+      draft-report:
+        duty: Draft report submitted
+        task: Submit the draft report for sign-off
+        done: Draft report submitted
+        who: independent-reviewer
+        stage: Review
+        after: [reviewer-appointed]
+        newly required: yes
+        rule: NA-C-21
+        asks:
+          review-report:
+            name: Review report
+            takes: document
+            rule: NA-C-21
+            template: [Introduction and method, The child and family, What happened, Views of the family and practitioners, Analysis of systemic or underlying reasons, Good practice, Summary of recommended improvements]
+            comments from: [safeguarding-partners]
+        set by case: The date is agreed with the author.
+        day set by: business-manager
+      report-sign-off:
+        decision: Sign-off of the report
+        task: Sign off the report
+        done: Sign-off decision recorded
+        who: safeguarding-partners
+        stage: Review
+        after: [draft-report]
+        newly required: yes
+        rule: NA-C-21
+        options: { signed-off: Signed off, sent-back: { name: Sent back for changes, reopens: [draft-report] } }
+        if they disagree: not set
+        asks:
+          review-report: { name: Review report, takes: document, rule: NA-C-21, signs off: draft-report }
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: NA-C-21 }
+        set by case: The policy does not set a deadline.
       report:
         duty: Report completed
         task: Complete the report
@@ -311,7 +403,7 @@ reviews:
         event: the report was completed
         who: business-manager
         stage: Review
-        after: [reviewer-appointed]
+        after: [reviewer-appointed, { report-sign-off: signed-off }]
         rule: NA-C-21
         says: The report must include a summary of the recommended improvements and an analysis of any systemic or underlying reasons.
         cites: "Regulations, regulation 15"

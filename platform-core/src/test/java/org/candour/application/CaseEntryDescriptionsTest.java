@@ -138,6 +138,9 @@ class CaseEntryDescriptionsTest {
       56 Report sent to Mo Field for sign-off
       57 Report returned for changes
       58 Report signed off
+      59 Version 2 of a document sent for comment | Sent to Review Panel. Comments close on 20 March 2026.
+      60 Comment on version 2 of a document: Northshire Police
+      61 Comment on a document accepted | It answers entry 7.
       """;
 
   private static List<JournalEvent> events() {
@@ -234,14 +237,14 @@ class CaseEntryDescriptionsTest {
             "relative-1", Map.of("household", new Value.YesNo(true))),
         new FamilyEvent.RelativeRemoved("relative-1"),
         new NoteEvent.CaseNoteAdded(Map.of()),
-        new CommentEvent.DraftCirculated(
-            "r1", "report", 2, Set.of("panel"), LocalDate.of(2026, 3, 20), Map.of()),
-        new CommentEvent.DraftCommented("r1", "report", 2, Optional.of("police"), false, Map.of()),
-        new CommentEvent.CommentAnswered("r1", "report", 7, true, Map.of()),
         new ReportEvent.ReportSectionSaved("r1", "analysis", Map.of()),
         new ReportEvent.ReportSubmitted("r1", MO),
         new ReportEvent.ReportReturned("r1", 56, REASON),
-        new ReportEvent.ReportSignedOff("r1", 56));
+        new ReportEvent.ReportSignedOff("r1", 56),
+        new CommentEvent.DraftCirculated(
+            "r1", "report", 2, Set.of("panel"), LocalDate.of(2026, 3, 20), Map.of()),
+        new CommentEvent.DraftCommented("r1", "report", 2, Optional.of("police"), false, Map.of()),
+        new CommentEvent.CommentAnswered("r1", "report", 7, true, Map.of()));
   }
 
   private static Sitting sitting() {

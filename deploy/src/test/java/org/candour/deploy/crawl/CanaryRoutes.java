@@ -12,7 +12,7 @@ final class CanaryRoutes {
   private static final Pattern CASE_INDEPENDENT =
       Pattern.compile(
           "(?!.*\\{partnership}).*|.*\\{partnership}/(policy|drafts|frameworks|templates|proposals"
-              + "|sandbox|calendar|closure-days|callbacks|refer|referral-forms|duties)\\b.*");
+              + "|sandbox|calendar|closure-days|callbacks|refer|referral-forms|document-templates|duties)\\b.*");
 
   /** The routes that together return everything that is stored, in each of its forms. */
   private static final Set<String> MAIN_CHANNELS =
@@ -29,6 +29,7 @@ final class CanaryRoutes {
           "listYourReviews",
           "GET /p/{partnership}/cases/{reference}/reviewer",
           "getReviewReport",
+          "listReviewDocuments",
           "exportCase",
           "getAccess",
           "getRetentionOfCase",
@@ -141,6 +142,8 @@ final class CanaryRoutes {
       case "number" -> path.contains("/actions/") ? subject.ids("action") : List.of("1");
       case "place" -> places(path);
       case "member" -> List.of("relative-1", "relative-2");
+      case "document" -> List.of("review-terms");
+      case "form" -> List.of("referral");
       case "section" -> List.of("analysis");
       case "letter" ->
           path.contains("/contacts/")

@@ -154,6 +154,7 @@ final class CanaryScenarios {
             + " 'endorses', 'answers': {'comment': '$ENDORSEMENT'}}");
     steps.confirmMinutes();
     steps.agreeActions("mental-health");
+    steps.circulateTerms("practice-terms", "rapid-review-meeting");
     steps.editReport();
     steps.finish();
     return dudley;

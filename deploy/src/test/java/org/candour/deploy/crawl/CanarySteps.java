@@ -467,6 +467,27 @@ final class CanarySteps {
         submitted.path("submission"));
   }
 
+  /** Sends the terms of reference to the body that decided, and answers a member's comment. */
+  void circulateTerms(String step, String body) {
+    attach(UNIT, step + "&document=review-terms", Canary.DRAFT_FILE);
+    String entries = subject.caseUrl() + "/reviews/review-1/documents/review-terms/entries";
+    subject.post(
+        UNIT,
+        entries,
+        "{'do': 'circulate-draft', 'version': 1, 'bodies': ['%s'], 'closes': '2099-01-05', 'message': '$DRAFT_MESSAGE'}",
+        body);
+    JsonNode documents =
+        subject.post(
+            DECIDER,
+            entries,
+            "{'do': 'comment-on-draft', 'version': 1, 'text': '$COMMENT_ON_DRAFT'}");
+    subject.post(
+        UNIT,
+        entries,
+        "{'do': 'answer-comment', 'comment': %s, 'accepted': false, 'reply': '$ANSWER_TO_COMMENT'}",
+        documents.findValue("comment"));
+  }
+
   void editReport() {
     subject.post(
         UNIT,

@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.candour.config.BundledFrameworks;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
@@ -192,6 +193,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
       all.put(where + ":file", ofMeeting.path("file").asText());
     }
     all.put("{meeting}/files/erase:place", ofMeeting.path("place").asText());
+    attachTerms(unit, aCase, review);
     all.put("replaces", "1");
     all.put("number", "1");
     packed(unit, aCase + "/reviews/" + all.get("review") + "/packs");
@@ -226,6 +228,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("problem", "refused");
     all.put("guide", "index");
     all.put("section", "analysis");
+    all.put("document", "review-terms");
+    all.put("form", "referral");
     all.put("revision", "1");
     all.put("submission", "1");
     all.put("format", "word");
@@ -624,6 +628,29 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
               .path("meeting")
               .asText());
     }
+  }
+
+  /** Attaches the terms of reference, so that the review has a document with its forms. */
+  private static void attachTerms(CrawlUser who, String aCase, JsonNode review) {
+    List<String> steps = review.path("steps").findValuesAsText("step");
+    Stream.of("terms-drafted", "practice-terms", "dates-circulated")
+        .filter(steps::contains)
+        .findFirst()
+        .ifPresent(
+            step ->
+                sent(
+                    who,
+                    new CrawlRequest(
+                        "",
+                        "POST",
+                        aCase
+                            + "/files?name=Terms.txt&document=review-terms&step="
+                            + step
+                            + "&review="
+                            + review.path("review").asText(),
+                        "application/octet-stream",
+                        "The terms.",
+                        Map.of())));
   }
 
   /** Attaches a file to a case or a meeting. */

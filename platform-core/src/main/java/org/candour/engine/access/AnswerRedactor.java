@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.EntryFlag;
@@ -81,6 +82,12 @@ final class AnswerRedactor {
     Set<String> open = new HashSet<>();
     for (Paper paper : ofReview.all()) {
       List<Reason> against = seesAll ? List.of() : ofReview.restrictions(paper, person);
+      if (awaitsDocuments(paper, review)) { // restricted, but neither listed nor explained yet
+        if (!against.isEmpty()) {
+          paper.drawnFrom().forEach(step -> hidden.add(new ReviewStepKey(review.review(), step)));
+        }
+        continue;
+      }
       if (paper.seenBy().isEmpty() && !reader.reads(review.review())) {
         papers.add(PaperStatus.of(review, paper, List.of(CaseVisibilityFilter.LEAST_DISCLOSURE)));
         continue;
@@ -95,6 +102,23 @@ final class AnswerRedactor {
     }
     open.forEach(step -> shared.add(new ReviewStepKey(review.review(), step)));
     hidden.removeAll(shared);
+  }
+
+  /** Whether a paper is drawn only from steps that take documents, and none of them has begun. */
+  private static boolean awaitsDocuments(Paper paper, ReviewStatus review) {
+    return !paper.drawnFrom().isEmpty()
+        && paper.drawnFrom().stream()
+            .allMatch(
+                id ->
+                    review
+                        .step(id)
+                        .filter(
+                            step ->
+                                step.state() == StepStatus.State.WAITS
+                                    || step.state() == StepStatus.State.NOT_ASKED)
+                        .filter(
+                            step -> step.step().asks().stream().anyMatch(PathwayQuestion::isUpload))
+                        .isPresent());
   }
 
   /** The steps and referrals behind the papers that the framework names this person for. */

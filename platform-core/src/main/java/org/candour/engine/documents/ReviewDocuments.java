@@ -184,6 +184,8 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
     for (ReviewDocument document : ReviewDocument.of(review.type())) {
       for (StepStatus step : finalSignOffs(document.id())) {
         signedOffAt(step, document.id())
+            .filter(
+                signed -> !(step.step() instanceof Step.Obligation)) // a duty cannot be repeated
             .flatMap(
                 signed ->
                     latest(document.id(), Optional.empty())

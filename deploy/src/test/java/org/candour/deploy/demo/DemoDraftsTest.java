@@ -1,0 +1,248 @@
+package org.candour.deploy.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.candour.application.Casework;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.CommentCommand;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.documents.DocumentView;
+import org.candour.application.documents.DocumentsView;
+import org.candour.application.files.AttachmentService;
+import org.candour.application.files.AttachmentTarget;
+import org.candour.application.files.FileKeys;
+import org.candour.application.files.FileStorageConfig;
+import org.candour.application.files.IncomingFile;
+import org.candour.application.packs.PackService;
+import org.candour.application.packs.PackWorkTrigger;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.documents.CommentTask;
+import org.candour.engine.documents.Comments;
+import org.candour.proof.ByteString;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Takes the demo's drafts through comment, as the people concerned. */
+@Tag("database")
+class DemoDraftsTest {
+  private static final Instant WEDNESDAY = Instant.parse("2026-06-10T09:00:00Z");
+  private static final AtomicLong MILLIS = new AtomicLong();
+  private static final InstantSource CLOCK = () -> WEDNESDAY.plusMillis(MILLIS.getAndIncrement());
+  private static final String REVIEW = "review-1";
+  private static final String REPORT = "review-report";
+  private static final LocalDate CLOSES = LocalDate.of(2026, 6, 30);
+  private static final TenantUser MANAGER = who("angela-dunn");
+  private static final TenantUser REVIEWER = who("edwin-marsh");
+  private static final TenantUser MEMBER = who("jo-stanton");
+
+  private static InstallationFixture installation;
+  private static Casework casework;
+  private static AttachmentService attachments;
+
+  @BeforeAll
+  static void start() throws Exception {
+    installation = InstallationFixture.start();
+    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
+    FileStorageConfig storage =
+        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
+    casework = new Casework(installation.store(), cache, CLOCK);
+    attachments = new AttachmentService(installation.store(), cache, CLOCK, storage);
+    PackService packs =
+        new PackService(installation.store(), cache, CLOCK, storage, new PackWorkTrigger());
+    PartnershipProvisioner provisioner =
+        new PartnershipProvisioner(installation.store(), InstallationFixture.TEXTS, CLOCK);
+    assertThat(
+            new DemoSeeder(
+                    null,
+                    provisioner,
+                    casework,
+                    new DemoDocumentGenerator(attachments, packs),
+                    CLOCK)
+                .open())
+        .isEmpty();
+  }
+
+  @AfterAll
+  static void stop() {
+    installation.close();
+  }
+
+  private static TenantUser who(String person) {
+    return new TenantUser(new PartnershipId("dudley"), new PersonId(person));
+  }
+
+  private static String reference(String name) {
+    return casework.lists().find(MANAGER, name, 1).rows().get(0).reference();
+  }
+
+  private static DocumentView report(TenantUser user, String reference) {
+    return casework
+        .documents()
+        .view(user, reference)
+        .flatMap(all -> all.find(REVIEW, REPORT))
+        .orElseThrow();
+  }
+
+  private static List<String> refusals(TenantUser user, String reference, CommentCommand command) {
+    Outcome<DocumentsView> outcome =
+        casework.documents().execute(user, reference, command, CommandOptions.now());
+    if (outcome instanceof Outcome.Refused<DocumentsView> refused) {
+      return refused.reasons().stream().map(Reason::says).toList();
+    }
+    assertThat(outcome).isInstanceOf(Outcome.Done.class);
+    return List.of();
+  }
+
+  private static CommentCommand comment(int version, String text) {
+    return new CommentCommand.CommentOnDraft(
+        REVIEW, REPORT, version, Optional.empty(), false, "Page 2", text);
+  }
+
+  private static List<CommentTask.Kind> tasks(TenantUser user, String reference) {
+    return casework.documents().tasks(user).stream()
+        .filter(task -> task.reference().equals(reference))
+        .map(CommentTask::kind)
+        .toList();
+  }
+
+  private static void attachVersion(String reference) throws IOException {
+    AttachmentTarget target =
+        new AttachmentTarget.InCase(
+            reference,
+            Optional.of(new ReviewStepKey(REVIEW, "draft-report")),
+            Optional.empty(),
+            Optional.of(REPORT));
+    IncomingFile file =
+        new IncomingFile(
+            "Next.txt", new ByteArrayInputStream("Revised.".getBytes(StandardCharsets.UTF_8)));
+    assertThat(attachments.attach(REVIEWER, target, file, CommandOptions.now()))
+        .isInstanceOf(Outcome.Done.class);
+  }
+
+  @Test
+  void a_comment_on_a_replaced_version_is_kept_and_marked_and_needs_an_answer() throws IOException {
+    String reference = reference("Doreen Ashcroft");
+    assertThat(tasks(MEMBER, reference)).containsExactly(CommentTask.Kind.COMMENT);
+    assertThat(tasks(REVIEWER, reference)).containsExactly(CommentTask.Kind.ANSWER_COMMENTS);
+    attachVersion(reference);
+
+    assertThat(refusals(MEMBER, reference, comment(2, "Too early.")))
+        .containsExactly("That version has not been sent to you for comment.");
+    assertThat(refusals(MEMBER, reference, comment(1, " "))).containsExactly("Enter your comment.");
+    assertThat(refusals(MEMBER, reference, comment(1, "Officers attended twice."))).isEmpty();
+
+    DocumentView report = report(REVIEWER, reference);
+    Comments.Comment last = report.comments().get(report.comments().size() - 1);
+    assertThat(report.isOnReplacedVersion(last)).isTrue();
+    assertThat(last.event().agency()).contains("west-midlands-police");
+    assertThat(tasks(MEMBER, reference)).isEmpty();
+
+    long place = last.entry().place();
+    assertThat(
+            refusals(
+                MEMBER,
+                reference,
+                new CommentCommand.AnswerComment(REVIEW, REPORT, place, true, "")))
+        .singleElement()
+        .asString()
+        .startsWith("Only ");
+    assertThat(
+            refusals(
+                REVIEWER,
+                reference,
+                new CommentCommand.AnswerComment(REVIEW, REPORT, place, false, "")))
+        .containsExactly("Enter why the comment is not accepted.");
+    for (Comments.Comment open :
+        report.comments().stream().filter(Comments.Comment::awaitsAnswer).toList()) {
+      assertThat(
+              refusals(
+                  REVIEWER,
+                  reference,
+                  new CommentCommand.AnswerComment(REVIEW, REPORT, open.entry().place(), true, "")))
+          .isEmpty();
+    }
+    assertThat(tasks(REVIEWER, reference)).isEmpty();
+  }
+
+  @Test
+  void a_body_that_is_sent_a_draft_sees_only_that_version_marked_as_a_draft() {
+    String reference = reference("Kenneth Bolam");
+    TenantUser committeeMember = who("yasmin-holt");
+    assertThat(
+            casework
+                .documents()
+                .view(committeeMember, reference)
+                .flatMap(all -> all.find(REVIEW, REPORT)))
+        .isEmpty();
+    assertThat(
+            refusals(
+                REVIEWER,
+                reference,
+                new CommentCommand.CirculateDraft(
+                    REVIEW, REPORT, 1, List.of("learning-group"), LocalDate.of(2026, 6, 9), "")))
+        .hasSize(3);
+
+    assertThat(
+            refusals(
+                REVIEWER,
+                reference,
+                new CommentCommand.CirculateDraft(
+                    REVIEW, REPORT, 2, List.of("sar-committee"), CLOSES, "")))
+        .isEmpty();
+
+    DocumentView seen = report(committeeMember, reference);
+    assertThat(seen.versions())
+        .extracting(version -> version.version().number(), DocumentView.Version::status)
+        .containsExactly(tuple(2, DocumentView.Status.DRAFT));
+    assertThat(seen.comments()).isEmpty();
+    AttachmentTarget inCase = new AttachmentTarget.InCase(reference);
+    assertThat(
+            attachments
+                .open(committeeMember, inCase, seen.versions().get(0).version().file().id())
+                .orElseThrow()
+                .view()
+                .name())
+        .startsWith("UNPUBLISHED DRAFT v2 - ");
+    assertThat(
+            attachments.open(
+                committeeMember,
+                inCase,
+                report(MANAGER, reference).versions().get(0).version().file().id()))
+        .isEmpty();
+  }
+
+  @Test
+  void the_policy_supplies_a_template_for_the_management_review() {
+    assertThat(
+            casework
+                .documents()
+                .template(
+                    MEMBER,
+                    Optional.empty(),
+                    "safeguarding-adult-review",
+                    "document-management-review")
+                .orElseThrow()
+                .says())
+        .contains(new Passage.Heading("Response to the terms of reference"));
+  }
+}
