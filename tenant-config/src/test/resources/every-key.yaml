@@ -310,6 +310,7 @@ reviews:
     holds meeting actions: no
     referral: { rule: WS-A-01, asks: { about: { name: Which cases?, takes: cases }, likelihood: { name: How likely?, one of: { low: Low, high: High } } } }
     steps:
+      watched: { duty: Watched, who: manager, rule: WS-A-01, phase: Watching, met by: meeting of panel, by: { answer: next-look }, asks: { next-look: { name: Next look, takes: date, personal: no } } }
       escalated: { decision: Escalated risk, who: panel, rule: WS-A-01, options: { noted: Noted }, if they disagree: not set }
 rules:
   - { rule: WS-K-01, says: It is so., cites: Handbook, level: inform, assumed: A reading. }

@@ -30,6 +30,8 @@ tags:
     description: The caller's partnerships and their frameworks.
   - name: cases
     description: Referrals, case assessments and journal entries.
+  - name: matters
+    description: Risks, task groups and other work that is about no person. Matters are in no list of cases, change feed or webhook.
   - name: meetings
     description: Meetings of bodies, with agenda items, attendance, quorum and decisions.
   - name: scrutiny
@@ -1652,6 +1654,89 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/NotAFormat" }
         "422": { $ref: "#/components/responses/Refused" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/matters:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listRegisters
+      tags: [matters]
+      summary: List the registers that the caller can add to or read
+      responses:
+        "200":
+          description: The registers, with the questions that open a matter in each.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Registers" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/matters/{register}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: register, in: path, required: true, description: The id of a type of matter., schema: { type: string } }
+    get:
+      operationId: getRegister
+      tags: [matters]
+      summary: List the matters of one type
+      description: Open matters come first, then the highest score, then the newest.
+      responses:
+        "200":
+          description: The matters that the caller can open.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Register" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+    post:
+      operationId: openMatter
+      tags: [matters]
+      summary: Open a matter
+      description: >
+        Use its reference under `/cases/{reference}` for its steps, returns, files, actions and history. Its only review is
+        `review-1`. Maximum body size: 256 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/NewMatter" }
+            example: { answers: { title: Too few designated nurses } }
+      responses:
+        "201":
+          description: The new matter.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Matter" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/matters/{register}/spreadsheet:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: register, in: path, required: true, description: The id of a type of matter., schema: { type: string } }
+    get:
+      operationId: getRegisterSheet
+      tags: [matters]
+      summary: Export a register as a spreadsheet
+      responses:
+        "200":
+          description: An Excel workbook, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
         "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/referral-forms:
@@ -7017,6 +7102,67 @@ components:
         outcomeLabel: { type: string }
         returnsRequested: { type: integer, description: The number of agencies in the latest request for returns. }
         returnsReceived: { type: integer }
+        phase: { type: string, description: "What the review has become, such as a practice review that is being drafted." }
+    Registers:
+      type: object
+      required: [registers]
+      additionalProperties: false
+      properties:
+        registers: { type: array, items: { $ref: "#/components/schemas/RegisterSummary" } }
+    RegisterSummary:
+      type: object
+      required: [type, typeName, name, prefix, mayOpen, open, total, asks]
+      additionalProperties: false
+      properties:
+        type: { type: string }
+        typeName: { type: string }
+        name: { type: string }
+        prefix: { type: string }
+        mayOpen: { type: boolean }
+        open: { type: integer, description: How many have a step outstanding. }
+        total: { type: integer }
+        asks: { type: array, items: { $ref: "#/components/schemas/Ask" } }
+    Register:
+      type: object
+      required: [type, name, columns, matters]
+      additionalProperties: false
+      properties:
+        type: { type: string }
+        name: { type: string }
+        columns: { type: array, description: The ids of the questions that the register page shows., items: { type: string } }
+        matters: { type: array, items: { $ref: "#/components/schemas/Matter" } }
+    Matter:
+      type: object
+      required: [reference, title, opened, open, status, answers, scores, openActions]
+      additionalProperties: false
+      properties:
+        reference: { type: string }
+        title: { type: string }
+        opened: { type: string, format: date }
+        open: { type: boolean }
+        status: { type: string }
+        answers: { type: array, items: { $ref: "#/components/schemas/Fact" } }
+        scores: { type: array, items: { $ref: "#/components/schemas/MatterScore" } }
+        direction: { type: string, enum: [up, down, unchanged], description: Absent until it has been scored twice. }
+        nextTask: { type: string }
+        nextDue: { type: string, format: date }
+        openActions: { type: integer }
+    MatterScore:
+      type: object
+      required: [score, day]
+      additionalProperties: false
+      properties:
+        score: { type: integer }
+        day: { type: string, format: date }
+    NewMatter:
+      type: object
+      required: [answers]
+      additionalProperties: false
+      properties:
+        answers: { $ref: "#/components/schemas/AnswerMap" }
+        basis: { $ref: "#/components/schemas/Basis" }
+        happened: { $ref: "#/components/schemas/GivenWhen" }
+        why: { type: string, maxLength: 20000 }
     OpenTask:
       type: object
       required: [reference, step, name, owes]
@@ -7028,6 +7174,7 @@ components:
         name: { type: string }
         owes: { type: string, description: "The code of its owner, such as `agency:police`." }
         dueBefore: { type: string, format: date-time }
+        waitingSince: { type: string, format: date, description: The day on which it could first be done. }
     Home:
       type: object
       required: [role, tasks, undatedTasks, approvals, liveReviews, reviewsPastLimit, overdueReturns, reviews, timeLimits, meetings, toDeclare, overdueActions]
@@ -8783,6 +8930,7 @@ components:
         outcome: { $ref: "#/components/schemas/ProgressOutcome" }
         clock: { $ref: "#/components/schemas/ProgressClock" }
         nextTask: { $ref: "#/components/schemas/ProgressTask" }
+        phase: { type: string, description: "What the review has become, such as a practice review that is being drafted." }
     ProgressStage:
       type: object
       required: [name, state, steps]
@@ -9726,6 +9874,7 @@ components:
         standing: { type: array, items: { $ref: "#/components/schemas/Recurring" } }
         done: { type: array, items: { $ref: "#/components/schemas/DutyDone" } }
         mayRecord: { type: boolean, description: Whether the caller may record the duty as done. }
+        opens: { type: string, description: The type of matter in which the work is done. Finishing one meets the duty. }
     DutyDone:
       type: object
       required: [place, happened, by]

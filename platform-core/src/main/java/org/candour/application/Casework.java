@@ -1,5 +1,7 @@
 package org.candour.application;
 
+import org.candour.application.meetings.MatterFollowUp;
+import org.candour.application.matters.MatterService;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -104,8 +106,10 @@ public class Casework {
   }
 
   public CaseService cases() {
-    return new CaseService(runner, queries);
-  }
+    return new CaseService(runner, queries, MatterFollowUp::after); }
+
+/** Returns the service for risks, task groups and other work that is not a case. */
+public MatterService matters() { return new MatterService(cases(), queries); }
 
   public CaseOverviewService overview() {
     return new CaseOverviewService(queries);

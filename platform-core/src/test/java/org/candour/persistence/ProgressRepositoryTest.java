@@ -60,7 +60,7 @@ class ProgressRepositoryTest {
   }
 
   private static OpenTaskRow task(String step, String owes, Kind kind, Optional<Instant> due) {
-    return new OpenTaskRow("review-1", step, owes, kind, 0, "A task", due, false);
+    return new OpenTaskRow("review-1", step, owes, kind, 0, "A task", due, false, DAY);
   }
 
   private static <T> T ask(TestStore db, Function<ProgressRepository, T> query) {

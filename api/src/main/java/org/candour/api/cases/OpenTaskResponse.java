@@ -1,5 +1,6 @@
 package org.candour.api.cases;
 
+import java.time.LocalDate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ public record OpenTaskResponse(
     String step,
     String name,
     String owes,
-    Optional<Instant> dueBefore) {
+    Optional<Instant> dueBefore, LocalDate waitingSince) {
 
   static OpenTaskResponse of(String reference, OpenTaskRow task) {
     return new OpenTaskResponse(
@@ -27,7 +28,7 @@ public record OpenTaskResponse(
         task.step(),
         task.name(),
         task.responsibleParty(),
-        task.dueAt());
+        task.dueAt(), task.waitingSince());
   }
 
   static List<OpenTaskResponse> all(List<ListRows.OpenTask> tasks) {

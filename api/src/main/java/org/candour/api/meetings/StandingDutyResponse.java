@@ -30,7 +30,7 @@ public record StandingDutyResponse(
     List<String> tells,
     List<RecurringObligationResponse> standing,
     List<DoneResponse> done,
-    boolean mayRecord) {
+    boolean mayRecord, Optional<String> opens) {
 
   /**
    * A recorded completion.
@@ -69,6 +69,6 @@ public record StandingDutyResponse(
             .filter(e -> e.what() instanceof DutyDone dutyDone && dutyDone.duty().equals(duty.id()))
             .map(DoneResponse::of)
             .toList(),
-        view.mine().contains(duty.id()));
+        view.mine().contains(duty.id()), duty.opens());
   }
 }

@@ -1,5 +1,7 @@
 package org.candour.deploy.demo;
 
+import org.candour.api.view.FrameworkAnswerParsers;
+import org.candour.domain.criteria.Value;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
@@ -44,7 +46,7 @@ import org.candour.engine.commission.Commission;
  * Runs the script of one demo case, line by line.
  *
  * <p>Each line is a REST API request body plus {@code by}, the acting user. {@code refer} opens the
- * case, {@code call} calls a meeting of a body under the alias {@code as}, and {@code at} names the
+ * case, {@code matter} opens a matter, {@code call} calls a meeting of a body under the alias {@code as}, and {@code at} names the
  * meeting at which a line happens. Later lines can refer to results as {@code $case} and {@code
  * $item}. {@link DemoScriptActions} handles the other kinds of line.
  */
@@ -103,7 +105,9 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     } else if (line.has("refer")) {
       line.put("type", take(line, "refer"));
       refer(user, JsonRequest.of(line));
-    } else if (DemoScriptActions.handles(line)) {
+    } else if (line.has("matter")) {
+openMatter(user, take(line, "matter"), JsonRequest.of(line));
+} else if (DemoScriptActions.handles(line)) {
       actions.run(user, line, this);
     } else if (CommentCommandParser.names().contains(line.path("do").asText())) {
       onDraft(user, line);
@@ -124,7 +128,13 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     variables.put("$case", view.reference());
   }
 
-  private void onCase(TenantUser user, JsonRequest json) {
+  private void openMatter(TenantUser user, String type, JsonRequest json) {
+Map<String, Value> answers = FrameworkAnswerParsers.asks(framework).parseAll(json, "answers");
+CommandOptions options = CommandOptionsParser.of(json);
+json.validate();
+variables.put("$case", requireSuccess(casework.matters().open(user, type, answers, options)).reference()); }
+
+private void onCase(TenantUser user, JsonRequest json) {
     CaseCommand command = CaseCommandParser.read(json, framework);
     CommandOptions options = CommandOptionsParser.of(json);
     json.validate();

@@ -1,5 +1,6 @@
 package org.candour.application.cases;
 
+import org.candour.application.request.CommandContext;
 import java.time.Instant;
 import java.util.Optional;
 import org.candour.application.command.CaseCommand;
@@ -16,7 +17,10 @@ import org.candour.application.store.CaseRow;
 import org.candour.application.store.ReadKind;
 
 /** Commands and queries on a case. */
-public record CaseService(CommandRunner runner, QueryRunner queries) {
+public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowUp followUp) {
+/** Creates a service for commands that complete no step, such as notes and erasures. */
+public CaseService(CommandRunner runner, QueryRunner queries) { this(runner, queries, (context, row, assessment) -> false); }
+
 
   /** Makes a referral, which creates a case with its first review. */
   public Outcome<CaseView> refer(
@@ -26,7 +30,7 @@ public record CaseService(CommandRunner runner, QueryRunner queries) {
         command,
         options,
         Optional.empty(),
-        context -> toResult(context.request(), new CaseCommandHandler(context).refer(command)),
+        context -> followedUp(context, new CaseCommandHandler(context).refer(command)),
         where -> replay(user, where));
   }
 
@@ -45,13 +49,17 @@ public record CaseService(CommandRunner runner, QueryRunner queries) {
             throw new RollbackException(
                 new Outcome.Changed<>(currentView(context.request(), opened)));
           }
-          return toResult(
-              context.request(), handler.onCase(opened.row(), opened.journal(), command));
+          return followedUp(context, handler.onCase(opened.row(), opened.journal(), command));
         },
         where -> replay(user, where));
   }
 
-  private static CommandRunner.Written<CaseView> toResult(
+  private CommandRunner.Written<CaseView> followedUp(CommandContext context, CaseCommandHandler.UpdatedCase updated) {
+if (!followUp.after(context, updated.row(), updated.assessment())) { return toResult(context.request(), updated); }
+PartnershipData.Loaded now = context.data().caseFile(updated.row().id(), context.now());
+return toResult(context.request(), new CaseCommandHandler.UpdatedCase(updated.row(), now.journal().entries(), now.assessment(), now.journal().head())); }
+
+private static CommandRunner.Written<CaseView> toResult(
       RequestContext request, CaseCommandHandler.UpdatedCase grown) {
     CaseView view =
         new CaseViewBuilder(request)

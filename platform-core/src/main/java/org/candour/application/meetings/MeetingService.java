@@ -44,7 +44,8 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
         new NewMeetingCommand.CallMeeting(body, startsAt, mode),
         options,
         Optional.empty(),
-        context -> toResult(context, body, entries(context, body).call(startsAt, mode)),
+        context -> { MeetingCommandHandler handler = entries(context, body);
+return toResult(context, body, new MeetingFollowUp(handler).afterBooking(handler.call(startsAt, mode))); },
         where -> replay(user, body, where));
   }
 
@@ -64,7 +65,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
           MeetingCommandHandler.UpdatedMeeting called =
               handler.call(calls.startsAt(), calls.mode());
           return toResult(
-              context, calls.body(), handler.handle(called.meeting(), called.journal(), item));
+              context, calls.body(), new MeetingFollowUp(handler).afterBooking(handler.handle(called.meeting(), called.journal(), item)));
         },
         where -> replay(user, calls.body(), where));
   }
@@ -90,7 +91,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
                     new MeetingViewBuilder(context.request()).of(body, meeting, journal),
                     Outcome.Changed::new));
           }
-          return toResult(context, body, handler.handle(meeting, journal, command));
+          return toResult(context, body, new MeetingFollowUp(handler).after(command, handler.handle(meeting, journal, command)));
         },
         where -> replay(user, body, where));
   }

@@ -1,5 +1,7 @@
 package org.candour.application.meetings;
 
+import java.time.Instant;
+import org.candour.engine.assessment.MatterAnswers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -240,7 +242,7 @@ record MeetingViewBuilder(RequestContext request) {
           item.caseId(),
           label(
               reference,
-              CaseViewBuilder.title(summary.facts(), reference),
+              type(summary, item.review()).filter(ReviewType::isMatter).map(type -> matterTitle(type, reference, item)).orElseGet(() -> CaseViewBuilder.title(summary.facts(), reference)),
               item,
               summary,
               attendees));
@@ -248,7 +250,11 @@ record MeetingViewBuilder(RequestContext request) {
     return labels;
   }
 
-  private MeetingView.CaseLabel label(
+  private String matterTitle(ReviewType type, String reference, ItemStanding item) {
+List<JournalEntry> journal = request.data().caseFile(item.caseId(), request.now()).journal().entries();
+return new MatterAnswers(journal, Instant.MAX).title().filter(title -> request.reads(item.caseId(), item.review())).orElse(type.name()) + " (" + reference + ")"; }
+
+private MeetingView.CaseLabel label(
       String reference,
       String title,
       ItemStanding item,

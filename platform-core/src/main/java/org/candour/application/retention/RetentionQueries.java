@@ -1,5 +1,6 @@
 package org.candour.application.retention;
 
+import org.candour.domain.pathway.ReviewType;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -72,8 +73,9 @@ record RetentionQueries(RequestContext request) {
   }
 
   Row row(String reference, RetentionStatus retentionStatus) {
-    return Row.of(new RetainedRecordId.Case(reference), "Case " + reference, retentionStatus);
-  }
+String name = request.data().history().versions().stream().flatMap(version -> version.matterTypes().stream())
+ .filter(type -> reference.startsWith(type.matter().orElseThrow().prefix() + "-")).map(ReviewType::name).findFirst().orElse("Case");
+    return Row.of(new RetainedRecordId.Case(reference), name + " " + reference, retentionStatus); }
 
   Row row(RetainedRecordId.Meeting of, RetentionStatus retentionStatus) {
     return Row.of(of, title(of.body(), retentionStatus), retentionStatus);

@@ -14,7 +14,10 @@ public sealed interface DeadlineAnchor {
   /** The date or time in a fact of the case. */
   record FactDate(String fact, String name) implements DeadlineAnchor {}
 
-  /** The receipt of the referral that began the review. */
+  /** The latest date given in answer to a question of the review. */
+record AnsweredDate(String question, String name) implements DeadlineAnchor {}
+
+/** The receipt of the referral that began the review. */
   record Referral(String name) implements DeadlineAnchor {}
 
   /** The completion of a step, by doing, deciding or answering it. */

@@ -3,7 +3,7 @@ package org.candour.domain.pathway;
 /**
  * The preparation for a meeting that completes a duty, so that it need not be ticked off as well.
  *
- * @param decision the id of the decision that the meeting is to make
+ * @param decision the id of the decision that the meeting is to make, or of the body for {@link Kind#HELD}
  */
 public record MeetingTask(Kind kind, String decision) {
   /** The kinds of preparation. */
@@ -11,6 +11,7 @@ public record MeetingTask(Kind kind, String decision) {
     /** Putting the decision on the agenda of a meeting. */
     BOOKING,
     /** Sending that meeting's pack to its members. */
-    PAPERS
-  }
+    PAPERS,
+/** Holding any meeting of a body with the case on its agenda. */
+HELD }
 }

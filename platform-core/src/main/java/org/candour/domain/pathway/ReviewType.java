@@ -116,7 +116,10 @@ public record ReviewType(
         Optional.empty());
   }
 
-  public boolean isMatter() {
+  /** Returns whether a decision goes on its body's next agenda as soon as it is open. */
+public boolean goesOnNextAgenda(String step) { return matter.filter(type -> type.nextAgenda().contains(step)).isPresent(); }
+
+public boolean isMatter() {
     return matter.isPresent();
   }
 

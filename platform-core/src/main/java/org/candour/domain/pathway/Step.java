@@ -178,7 +178,10 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       return meetingTask.filter(task -> task.kind() == kind).map(MeetingTask::decision);
     }
 
-    /** Returns the names of those notified. */
+    /** Returns the id of the body whose meetings on the case complete the duty. */
+public Optional<String> metByMeetingOf() { return completedBy(MeetingTask.Kind.HELD); }
+
+/** Returns the names of those notified. */
     public List<String> told() {
       return tells.stream().map(Owner::name).toList();
     }

@@ -11,18 +11,19 @@ import java.util.Optional;
  * @param clock the caption of the statutory clock that runs until it is completed; steps with the
  *     same caption share one clock
  * @param milestone the short label that marks its deadline on the clock
+ * @param phase what the review is called from when this step opens
  */
 public record StepLabels(
     Optional<String> task,
     Optional<String> done,
     Optional<Stage> stage,
     Optional<String> clock,
-    Optional<String> milestone) {
+    Optional<String> milestone, Optional<String> phase) {
 
   /** The labels of a step whose framework gives it only a name. */
   public static final StepLabels NONE =
       new StepLabels(
-          Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+          Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
   /** A stage of a review, with its position in the review's list of stages. */
   public record Stage(String name, int position) {}

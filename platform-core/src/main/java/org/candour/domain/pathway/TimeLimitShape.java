@@ -1,5 +1,6 @@
 package org.candour.domain.pathway;
 
+import org.candour.domain.time.Days;
 import java.time.DayOfWeek;
 import java.util.List;
 import java.util.Optional;
@@ -40,12 +41,9 @@ public sealed interface TimeLimitShape {
     }
 
     @Override
-    public RuleDescription describe(UnaryOperator<String> steps) {
-      return RuleDescription.of("It is due no later than " + limitText() + ".");
-    }
+    public RuleDescription describe(UnaryOperator<String> steps) { return RuleDescription.of("It is due no later than " + limitText() + "."); }
 
-    private String limitText() {
-      return limit.since(anchor.name());
+    private String limitText() { return anchor instanceof DeadlineAnchor.AnsweredDate && limit.equals(new Days(0)) ? anchor.name() : limit.since(anchor.name());
     }
   }
 

@@ -158,7 +158,7 @@ record AssessmentFilter(
         offers,
         review.closed().filter(closed -> outcomes.contains(closed.by().id())),
         review.ended().filter(ended -> outcomes.contains(ended.by().id())),
-        List.of());
+        List.of(), Map.of());
   }
 
   private static StepStatus keepingOvertaken(StepStatus whole, StepStatus shown) {

@@ -1,5 +1,7 @@
 package org.candour.engine.assessment;
 
+import org.candour.engine.validation.KnownEntry;
+import org.candour.domain.journal.ReviewStepKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +43,8 @@ record AnchorResolver(
           .moment()
           .map(when -> new Anchored(when, index.placeOf(fact.fact())));
     }
-    if (anchor instanceof StepMet step) {
+    if (anchor instanceof DeadlineAnchor.AnsweredDate answered) { return answered(answered.question()); }
+if (anchor instanceof StepMet step) {
       StepStatus status = steps.apply(step.step());
       return status.since().map(when -> new Anchored(when, status.place().orElse(0L)));
     }
@@ -50,7 +53,14 @@ record AnchorResolver(
         : planned(anchor);
   }
 
-  /** Returns whether the anchor depends on a partial date. */
+  /** Reads the whole journal, because a date set by a step still applies once that step is reopened. */
+private Optional<Anchored> answered(String question) {
+return index.all().stream().filter(KnownEntry::isActive)
+.filter(known -> known.place() == review.opening().place() || ReviewStepKey.from(known.what()).filter(key -> key.review().equals(review.id())).isPresent())
+.flatMap(known -> Stream.ofNullable(known.what().answers().get(question)).flatMap(value -> value.moment().stream()).map(when -> new Anchored(when, known.place())))
+.reduce((earlier, later) -> later); }
+
+/** Returns whether the anchor depends on a partial date. */
   boolean hasPartialDate(DeadlineAnchor anchor) {
     return anchor
         .parts()

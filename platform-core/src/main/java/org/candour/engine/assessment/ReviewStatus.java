@@ -1,5 +1,10 @@
 package org.candour.engine.assessment;
 
+import java.time.LocalDate;
+import java.util.Map;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.StepGuard;
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +28,7 @@ import org.candour.domain.time.EventTime;
  * @param ended the same, or its last step once none is outstanding; in that case the review reopens
  *     if another step opens
  * @param prohibited what may not be done in it, given the case's facts
+ * @param namedOn the day on which each agency was named as involved
  */
 public record ReviewStatus(
     String review,
@@ -35,17 +41,18 @@ public record ReviewStatus(
     List<Offer> offers,
     Optional<ReviewEnding> closed,
     Optional<ReviewEnding> ended,
-    List<Reason> prohibited) {
+    List<Reason> prohibited, Map<String, LocalDate> namedOn) {
   public ReviewStatus {
     tests = LazyList.orCopy(tests);
     steps = List.copyOf(steps);
     offers = LazyList.orCopy(offers);
     prohibited = List.copyOf(prohibited);
+namedOn = Map.copyOf(namedOn);
   }
 
   public ReviewStatus withOffers(List<Offer> offers) {
     return new ReviewStatus(
-        review, type, version, opened, agency, tests, steps, offers, closed, ended, prohibited);
+        review, type, version, opened, agency, tests, steps, offers, closed, ended, prohibited, namedOn);
   }
 
   /** Returns a copy that notes deadlines whose responsible role is vacant. */
@@ -98,7 +105,7 @@ public record ReviewStatus(
         offers.stream().filter(o -> !gone.contains(o.step())).toList(),
         closed,
         ended,
-        prohibited);
+        prohibited, namedOn);
   }
 
   ReviewStatus withheld() {
@@ -113,12 +120,12 @@ public record ReviewStatus(
         List.of(),
         Optional.empty(),
         Optional.empty(),
-        List.of());
+        List.of(), Map.of());
   }
 
   public ReviewStatus with(List<StepStatus> steps) {
     return new ReviewStatus(
-        review, type, version, opened, agency, tests, steps, offers, closed, ended, prohibited);
+        review, type, version, opened, agency, tests, steps, offers, closed, ended, prohibited, namedOn);
   }
 
   ReviewStatus testedOn(Facts facts) {
@@ -133,14 +140,25 @@ public record ReviewStatus(
         offers,
         closed,
         ended,
-        prohibited);
+        prohibited, namedOn);
   }
 
   public Optional<StepStatus> step(String id) {
     return steps.stream().filter(s -> s.step().id().equals(id)).findFirst();
   }
 
-  /** Returns the deadlines of all steps. */
+  /**
+ * Returns the day since which a step has been waiting for an owner: when the last thing that it depends on happened.
+ *
+ * @param owner the owner's code
+ */
+public LocalDate waitingSince(Step step, String owner) {
+Stream<String> earlier = Stream.concat(step.guard().prerequisites().map(StepGuard.After::step), step instanceof Step.Endorsement endorsement ? Stream.of(endorsement.of()) : Stream.empty());
+return Stream.concat(earlier.flatMap(id -> step(id).flatMap(StepStatus::met).stream()).map(EventTime::day),
+ Stream.ofNullable(namedOn.get(owner.replaceFirst("^agency:", ""))).filter(day -> step.owner() instanceof Owner.EachInvolvedAgency))
+.reduce(opened.day(), (a, b) -> b.isAfter(a) ? b : a); }
+
+/** Returns the deadlines of all steps. */
   public List<StepDeadline> due() {
     return steps.stream().flatMap(s -> s.due().stream()).toList();
   }

@@ -1,5 +1,6 @@
 package org.candour.engine.meetings;
 
+import java.util.stream.Stream;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -63,7 +64,13 @@ public record DutyHistory(
     return new DutyHistory(Map.of(), Map.of(), List.of(), List.of());
   }
 
-  /** Returns a copy that starts on this day. */
+  /** Returns a copy in which a duty was also carried out on these days. */
+public DutyHistory withDone(String duty, List<LocalDate> days) {
+Map<String, List<Occurrences.Time>> all = new HashMap<>(done);
+all.put(duty, Stream.concat(done.getOrDefault(duty, List.of()).stream(), days.stream().map(Occurrences.Time::on)).toList());
+return new DutyHistory(meetings, all, occasions, live, begins); }
+
+/** Returns a copy that starts on this day. */
   public DutyHistory beginning(LocalDate day) {
     return new DutyHistory(meetings, done, occasions, live, Optional.of(day));
   }

@@ -269,7 +269,7 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
   @Override
   public List<OpenTaskItem> undatedTasks(
       PartnershipId partnership, AccessScope scope, boolean own, int most) {
-    String undated = "r.due_at is null and r.kind <> 'meeting'";
+    String undated = "r.due_at is null" + (own ? " and r.kind <> 'meeting'" : "");
     if (own || !scope.everyCase()) {
       return ownTasks(
           partnership, scope, undated, "r.subject", "r.subject, r.review, r.step", most);

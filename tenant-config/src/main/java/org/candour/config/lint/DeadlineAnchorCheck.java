@@ -21,7 +21,7 @@ import org.candour.domain.pathway.TimeLimitShape;
  * step itself, from a later step, or from a meeting of a body that the case never goes to.
  */
 final class DeadlineAnchorCheck implements SemanticChecks.Check {
-  private static final List<String> KEYS = List.of("of", "before", "earliest of");
+  private static final List<String> KEYS = List.of("of", "before", "earliest of", "by");
 
   @Override
   public Stream<Violation> of(Framework framework) {
@@ -49,7 +49,10 @@ final class DeadlineAnchorCheck implements SemanticChecks.Check {
       Step step,
       TimeLimitShape shape,
       DeadlineAnchor anchor) {
-    if (anchor instanceof DeadlineAnchor.FactDate date) {
+    if (anchor instanceof DeadlineAnchor.AnsweredDate answered) {
+return review.questions().anyMatch(field -> field.id().equals(answered.question()) && field.kind() == FieldKind.DAY && !field.personal())
+? Optional.empty() : Optional.of("“" + answered.question() + "” is not a question of this review that takes a date and has “personal: no”"); }
+if (anchor instanceof DeadlineAnchor.FactDate date) {
       return Optional.ofNullable(framework.facts().get(date.fact()))
           .filter(fact -> fact.kind() != FieldKind.DAY && fact.kind() != FieldKind.MOMENT)
           .map(fact -> "“" + fact.label() + "” is not a date");

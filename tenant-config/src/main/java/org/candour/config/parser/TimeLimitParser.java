@@ -245,7 +245,9 @@ final class TimeLimitParser {
           amounts.countedBack(officeDays(section, days(section, "at least"))),
           anchors.before(section));
     }
-    Optional<YamlNode.Text> by = section.optionalText("by");
+    if (section.has("by") && section.node("by").orElse(null) instanceof YamlNode.Keys keys) {
+return new TimeLimitShape.Within(byTime(section, new Days(0)), YamlSection.read(keys, context.frameworkErrors(), anchors::answered)); }
+Optional<YamlNode.Text> by = section.optionalText("by");
     if (by.isPresent()) {
       return by(by.get(), section);
     }

@@ -162,7 +162,8 @@ final class StepChapterBuilder {
         "It belongs to the stage ");
     describe(
         "clock", "Shown as", labels.clock(), "Until it is completed, the case shows the clock ");
-    describe("milestone", "Shown as", labels.milestone(), "Its date is marked on the clock as ");
+    describe("phase", "Shown as", labels.phase(), "From when it opens, the review is shown as ");
+describe("milestone", "Shown as", labels.milestone(), "Its date is marked on the clock as ");
   }
 
   private void describe(String key, String topic, Optional<String> value, String introduction) {
@@ -206,7 +207,8 @@ final class StepChapterBuilder {
             .forKey("done by referral")
             .addStatement(rule, "When", "Making the referral completes this step.");
       }
-      duty.completedBy(MeetingTask.Kind.BOOKING)
+      duty.metByMeetingOf().flatMap(displayNames.framework()::body).ifPresent(body -> clauses.forKey("met by").addStatement(rule, "When", "A meeting of the " + body.name() + " with the case on its agenda completes this task."));
+duty.completedBy(MeetingTask.Kind.BOOKING)
           .ifPresent(
               decision ->
                   clauses

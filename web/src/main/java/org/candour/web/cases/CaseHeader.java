@@ -1,5 +1,7 @@
 package org.candour.web.cases;
 
+import org.candour.application.matters.MatterView;
+import java.util.Optional;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.function.Predicate;
@@ -53,7 +55,7 @@ public record CaseHeader(
           .map(
               openedByMistake ->
                   new Mistake(
-                      says(openedByMistake),
+                      says(view, openedByMistake),
                       why(view, openedByMistake),
                       openedByMistake.instead().orElse(""),
                       "",
@@ -70,8 +72,7 @@ public record CaseHeader(
           : "";
     }
 
-    private static String says(OpenedByMistake openedByMistake) {
-      return "This case was opened by mistake. It was closed on "
+    private static String says(CaseView view, OpenedByMistake openedByMistake) { return (view.assessment().matter().isPresent() ? "This" : "This case") + " was opened by mistake. It was closed on "
           + openedByMistake.when().words()
           + ". Its history is kept, and it has no tasks.";
     }
@@ -131,6 +132,8 @@ public record CaseHeader(
 
   /** Returns the case's display name, with its reference and the subject's initials. */
   public static String name(CaseView view) {
+Optional<MatterView> matter = MatterView.of(view);
+if (matter.isPresent()) { return matter.get().title() + ", " + view.reference(); }
     String initials = CaseSubject.of(view.assessment().facts()).initials();
     return (view.title().contains(view.reference())
             ? view.title()
@@ -168,7 +171,10 @@ public record CaseHeader(
 
   /** Returns the layout of a subpage of a case. */
   public static Page subpage(CaseView view, String title) {
-    return subpage(view.caller(), view.reference(), view.title(), title);
+    Caller caller = view.caller();
+return view.assessment().matter().map(matter -> Page.of(caller, MenuSection.BUSINESS, title).withBreadcrumbs(
+Link.to("Business", Urls.of("p", caller.who().partnership().value(), "business")), Link.to(view.title(), url(caller, view.reference()))))
+.orElseGet(() -> subpage(caller, view.reference(), view.title(), title));
   }
 
   /** Returns the layout of a subpage when only the case's reference and title are available. */

@@ -1,5 +1,8 @@
 package org.candour.web.cases;
 
+import org.candour.application.matters.MatterView;
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.assessment.ReviewStatus;
 import java.time.LocalDate;
 import java.time.Period;
 import java.util.ArrayList;
@@ -21,14 +24,28 @@ import org.candour.domain.time.LondonTime;
  *
  * @param name the person's name, or the case's title until one is known. Never put it in the page
  *     title, which browsers store
+ * @param matter whether it is a matter, whose pages must not call it a case
  */
-public record CaseIdentity(String name, List<Detail> details) {
+public record CaseIdentity(String name, List<Detail> details, boolean matter) {
   private static final Pattern BORN = Pattern.compile("(.*-)?born(-on)?|.*date-of-birth.*");
 
   /** One labelled value in the banner. */
   public record Detail(String label, String value) {}
 
-  static CaseIdentity of(CaseView view) {
+  /** Returns what the pages call it. */
+public String noun() { return matter ? "record" : "case"; }
+
+static CaseIdentity of(CaseView view) {
+return MatterView.of(view).map(CaseIdentity::ofMatter).orElseGet(() -> ofCase(view)); }
+
+private static CaseIdentity ofMatter(MatterView matter) {
+return new CaseIdentity(matter.title(), List.of(new Detail("Reference", matter.reference()), new Detail("Type", matter.type().name()), new Detail("Status", matter.status()), new Detail("Opened", CaseDates.brief(matter.opened().day()))), true); }
+
+/** A review that the reader sees in full goes by its phase. */
+private static String phaseOrType(ReviewStatus review, CaseView view) {
+return ReviewProgress.of(review, view.assessment().about()).phase().filter(phase -> view.reads(review.review())).orElse(review.type().name()); }
+
+private static CaseIdentity ofCase(CaseView view) {
     Facts facts = view.assessment().facts();
     CaseSubject subject = CaseSubject.of(facts);
     List<Detail> details = new ArrayList<>();
@@ -38,7 +55,7 @@ public record CaseIdentity(String name, List<Detail> details) {
     add(
         details,
         "Type",
-        view.assessment().reviews().stream().map(review -> review.type().name()).distinct(),
+        view.assessment().reviews().stream().map(review -> phaseOrType(review, view)).distinct(),
         "; ");
     add(
         details,
@@ -47,7 +64,7 @@ public record CaseIdentity(String name, List<Detail> details) {
             new Incident(facts).harm().stream(),
             new Incident(facts).date().map(CaseDates::brief).stream()),
         ", ");
-    return new CaseIdentity(subject.names().stream().findFirst().orElse(view.title()), details);
+    return new CaseIdentity(subject.names().stream().findFirst().orElse(view.title()), details, false);
   }
 
   private static void add(List<Detail> details, String label, Stream<String> parts, String glue) {

@@ -1,5 +1,8 @@
 package org.candour.web.cases;
 
+import org.candour.domain.pathway.Owner;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.domain.pathway.Step;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -65,11 +68,10 @@ enum CaseTab {
    */
   static List<Link> links(CaseView view, String base, String page) {
     return Arrays.stream(values())
-        .filter(tab -> tab.visible.test(view))
+        .filter(tab -> tab.visible.test(view) && view.assessment().matter().map(tab::isUsedBy).orElse(true))
         .map(
             tab ->
-                new Link(
-                    tab.label,
+                new Link(tab == MANAGE && view.assessment().matter().isPresent() ? "Manage" : tab.label,
                     base + tab.path,
                     tab.path.equals(page) || tab.subpages.contains(page)))
         .toList();
@@ -93,7 +95,15 @@ enum CaseTab {
             .anyMatch(question -> question.isUpload() && question.rule().isPresent());
   }
 
-  private static boolean isScrutinised(CaseView view) {
+  private boolean isUsedBy(ReviewStatus matter) {
+List<Step> steps = matter.type().steps();
+return switch (this) {
+case FAMILY -> false;
+case RETURNS -> steps.stream().anyMatch(step -> step.owner() instanceof Owner.ByAgency);
+case MEETINGS -> steps.stream().anyMatch(step -> step instanceof Step.Decision && step.owner() instanceof Owner.OfBody);
+default -> true; }; }
+
+private static boolean isScrutinised(CaseView view) {
     return !view.isLimited()
         && (view.caller().scrutineer()
             || view.history().stream().anyMatch(entry -> entry.what() instanceof ScrutinyEvent));

@@ -13,7 +13,8 @@ public record ManageCasePage(CaseHeader head, List<Option> options) {
   public static ManageCasePage of(CaseView view) {
     CaseHeader head = CaseHeader.of(view, "/manage");
     String base = head.base();
-    boolean live = view.assessment().mistake().isEmpty() && !view.isLimited();
+    String noun = head.identity().noun();
+boolean live = view.assessment().mistake().isEmpty() && !view.isLimited() && !head.identity().matter();
     List<Option> options = new ArrayList<>();
     if (live) {
       options.add(
@@ -25,14 +26,14 @@ public record ManageCasePage(CaseHeader head, List<Option> options) {
     if (view.accessManagement().canManage()) {
       options.add(
           new Option(
-              "Who can see this case",
+              "Who can see this " + noun,
               "Answer access requests, name agency contacts and record conflicts of interest.",
               base + "/access"));
     }
     options.add(
         new Option(
             "Declare a conflict of interest",
-            "Withdraw from this case. You will no longer be able to open it.",
+            "Withdraw from this " + noun + ". You will no longer be able to open it.",
             base + "/conflict"));
     if (live) {
       options.add(
@@ -45,19 +46,19 @@ public record ManageCasePage(CaseHeader head, List<Option> options) {
       options.add(
           new Option(
               "Retention and legal holds",
-              "See when this case is due for disposal, or place a legal hold on it.",
+              "See when this " + noun + " is due for disposal, or place a legal hold on it.",
               base + "/retention"));
       options.add(
           new Option(
               "Erase stored data",
-              "Permanently erase selected personal data from this case.",
+              "Permanently erase selected personal data from this " + noun + ".",
               base + "/erasure"));
     }
     if (!head.setAside().isEmpty()) {
       options.add(
           new Option(
-              "Close a case opened by mistake",
-              "Close a duplicate or mistaken referral. Its history is kept.",
+              "Close a " + noun + " opened by mistake",
+              "Close a duplicate or mistaken " + (head.identity().matter() ? noun : "referral") + ". Its history is kept.",
               head.setAside()));
     }
     return new ManageCasePage(head, options);

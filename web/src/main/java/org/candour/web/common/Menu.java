@@ -16,17 +16,18 @@ record Menu(String base, MenuSection current) {
     Link cases = link("Cases", MenuSection.CASES);
     Link meetings = link("Meetings", MenuSection.MEETINGS);
     Link actions = link("Actions", MenuSection.ACTIONS);
-    Link policy = link("Policy", MenuSection.POLICY);
+    Link business = link("Business", MenuSection.BUSINESS);
+Link policy = link("Policy", MenuSection.POLICY);
     return switch (caller.role()) {
       case BUSINESS_UNIT ->
-          List.of(home, cases, meetings, actions, link("People", MenuSection.PEOPLE), policy);
+          List.of(home, cases, meetings, business, actions, link("People", MenuSection.PEOPLE), policy);
       case SCRUTINEER ->
           List.of(
               home,
               link("Scrutiny", MenuSection.SCRUTINY),
               Link.to("Compare", "/scrutiny"),
               cases,
-              meetings,
+              meetings, business,
               actions,
               policy);
       case CHAIR ->
@@ -34,9 +35,9 @@ record Menu(String base, MenuSection current) {
               link("Overview", MenuSection.WORK),
               link("Approvals", MenuSection.APPROVALS),
               cases,
-              meetings,
+              meetings, business,
               actions);
-      case MEMBER -> List.of(home, meetings, cases, actions);
+      case MEMBER -> List.of(home, meetings, cases, business, actions);
       case REVIEWER -> List.of(link("Your reviews", MenuSection.WORK), meetings);
       case AGENCY_CONTACT -> List.of(link("Requests", MenuSection.WORK), actions);
     };

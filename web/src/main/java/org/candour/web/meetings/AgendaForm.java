@@ -1,5 +1,6 @@
 package org.candour.web.meetings;
 
+import org.candour.domain.pathway.Step;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +58,7 @@ record AgendaForm(
         .flatMap(r -> r.step(step))
         .flatMap(
             s ->
-                s.takenBy(view.assessment().facts())
+                meetingBody(s, view).or(() -> s.takenBy(view.assessment().facts()))
                     .filter(Owner.OfBody.class::isInstance)
                     .map(Owner.OfBody.class::cast)
                     .map(body -> of(view, caller, review, s, body, meetings, formData)));
@@ -79,7 +80,10 @@ record AgendaForm(
     return new AgendaForm(view, caller, review, step, owner, meetingRows, Map.of(), formData);
   }
 
-  /** Returns a copy with the warnings for the selectable dates. */
+  private static Optional<Owner> meetingBody(StepStatus step, CaseView view) {
+return step.step() instanceof Step.Obligation duty ? duty.metByMeetingOf().flatMap(view.framework()::body).map(body -> new Owner.OfBody(body.id(), body.name())) : Optional.empty(); }
+
+/** Returns a copy with the warnings for the selectable dates. */
   AgendaForm withDateNotes(Function<Set<LocalDate>, Map<LocalDate, List<String>>> proposed) {
     Set<LocalDate> days =
         Stream.concat(

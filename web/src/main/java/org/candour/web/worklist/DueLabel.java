@@ -1,5 +1,6 @@
 package org.candour.web.worklist;
 
+import java.time.temporal.ChronoUnit;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
@@ -13,7 +14,10 @@ import org.candour.web.cases.CaseDates;
  * @param urgency selects its colour: "late", "soon" (today or tomorrow) or empty
  */
 public record DueLabel(String text, String urgency) {
-  static final DueLabel NONE = new DueLabel("No due date", "");
+  /** Describes a task that has no due date by how long it has waited. */
+static DueLabel waiting(LocalDate since, Instant now) {
+long days = ChronoUnit.DAYS.between(since, LondonTime.dayOf(now));
+return new DueLabel(days < 1 ? "No due date" : "Waiting " + (days == 1 ? "1 day" : days + " days"), ""); }
 
   /**
    * Describes a due date.

@@ -52,7 +52,7 @@ public record TaskLine(String name, String href, String about, String agency, Du
             : "",
         row.dueAt()
             .map(due -> DueLabel.of(due, row.target(), Optional.empty(), now))
-            .orElse(DueLabel.NONE));
+            .orElseGet(() -> DueLabel.waiting(row.waitingSince(), now)));
   }
 
   static String about(String subject, String reference) {

@@ -1,5 +1,6 @@
 package org.candour.application.store.progress;
 
+import java.time.LocalDate;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -10,6 +11,7 @@ import java.util.Optional;
  * @param responsibleParty the code of its owner
  * @param priority the position of its step among the review's tasks when projected, from 0
  * @param target whether the due date is only a target
+ * @param waitingSince the day on which it could first be done
  */
 public record OpenTaskRow(
     String review,
@@ -19,7 +21,7 @@ public record OpenTaskRow(
     int priority,
     String name,
     Optional<Instant> dueAt,
-    boolean target) {
+    boolean target, LocalDate waitingSince) {
 
   /** What a task involves. */
   public enum Kind {

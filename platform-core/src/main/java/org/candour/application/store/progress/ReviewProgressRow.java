@@ -12,6 +12,7 @@ import org.candour.engine.progress.ReviewTimeliness;
  * @param stage the name of the current stage; empty if there is none
  * @param outcome the id of the option decided; empty until there is a decision
  * @param returnsRequested the number of agencies in the latest request for returns
+ * @param phaseName the framework's name for what the review has become; empty if it has none
  */
 public record ReviewProgressRow(
     String review,
@@ -24,7 +25,7 @@ public record ReviewProgressRow(
     int returnsRequested,
     int returnsReceived,
     Optional<ClockSnapshot> clock,
-    Optional<ReviewTimeliness> timeliness) {
+    Optional<ReviewTimeliness> timeliness, String phaseName) {
 
   /**
    * The broad position of a review. The home page ranks each phase separately, so that long-overdue
@@ -48,4 +49,7 @@ public record ReviewProgressRow(
     }
     return outcome.isEmpty() ? "In progress" : "Decided";
   }
+
+/** Returns what a list calls the review: its phase, or else the name of its type. */
+public String nameOr(String typeName) { return phaseName.isEmpty() ? typeName : phaseName; }
 }

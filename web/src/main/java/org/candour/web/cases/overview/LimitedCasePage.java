@@ -241,7 +241,7 @@ public record LimitedCasePage(
             step -> step.state() == StepStatus.State.MET || step.state() == StepStatus.State.OPEN);
   }
 
-  private static Link link(ActionStatus action, String base) {
+  static Link link(ActionStatus action, String base) {
     String number = action.action().substring(action.action().lastIndexOf('-') + 1);
     return Link.to(
         action.what().open().words()

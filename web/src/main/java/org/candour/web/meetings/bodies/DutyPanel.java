@@ -21,6 +21,7 @@ import org.candour.web.common.Urls;
  *
  * @param notCounted the withdrawn entries that still hold a note, for users who may erase it
  * @param href the URL for recording it as done; empty if the user may not
+ * @param register the URL of the register in which the work is done; empty if there is none
  */
 public record DutyPanel(
     String id,
@@ -32,8 +33,7 @@ public record DutyPanel(
     List<OccurrenceView> rounds,
     List<OccurrenceView> missed,
     List<Line> done,
-    List<Line> notCounted,
-    String href) {
+    List<Line> notCounted, String href, String register) {
   /**
    * One completion of the duty.
    *
@@ -60,7 +60,7 @@ public record DutyPanel(
             duty,
             view,
             caller),
-        view.mine().contains(duty.id()) ? here : "");
+        view.mine().contains(duty.id()) ? here : "", duty.opens().map(type -> Urls.of("p", caller.who().partnership().value(), "business", type)).orElse(""));
   }
 
   private static List<Line> lines(

@@ -1,0 +1,11 @@
+package org.candour.application.cases;
+
+import org.candour.engine.assessment.Assessment;
+import org.candour.application.store.CaseRow;
+import org.candour.application.request.CommandContext;
+/** Work outside a case's own journal that follows a command on it, in the same transaction. */
+@FunctionalInterface
+public interface CaseFollowUp {
+  /** Does the work, and returns whether it added entries to the case. */
+  boolean after(CommandContext context, CaseRow row, Assessment assessment);
+}

@@ -1,0 +1,107 @@
+package org.candour.application.meetings;
+
+import org.candour.application.store.AccessScope;
+import org.candour.application.command.AgendaCommand;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.store.CaseRow;
+import org.candour.application.request.CommandContext;
+import org.candour.application.command.CommandOptions;
+import java.time.Duration;
+import org.candour.application.store.Ids;
+import java.time.Instant;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.time.LondonTime;
+import org.candour.application.store.matters.MatterRepository;
+import org.candour.application.store.MeetingRow;
+import java.util.Optional;
+import org.candour.domain.pathway.Owner;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.application.search.SearchCandidates;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.StepStatus;
+import java.util.stream.Stream;
+/**
+ * Carries a matter's progress over to bodies: an escalated decision goes on the next agenda, and
+ * a finished matter meets the recurring duty that opens it.
+ */
+public final class MatterFollowUp {
+  private static final Duration LOOK_AHEAD = Duration.ofDays(2 * 366);
+
+  private MatterFollowUp() {}
+
+  /** Follows up a change to a case or matter, and returns whether it was put on an agenda. */
+  public static boolean after(CommandContext context, CaseRow row, Assessment assessment) {
+    Optional<ReviewStatus> matter = assessment.matter();
+    if (matter.isEmpty()) {
+      return false;
+    }
+    RecurringDutyCalculator duties = new RecurringDutyCalculator(context.partnership(), context.tx(), context.data(), context.now());
+    context.caller().framework().duties().values().stream()
+        .filter(duty -> duty.opens().equals(Optional.of(matter.get().type().id())))
+        .map(duty -> duty.body().orElse(BodyFile.NO_BODY))
+        .distinct()
+        .forEach(body -> duties.rebuildDeadlines(body, context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body))));
+    return listEscalated(context, row, matter.get());
+  }
+
+  /** Lists the matters that wait for a meeting of the body, and returns whether there were any. */
+  static boolean listWaiting(CommandContext context, String body) {
+    boolean listed = false;
+    for (ReviewType type : context.caller().framework().matterTypes()) {
+      if (escalations(type).noneMatch(step -> bodyOf(step).equals(body))) {
+        continue;
+      }
+      for (CaseRow row : context.tx().repository(MatterRepository.class).ofType(context.partnership(), type.id())) {
+        if (row.status().equals("open")) {
+          Optional<ReviewStatus> matter = context.data().caseFile(row, context.now()).assessment().matter();
+          listed |= matter.isPresent() && listEscalated(context, row, matter.get());
+        }
+      }
+    }
+    return listed;
+  }
+
+  private static Stream<Step> escalations(ReviewType type) {
+    return type.matter().orElseThrow().nextAgenda().stream().flatMap(id -> type.step(id).stream());
+  }
+
+  private static String bodyOf(Step step) {
+    return ((Owner.OfBody) step.owner()).body();
+  }
+
+  private static boolean listEscalated(CommandContext context, CaseRow row, ReviewStatus matter) {
+    boolean listed = false;
+    for (Step step : escalations(matter.type()).toList()) {
+      boolean waits = matter.step(step.id()).filter(status -> status.state() == StepStatus.State.OPEN).isPresent();
+      if (!waits || isListed(context, row, step) || !context.request().reads(row.id(), matter.review())) {
+        continue;
+      }
+      Optional<MeetingRow> next = nextMeeting(context, bodyOf(step));
+      if (next.isPresent()) {
+        MeetingCommandHandler handler = new MeetingCommandHandler(
+            new CaseCommandHandler(new CommandContext(context.request(), CommandOptions.now())), bodyOf(step));
+        handler.handle(next.get().meeting(), handler.journal(), new AgendaCommand.ListItem(row.reference(), matter.review(), step.id()));
+        listed = true;
+      }
+    }
+    return listed;
+  }
+
+  /** An item that a past meeting did not decide is listed again. */
+  private static boolean isListed(CommandContext context, CaseRow row, Step step) {
+    Instant today = LondonTime.startOf(LondonTime.dayOf(context.now()));
+    return context.tx().meetings().ofCase(context.partnership(), row.id()).stream()
+        .filter(listed -> listed.item().step().equals(Optional.of(step.id())) && listed.item().state().equals("listed"))
+        .anyMatch(listed -> !listed.meeting().cancelled() && !listed.meeting().startsAt().isBefore(today));
+  }
+
+  private static Optional<MeetingRow> nextMeeting(CommandContext context, String body) {
+    AccessScope scope = new SearchCandidates(context.request()).scope();
+    return context.tx().meetings().between(context.partnership(), scope, context.now(), context.now().plus(LOOK_AHEAD)).stream()
+        .filter(meeting -> meeting.body().equals(body) && !meeting.cancelled())
+        .findFirst();
+  }
+}
