@@ -291,3 +291,33 @@
     - { by: edwin-marsh, do: do-step, review: review-1, step: draft-report, answers: { overview-report: true, draft-summary: true } }
     - { by: angela-dunn, call: sar-panel, as: final, startsAt: T+4 10:00, mode: in-room }
     - { by: angela-dunn, at: final, do: list-item, reference: $case, review: review-1, step: final-draft }
+
+- what: a Safeguarding Adult Review that is being commissioned, whose panel meets every month
+  lines:
+    - by: angela-dunn
+      refer: safeguarding-adult-review
+      agency: dudley-council
+      basis: report
+      happened: T-40
+      facts: { adult-name: Harold Nightingale, born: P81Y4M, incident-on: T-48, in-area: true, adult-died: true, adult-abuse: suspected, adult-abuse-serious: true }
+      answers:
+        raised-by: professional
+        evidence: Harold was found at home after refusing care visits for six weeks. Three services had raised concerns about self-neglect.
+        lead-consulted: Denise Harper
+        lead-consulted-on: T-41
+        authorised-by: safeguarding-lead
+        authoriser: Denise Harper
+        sent-how: service
+        care-needs: true
+        working-concern: true
+    - { by: angela-dunn, review: review-1, basis: report, happened: T-39, do: decide, step: screening, option: complete }
+    - { by: denise-harper, review: review-1, basis: report, happened: T-38, do: endorse, step: panel-chair-screening, outcome: agrees }
+    - { by: robert-okafor, review: review-1, basis: report, happened: T-37, do: decide, step: scoping-sign-off, option: agreed }
+    - { by: angela-dunn, review: review-1, basis: report, happened: T-36, do: do-step, step: scoping-sent }
+    - { by: angela-dunn, call: sar-panel, as: panel, startsAt: T-12 10:00, mode: in-room, basis: report, happened: T-30 09:00 }
+    - { by: angela-dunn, at: panel, do: list-item, reference: $case, review: review-1, step: sar-recommendation, basis: report, happened: T-30 09:05 }
+    - { by: angela-dunn, at: panel, do: arrive, person: denise-harper, as: member, mode: in-room, basis: report, happened: T-12 10:00 }
+    - { by: angela-dunn, at: panel, do: arrive, person: jo-stanton, as: member, mode: in-room, basis: report, happened: T-12 10:00 }
+    - { by: angela-dunn, at: panel, do: take-chair, person: denise-harper, basis: report, happened: T-12 10:01 }
+    - { by: denise-harper, at: panel, do: decide-item, item: $item, option: sar, basis: report, happened: T-12 11:00, answers: { reasons: No agency took the lead when the visits stopped. } }
+    - { by: robert-okafor, review: review-1, basis: report, happened: T-8, do: decide, step: sar-decision, option: sar, answers: { reasons: The criteria in section 44 are met. } }

@@ -486,3 +486,54 @@
     - { by: grace-adeyemi, at: today, do: arrive, person: joanne-tranter, as: member, mode: in-room }
     - { by: grace-adeyemi, at: today, do: arrive, person: kwame-boateng, as: member, mode: in-room }
     - { by: grace-adeyemi, at: today, do: take-chair, person: nadia-farooq }
+- what: a risk whose score has gone up, escalated to the partnership's next meeting
+  lines:
+    - by: grace-adeyemi
+      matter: assurance-risk
+      basis: report
+      happened: T-60
+      answers:
+        title: Too few health visitors for new birth visits
+        risk-description: Vacancies mean that some new birth visits are late, so risks to babies may be missed.
+        risk-owner: CNWL Head of Children's Services
+        likelihood: "3"
+        severity: "4"
+        controls: Visits to families known to social care are made first.
+        next-review: T-5
+    - by: grace-adeyemi
+      do: do-step
+      review: review-1
+      step: rescore
+      basis: report
+      happened: T-6
+      answers: { likelihood: "4", severity: "4", controls: Two agency health visitors start next month. Families known to social care are still visited first., next-review: T+50 }
+    - { by: grace-adeyemi, call: mktsp, as: board, startsAt: T+18 10:00, mode: remote }
+    - { by: fiona-garrick, do: decide, review: review-1, step: next-step, option: escalate, answers: { risk-reasons: The score has risen and the group cannot fund more posts. } }
+
+- what: a risk that is due for review
+  lines:
+    - by: fiona-garrick
+      matter: assurance-risk
+      answers:
+        title: Police and council records do not match on missing children
+        risk-description: Return home interviews may not be offered when an episode is recorded by only one agency.
+        risk-owner: Thames Valley Police
+        likelihood: "2"
+        severity: "3"
+        controls: The two lists are compared every week.
+        next-review: T+25
+
+- what: a task and finish group
+  lines:
+    - by: grace-adeyemi
+      matter: task-and-finish-group
+      answers: { title: Safer sleep messages, group-purpose: Agree one set of safer sleep messages for every agency that visits new parents., group-lead: Public Health, group-ends: T+80 }
+
+- what: a dispute that is with the scrutineer
+  lines:
+    - by: grace-adeyemi
+      matter: partner-dispute
+      basis: report
+      happened: T-12
+      answers: { title: Funding for multi-agency training, dispute-parties: "The council, the police and the integrated care board", dispute-subject: The partners propose three different ways to share next year's training costs. }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: partners-view, answer: no-majority, basis: report, happened: T-7 }

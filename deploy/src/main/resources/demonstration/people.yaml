@@ -24,6 +24,10 @@
     - { id: james-mbeki, name: James Mbeki, agency: tvp, posts: [chief-constable] }
     - { id: priya-nair, name: Priya Nair, agency: mkuh, posts: [mkuh-head-of-safeguarding], seats: [review-group/hospital, mktsp/hospital] }
     - { id: colin-west, name: Colin West, agency: cnwl, seats: [review-group/mental-health, mktsp/mental-health] }
+    - { id: fiona-garrick, name: Fiona Garrick, agency: icb, posts: [icb-director-nursing], seats: [assurance/health] }
+    - { id: leon-baptiste, name: Leon Baptiste, agency: tvp, seats: [delivery/police, assurance/police] }
+    - { id: amara-quinn, name: Amara Quinn, agency: mkcc, seats: [delivery/council-adults, assurance/council-adults] }
+    - { id: dev-sandhu, name: Dev Sandhu, agency: icb, seats: [delivery/health] }
     - { id: nina-calloway, name: Nina Calloway, agency: org-1 }
     - { id: sunil-mehra, name: Sunil Mehra, agency: org-2 }
     - { id: gareth-lowe, name: Gareth Lowe, agency: tvp, posts: [police-area-commander] }

@@ -1048,16 +1048,16 @@ examples:
     rules: [DU-H-22]
     review: course-follow-up
     rows:
-      - { when: { at: 2026-12-01, by: business-manager, agency: dudley-council, refer: course-follow-up, without: course-completed-on }, then: { refused: [DU-H-22] } }
+      - { when: { at: 2026-12-01, by: business-manager, agency: dudley-council, refer: course-follow-up, without: course-completed-on }, then: { marked: { warning: [DU-H-22] } } }
       - { when: { at: 2026-12-01, by: housing, refer: course-follow-up }, then: { refused: [DU-O-06] } }
 
   course-surveys:
-    name: A survey after three months is late on the next day, and that of the managers comes after it
+    name: A survey before three months have passed is flagged, and that of the managers comes after it
     rules: [DU-H-22]
     from: course
     rows:
       - { when: { at: 2027-02-28, do: participants-survey }, then: { marked: { late: none }, steps: { managers-survey: open } } }
-      - { when: { at: 2027-03-01, do: participants-survey }, then: { marked: { late: [DU-H-22] } } }
+      - { when: { at: 2027-02-27, do: participants-survey }, then: { marked: { warning: [DU-H-22] } } }
       - { when: { do: managers-survey }, then: { refused: [DU-O-07] } }
 
 # Confidentiality
@@ -1205,3 +1205,12 @@ examples:
     rows:
       - { when: { at: 2022-08-01, fulfil: { annual-report: 2021-09-01 } }, then: { duties: { annual-report: by 2022-12-31 } } }
       - { when: { at: 2021-08-02, fulfil: { annual-report: 2021-06-01 } }, then: { duties: { annual-report: kept } } }
+
+  audit-deadline:
+    name: An audit with a deadline of 30 June makes every return due on 30 June
+    rules: [DU-T-01]
+    review: case-file-audit
+    given:
+      - { at: 2026-03-02, by: education, refer: case-file-audit, answers: { deadline: 2026-06-30 } }
+      - { involve: [education, housing] }
+    then: { due: { DU-T-01: 2026-06-30 } }

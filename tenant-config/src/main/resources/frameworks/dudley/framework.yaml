@@ -102,6 +102,7 @@ facts:
   audit-questions: { name: Audit questions, repeats: { question: { name: Question, takes: text } } }
   course-name: { name: Name of the course, takes: short text, personal: no }
   course-completed-on: { name: Date the course was completed, takes: date, event: the course was completed, personal: no }
+  good-practice-found: { name: The audit found good or excellent practice, takes: yes or no, personal: no }
 
 bodies:
   rapid-review-meeting:
@@ -238,6 +239,7 @@ duties:
   annual-report:
     duty: Annual report published, with findings and actions from Safeguarding Adult Reviews
     who: business-manager
+    opens: partnership-annual-report
     rule: DU-P-05
     says: The annual report includes the findings of Safeguarding Adult Reviews and the action taken or planned in response.
     cites: Framework, Learning
@@ -470,6 +472,7 @@ reviews:
         done: Decision recorded
         event: the Rapid Review meeting made its decision
         who: rapid-review-meeting
+        takes a reason: [{ rule: DU-D-01, held: online }]
         stage: Decision
         clock: Report due with the national Panel
         milestone: Meeting
@@ -619,6 +622,7 @@ reviews:
         done: Reviewer commissioned
         who: safeguarding-partner
         appoints: practice-reviewer
+        phase: Child Safeguarding Practice Review, commissioning
         stage: Review
         after: [{ rapid-review: cspr }, national-panel]
         rule: DU-I-02
@@ -731,6 +735,7 @@ reviews:
         done: Practice review report completed
         event: the report was completed
         who: safeguarding-partner
+        phase: Child Safeguarding Practice Review, drafting
         stage: Review
         after: [method-agreed, { practice-sign-off: signed-off }]
         rule: DU-M-06
@@ -754,6 +759,7 @@ reviews:
         done: Practice review report published
         event: the report was published
         who: safeguarding-partner
+        phase: Child Safeguarding Practice Review, publication
         stage: Publication
         clock: Publication due
         milestone: Publish
@@ -1132,6 +1138,7 @@ reviews:
         event: the reviewers were commissioned
         who: business-manager
         appoints: sar-reviewer
+        phase: Safeguarding Adult Review, commissioning
         stage: Review
         milestone: Reviewers
         after: [{ sar-decision: [sar, discretionary-sar] }]
@@ -1166,6 +1173,7 @@ reviews:
         task: Hold the monthly SAR Panel meeting
         done: Monthly SAR Panel meeting held
         who: business-manager
+        met by: meeting of sar-panel
         after: [{ sar-decision: [sar, discretionary-sar] }]
         rule: DU-D-02
         says: The SAR Panel meets every month throughout a review.
@@ -1196,6 +1204,7 @@ reviews:
         done: Individual management reviews requested
         event: individual management reviews were requested
         who: business-manager
+        phase: Safeguarding Adult Review, gathering information
         stage: Review
         requests: imrs-returned
         after: [first-meeting]
@@ -1267,6 +1276,7 @@ reviews:
         done: Draft report and summary presented to the SAR Panel
         event: the draft final report was presented to the SAR Panel
         who: sar-reviewer
+        phase: Safeguarding Adult Review, drafting
         stage: Review
         milestone: Draft report
         after: [terms-of-reference, imrs-asked]
@@ -1343,6 +1353,7 @@ reviews:
         on: final-draft
         after: [{ final-draft: recommended }]
         who: sar-committee
+        phase: Safeguarding Adult Review, sign-off
         stage: Review
         rule: DU-I-07
         limits:
@@ -1442,6 +1453,7 @@ reviews:
         done: Progress reported to the Board
         who: sar-panel
         also carries: [DU-Q-02]
+        phase: Safeguarding Adult Review, action plan
         stage: Actions
         after: [actions-agreed]
         rule: DU-N-01
@@ -1488,6 +1500,7 @@ reviews:
         done: Publication decision recorded
         event: the partnership agreed to publication
         who: dspp-executive
+        phase: Safeguarding Adult Review, publication
         stage: Publication
         after: [sab-sign-off]
         rule: DU-I-09
@@ -1623,8 +1636,9 @@ reviews:
             says: Each agency provides evidence of the impact of its interventions on outcomes.
             cites: Framework, Multi Agency Case File Audits
             level: refuse
-        set by case: The deadline set for the audit.
+        set by case: The Business Manager may set an earlier date.
         day set by: business-manager
+        limits: [{ rule: DU-T-01, by: { answer: deadline } }]
       learning-event:
         duty: Learning event held
         task: Hold the learning event
@@ -1650,8 +1664,22 @@ reviews:
         also carries: [DU-N-04]
         tells: [quality-assurance-group, the agencies that contributed]
         asks:
+          good-practice-found: { rule: DU-O-05, newly required: yes }
           parts-there: { name: "Does the report include findings, recommendations and a proposed action plan?", takes: yes or no, personal: no, must be: yes, rule: DU-T-11 }
         set by case: The framework does not set a deadline.
+      practice-acknowledged:
+        duty: Good practice acknowledged
+        task: Acknowledge the good practice
+        done: Good practice acknowledged
+        who: business-manager
+        when: { fact: good-practice-found, if not known: no }
+        after: [audit-report]
+        rule: DU-O-05
+        says: Good or excellent practice found by an audit is acknowledged through the Senior Management Team.
+        cites: Framework, Feedback and Reporting
+        level: remind
+        tells: [Senior Management Team]
+        asks: { practice-praised: { name: What practice is being acknowledged?, takes: text, rule: DU-O-05 } }
       ratified-for-a-child:
         decision: Findings on a child's case ratified
         task: Ratify the findings of the child's audit
@@ -1766,7 +1794,7 @@ reviews:
           rule: DU-H-22
           says: A follow-up survey three months after each course evaluates its impact on practice.
           cites: Framework, Disseminating and Embedding Learning
-          level: refuse
+          level: warn
     steps:
       participants-survey:
         duty: Survey of participants
@@ -1775,8 +1803,9 @@ reviews:
         event: the participants were surveyed
         who: learning-coordinator
         rule: DU-H-22
-        within: 3 months
-        of: course-completed-on
+        limits:
+          - { not before: 3 months, of: course-completed-on }
+          - { within: 3 months, of: course-completed-on, target: yes }
       managers-survey:
         duty: Survey of participants' managers
         task: Survey the participants' managers
@@ -1788,6 +1817,52 @@ reviews:
         cites: Framework, Disseminating and Embedding Learning
         level: remind
         set by case: The framework does not set a deadline.
+
+  partnership-annual-report:
+    name: Partnership annual report
+    concept: report
+    rule: DU-P-05
+    matter: yes
+    reference prefix: ANNUAL
+    register: Annual reports
+    columns: [period-covered, report-due]
+    referral:
+      rule: DU-P-05
+      by: business-manager
+      asks:
+        period-covered: { name: Period covered, takes: short text, rule: DU-P-05 }
+        report-due: { name: Draft due, takes: date, personal: no, rule: DU-P-05 }
+    steps:
+      written:
+        duty: Report written
+        task: Write the report
+        done: Report written
+        who: business-manager
+        phase: Drafting
+        rule: DU-P-05
+        by: { answer: report-due }
+        asks:
+          period-report: { name: Report, takes: document, rule: DU-P-05 }
+      approval:
+        decision: Approval of the report
+        task: Approve the report
+        done: Decision on the report recorded
+        who: adults-board
+        phase: Awaiting approval
+        after: [written]
+        rule: DU-P-05
+        options: { approved: Approved, amend: { name: Send it back for changes, reopens: written } }
+        if they disagree: not set
+        asks: { period-report: { name: Report, takes: document, rule: DU-P-05, signs off: written } }
+      published:
+        duty: Report published
+        task: Publish the report
+        done: Report published
+        who: business-manager
+        phase: Approved
+        after: [{ approval: approved }]
+        rule: DU-P-05
+        asks: { report-address: { name: Where it is published, takes: web address, rule: DU-P-05 } }
 
   board-action-log:
     name: Board action log
@@ -1932,4 +2007,15 @@ rules:
   - rule: DU-D-01
     says: An extraordinary meeting may be held by telephone or video only where this is essential to meet the timescales.
     cites: Framework, Setting the date
-    level: inform
+    level: warn
+  - { rule: DU-E-12, says: "A rapid review is held for incidents that may lead to a national or local review.", cites: "Framework, Rapid Review", level: inform }
+  - { rule: DU-L-05, says: "Agencies give priority to the scoping work.", cites: "Framework, Initial Scoping", level: inform }
+  - { rule: DU-N-06, says: "Learning is turned into actions that bring lasting improvement.", cites: "Framework, Aims", level: inform }
+  - { rule: DU-O-10, says: "Dudley has systems to share the learning from Safeguarding Adult Reviews.", cites: "Framework, Adult Legislation", level: inform }
+  - { rule: DU-P-04, says: "Partners may also publish a report on their own websites.", cites: "Framework, Learning", level: inform }
+  - { rule: DU-T-04, says: "Each agency answers from its own perspective, using only its own records.", cites: "Framework, Multi Agency Case File Audits", level: inform }
+  - { rule: DU-U-01, says: "The framework was approved on 23 February 2021 and was due for review in April 2021.", cites: "Framework, Version Control", level: inform }
+  - { rule: DU-U-02, says: "The priorities for 2020 to 2022 are neglect, preventing harm and exploitation, each across the life course.", cites: "Framework, Priorities", level: inform }
+  - { rule: DU-U-03, says: "The framework sets out its aims and the outcomes expected from following it.", cites: "Framework, Aims", level: inform }
+  - { rule: DU-U-04, says: "The law provides for reviews at two levels, national and local.", cites: "Framework, Children's legislation", level: inform }
+  - { rule: DU-U-05, says: "The partnership learns from practice, shares good practice and builds a culture of working together.", cites: "Framework, Aims", level: inform }

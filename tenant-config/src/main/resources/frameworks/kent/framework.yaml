@@ -106,6 +106,11 @@ facts:
   several-areas: { name: "More than one local authority, police or health area was involved", takes: yes or no, personal: no }
   information-refused: { name: An agency disputes a formal request for information or has not complied with it, takes: yes or no, personal: no }
   institutional-setting: { name: The case raises safeguarding issues in an institutional setting, hint: "This includes children's homes, secure children's homes, other residential settings, custody and any other place of detention.", takes: yes or no, personal: no }
+  panel-response:
+    name: The national Panel's response to the decision
+    one of: { agrees: It agrees, disagrees: It disagrees, more-information: It asks for more information }
+    personal: no
+  panel-feedback: { name: The national Panel's feedback, takes: text }
 
 bodies:
   rapid-review-group:
@@ -462,6 +467,7 @@ reviews:
         done: Decision recorded
         event: the Rapid Review Group made its decision
         who: rapid-review-group
+        takes a reason: [{ rule: KE-D-02, says: A meeting is held by telephone or video only where this is essential to meet the timescale., cites: "Framework, Timetable", level: warn, held: online }]
         stage: Decision
         milestone: Meeting
         after: [national-notification, papers-sent]
@@ -622,6 +628,7 @@ reviews:
         done: Reviewer commissioned
         who: safeguarding-partner
         appoints: independent-reviewer
+        phase: Local Child Safeguarding Practice Review, commissioning
         stage: Review
         after: [{ decision: lcspr }]
         rule: KE-B-04
@@ -764,6 +771,7 @@ reviews:
         done: Final report completed
         event: the final report was completed
         who: rapid-review-group
+        phase: Local Child Safeguarding Practice Review, drafting
         stage: Review
         after: [reviewer-commissioned, { report-sign-off: signed-off }]
         rule: KE-G-12
@@ -802,6 +810,7 @@ reviews:
         who: partnership-manager
         makes: actions
         in place of: [every-recommendation]
+        phase: Local Child Safeguarding Practice Review, action plan
         stage: Actions
         after: [recommendations-made]
         rule: KE-N-03
@@ -858,6 +867,7 @@ reviews:
         done: Publication decision recorded
         event: the group decided on publication
         who: rapid-review-group
+        phase: Local Child Safeguarding Practice Review, publication
         stage: Publication
         after: [final-report]
         rule: KE-P-01
@@ -949,6 +959,19 @@ reviews:
         level: remind
         tells: [Executive Board]
         set by case: The framework does not set a deadline.
+      panel-responded:
+        duty: National Panel's response recorded
+        task: Record the national Panel's response
+        done: National Panel's response recorded
+        who: partnership-manager
+        after: [outcome-to-panel]
+        newly required: yes
+        rule: KE-Q-02
+        says: The national Panel's feedback on each decision is recorded, and the Executive Board is informed of it.
+        cites: "Framework, Decision making"
+        level: remind
+        tells: [Executive Board]
+        asks: { panel-response: { rule: KE-Q-02 }, panel-feedback: { rule: KE-Q-02 } }
       others-informed:
         duty: Other agencies notified of the outcome
         task: Notify agencies of the outcome
@@ -1116,6 +1139,7 @@ reviews:
         done: Reviewer commissioned
         who: safeguarding-partner
         appoints: independent-reviewer
+        phase: Local Child Safeguarding Practice Review, commissioning
         stage: Review
         after: [{ decision: lcspr }]
         rule: KE-B-04
@@ -1244,6 +1268,7 @@ reviews:
         done: Final report completed
         event: the final report was completed
         who: practice-review-group
+        phase: Local Child Safeguarding Practice Review, drafting
         stage: Review
         after: [reviewer-commissioned, { report-sign-off: signed-off }]
         rule: KE-G-12
@@ -1276,6 +1301,7 @@ reviews:
         who: partnership-manager
         makes: actions
         in place of: [every-recommendation]
+        phase: Local Child Safeguarding Practice Review, action plan
         stage: Actions
         after: [recommendations-made]
         rule: KE-N-03
@@ -1319,6 +1345,7 @@ reviews:
         done: Publication decision recorded
         event: the group decided on publication
         who: practice-review-group
+        phase: Local Child Safeguarding Practice Review, publication
         stage: Publication
         after: [final-report]
         rule: KE-P-01
@@ -1497,3 +1524,18 @@ rules:
     says: Institutional settings include children's homes, secure children's homes, other residential settings, custody and any other place of detention.
     cites: Framework, Criteria
     level: inform
+  - { rule: KE-D-01, says: "The Rapid Review Group is convened when the partnership learns that the council has notified a serious incident.", cites: "Framework, Strategic leadership and governance", level: inform }
+  - { rule: KE-E-02, says: "Serious harm includes harm to physical health, and serious or long-term harm to mental health or development.", cites: "Framework, Duty to notify", level: inform }
+  - { rule: KE-E-03, says: "Consider whether harm is likely to be long-term, even if that is not yet clear. A child who recovers may still have been seriously harmed.", cites: "Framework, Duty to notify", level: inform }
+  - { rule: KE-E-15, says: "The national Panel cannot require a local review. The decision is the partnership's.", cites: "Framework, Strategic leadership and governance", level: inform }
+  - { rule: KE-G-02, says: "A rapid review gathers the facts, identifies immediate action and possible improvements, and decides the next steps.", cites: "Framework, Appendix B", level: inform }
+  - { rule: KE-G-05, says: "A rapid review does not include long chronologies.", cites: "Framework, Rapid Review meeting", level: inform }
+  - { rule: KE-G-09, says: "Reviews are proportionate and explain why events happened.", cites: "Framework, Approach to reviews", level: inform }
+  - { rule: KE-G-13, says: "Reviews take account of the guidance from the President of the Family Division.", cites: "Framework, Approach to reviews", level: inform }
+  - { rule: KE-G-14, says: "A practice review follows the national Panel's practice guidance.", cites: "Framework, Conducting a review", level: inform }
+  - { rule: KE-L-09, says: "A request for health records covers all care commissioned by the NHS.", cites: "Framework, Information Sharing", level: inform }
+  - { rule: KE-Q-03, says: "The Rapid Review Group monitors the progress and quality of reviews.", cites: "Framework, Strategic leadership and governance", level: inform }
+  - { rule: KE-R-02, says: "The partnership makes the best use of its people and money.", cites: "Framework, Introduction", level: inform }
+  - { rule: KE-U-01, says: "The Executive Board endorses the framework. It is updated when national guidance or good practice changes.", cites: "Framework, About this guidance", level: inform }
+  - { rule: KE-U-02, says: "The framework lists who it is for and the national guidance that it draws on.", cites: "Framework, About this guidance", level: inform }
+  - { rule: KE-U-03, says: "Responsibility for learning is both national and local. Reviews take a systems approach and depend on shared information.", cites: "Framework, Introduction", level: inform }

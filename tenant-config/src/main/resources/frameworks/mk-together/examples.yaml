@@ -2254,3 +2254,75 @@ examples:
     rows:
       - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { refused: [MK-I-12] } }
       - { when: { by: delivery/health, do: progress-reported }, then: { steps: { practice-tested: open } } }
+
+  risk-opened:
+    name: A member of the Assurance Group adds a risk, which is due for review on the date given
+    rules: [MK-Q-10]
+    review: assurance-risk
+    when: { at: 2026-03-02, by: assurance/health, refer: assurance-risk, answers: { next-review: 2026-06-30 } }
+    then: { due: { MK-Q-10: 2026-06-30 }, opens for: [assurance/police, mktsp/fire], closed to: [delivery/police] }
+
+  risk-escalated:
+    name: A risk that has been scored again is kept, escalated or closed
+    rules: [MK-Q-10]
+    from: risk-opened
+    given: [{ at: 2026-06-01, by: assurance/police, do: rescore, answers: { next-review: 2026-09-30 } }]
+    rows:
+      - { when: { decide: next-step, option: keep }, then: { steps: { rescore: open }, due: { MK-Q-10: 2026-09-30 } } }
+      - { when: { decide: next-step, option: escalate }, then: { steps: { escalation: open } } }
+      - { when: { decide: next-step, option: close }, then: { steps: { escalation: not asked } } }
+
+  delivery-risk-opened:
+    name: The Delivery Group's register says whether a risk is an emerging vulnerability
+    rules: [MK-Q-15, MK-U-12]
+    review: delivery-risk
+    rows:
+      - { when: { by: delivery/police, refer: delivery-risk, answers: { risk-kind: emerging } }, then: { steps: { rescore: open } } }
+      - { when: { by: delivery/police, refer: delivery-risk, without: risk-kind }, then: { refused: [MK-U-12] } }
+      - { when: { by: review-group/police, refer: delivery-risk }, then: { refused: [MK-Q-15] } }
+
+  task-group-reports:
+    name: A task and finish group reports to the scrutineer by its end date
+    rules: [MK-N-12, MK-Q-07]
+    review: task-and-finish-group
+    given: [{ at: 2026-03-02, by: delivery/police, refer: task-and-finish-group, answers: { group-ends: 2026-09-30 } }]
+    rows:
+      - { when: { by: delivery/health, do: highlights }, then: { due: { MK-Q-07: 2026-09-30 }, tells: { end-report: [safeguarding-scrutineer] } } }
+      - { when: { by: delivery/health, do: end-report }, then: { steps: { group-closure: open } } }
+
+  inspection-monitored:
+    name: The Assurance Group receives an inspection report and monitors its action plan
+    rules: [MK-Q-11]
+    review: agency-inspection
+    given: [{ at: 2026-03-02, by: assurance/health, refer: agency-inspection }]
+    when: { decide: inspection-received, option: monitor, present: [assurance/council-adults, assurance/health, assurance/police], answers: { update-due: 2026-05-29 } }
+    then: { steps: { plan-update: open }, due: { MK-Q-11: 2026-05-29 } }
+
+  dispute-facilitated:
+    name: The scrutineer facilitates a dispute only if the partners have no majority view
+    rules: [MK-J-04]
+    review: partner-dispute
+    given: [{ by: icb-chief-nurse, refer: partner-dispute }]
+    rows:
+      - { when: { do: partners-view, answer: no-majority }, then: { steps: { facilitation: open } } }
+      - { when: { do: partners-view, answer: majority }, then: { steps: { facilitation: not asked } } }
+
+  policy-signed:
+    name: Agencies are consulted on a policy, and each signs it once it is agreed
+    rules: [MK-U-08]
+    review: policy-consultation
+    given:
+      - { at: 2026-03-02, by: assurance/health, refer: policy-consultation, answers: { consultation-closes: 2026-04-30 } }
+      - { by: assurance/health, do: policy-drafted }
+      - { involve: [probation] }
+      - { by: probation, do: responses, agency: probation, answer: no-comments }
+    when: { decide: policy-agreed, option: agreed, present: [assurance/council-adults, assurance/health, assurance/police] }
+    then: { steps: { signatures: open } }
+
+  outside-learning:
+    name: The Review Group logs learning from other reviews and from single agencies
+    rules: [MK-O-04, MK-O-05]
+    review: learning-from-elsewhere
+    rows:
+      - { when: { by: review-group/police, refer: learning-from-elsewhere, answers: { learning-source: single-agency } }, then: { steps: { local-learning: open } } }
+      - { when: { by: review-group/police, refer: learning-from-elsewhere, without: learning-source }, then: { refused: [MK-O-05] } }

@@ -5,6 +5,8 @@ partnership: mk-together
 name: MK Together
 version: 4
 in force from: 2024-10-01
+# The threshold document is reviewed every year (rule MK-U-01).
+to be reviewed by: 2025-10-01
 changes: >-
   Fourth version. Questions, guidance and rules are reworded in plain English, and each step has a name for the task and a name for its
   completion. Chronologies say whether the person was seen and mark key events. Reviews are divided into stages. The report to the
@@ -270,6 +272,26 @@ bodies:
       training: { name: Training and workforce, rule: MK-D-18, also carries: MK-O-07, says: Training and workforce is a standing agenda item., cites: "Handbook, Training", level: refuse }
     duties:
       yearly-contributions: { duty: Agency contributions agreed for the year, who: mk-together-team, opens: agency-contributions, rule: MK-R-01, at least: 1, in each: year }
+      scrutineer-one-to-ones:
+        duty: One-to-one meetings held with key members
+        who: safeguarding-scrutineer
+        rule: MK-Q-06
+        says: The scrutineer seeks assurance from key members through regular one-to-one meetings.
+        cites: Handbook, Independent scrutiny
+        level: remind
+        assumed: The handbook says regularly. We have assumed at least once a quarter.
+        at least: 1
+        in each: quarter
+      strategic-priorities:
+        duty: Strategic priorities agreed and progress reported
+        who: mktsp
+        rule: MK-U-04
+        says: The partnership agrees its strategic priorities and reports on progress every year.
+        cites: Handbook, Safeguarding Partnership terms of reference
+        level: remind
+        assumed: A year is a calendar year.
+        at least: 1
+        in each: year
       scrutiny-exercise:
         duty: Scrutiny exercise on themes from reviews
         who: safeguarding-scrutineer
@@ -349,7 +371,29 @@ bodies:
       online: counts
     decides by: not set
     meetings: { rule: MK-D-14, says: The Assurance Group meets at least six times a year., cites: "Handbook, Assurance terms of reference", level: remind, assumed: A year is a calendar year., at least: 6, in each: year }
-    duties: { assurance-highlights: { duty: Assurance Group highlight report, who: assurance, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter } }
+    duties:
+      assurance-highlights: { duty: Assurance Group highlight report, who: assurance, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter }
+      serious-violence-update:
+        duty: Update received on the Serious Violence Duty
+        who: assurance
+        rule: MK-Q-12
+        says: The Assurance Group receives annual updates on compliance with the Serious Violence Duty and the Domestic Abuse Duty.
+        cites: Handbook, Assurance terms of reference
+        level: remind
+        assumed: A year is a calendar year.
+        at least: 1
+        in each: year
+      domestic-abuse-update: { duty: Update received on the Domestic Abuse Duty, who: assurance, rule: MK-Q-12, at least: 1, in each: year }
+      rough-sleeping-assurance:
+        duty: Assurance sought on the safeguarding of rough sleepers
+        who: assurance
+        rule: MK-Q-13
+        says: The Assurance Group seeks assurance that the safeguarding needs of rough sleepers are being met.
+        cites: Handbook, Assurance terms of reference
+        level: remind
+        assumed: The handbook does not say how often. We have assumed once a year.
+        at least: 1
+        in each: year
 
   delivery:
     name: Delivery Group
@@ -389,7 +433,41 @@ bodies:
       online: counts
     decides by: not set
     meetings: { rule: MK-D-15, says: The Delivery Group meets every month., cites: "Handbook, Delivery terms of reference", level: remind, at least: 1, in each: month }
-    duties: { delivery-highlights: { duty: Delivery Group highlight report, who: delivery, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter } }
+    duties:
+      delivery-highlights: { duty: Delivery Group highlight report, who: delivery, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter }
+      restraint-reviewed:
+        duty: Restraint at Oakhill reviewed
+        who: delivery
+        opens: restraint-review
+        rule: MK-Q-09
+        says: The Delivery Group carries out the annual review of restraint at Oakhill Secure Training Centre. The partnership oversees the action plans that follow.
+        cites: Handbook, Delivery terms of reference
+        level: remind
+        assumed: A year is a calendar year.
+        at least: 1
+        in each: year
+      section-11:
+        duty: Section 11 audit completed
+        who: delivery
+        opens: section-11-audit
+        rule: MK-T-02
+        says: The Delivery Group completes the Section 11 audit for the partnership.
+        cites: Handbook, Delivery terms of reference
+        level: remind
+        assumed: The handbook does not say how often. We have assumed once a year.
+        at least: 1
+        in each: year
+      annual-report:
+        duty: Annual safeguarding report published
+        who: delivery
+        opens: annual-safeguarding-report
+        rule: MK-U-03
+        says: The Delivery Group produces the annual safeguarding report. The partnership agrees it, and it is made public.
+        cites: Handbook, Safeguarding annual report
+        level: remind
+        assumed: A year is a calendar year.
+        at least: 1
+        in each: year
 
   child-death:
     name: Child Death Group
@@ -422,7 +500,19 @@ bodies:
       online: counts
     decides by: not set
     meetings: { rule: MK-D-17, says: The Child Death Group meets four times a year., cites: "Handbook, Child Death terms of reference", level: remind, assumed: A year is a calendar year., at least: 4, in each: year }
-    duties: { child-death-highlights: { duty: Child Death Group highlight report, who: child-death, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter } }
+    duties:
+      child-death-highlights: { duty: Child Death Group highlight report, who: child-death, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter }
+      child-death-report:
+        duty: Annual report on child deaths completed
+        who: child-death
+        opens: child-death-annual-report
+        rule: MK-Q-14
+        says: The Child Death Group's annual report gives the themes in child deaths, progress on last year's actions and recommendations.
+        cites: Handbook, Child Death terms of reference
+        level: remind
+        assumed: A year is a calendar year.
+        at least: 1
+        in each: year
 
   csp:
     name: Community Safety Partnership
@@ -1109,6 +1199,7 @@ reviews:
         event: the reviewer was appointed
         who: mk-together-team
         appoints: independent-reviewer
+        phase: Local child safeguarding practice review, commissioning
         stage: Review
         after: [{ recommendation: lcspr }, outcome-to-review-group, best-value]
         rule: MK-B-09
@@ -1175,6 +1266,7 @@ reviews:
         done: Work on the review started
         event: work on the review started
         who: mk-together-team
+        phase: Local child safeguarding practice review, drafting
         stage: Review
         after: [{ terms-of-reference: agreed }, reviewer]
         rule: MK-G-13
@@ -1273,6 +1365,7 @@ reviews:
         who: review-group
         makes: actions
         in place of: [smart]
+        phase: Local child safeguarding practice review, action plan
         stage: Actions
         after: [final-report]
         rule: MK-I-10
@@ -1334,6 +1427,7 @@ reviews:
         done: Approach to testing agreed
         event: the Assurance Group decided what to test
         who: assurance
+        phase: Local child safeguarding practice review, checking impact
         stage: Impact
         after: [progress-reported]
         rule: MK-I-12
@@ -1356,6 +1450,7 @@ reviews:
         done: Final report considered by the partnership
         event: the partnership considered the report
         who: mktsp
+        phase: Local child safeguarding practice review, publication
         stage: Publication
         after: [final-report]
         rule: MK-G-17
@@ -1644,6 +1739,7 @@ reviews:
         event: the reviewer was appointed
         who: mk-together-team
         appoints: independent-reviewer
+        phase: Safeguarding Adult Review, commissioning
         stage: Review
         after: [{ recommendation: sar }, outcome-to-review-group, best-value]
         rule: MK-B-09
@@ -1699,6 +1795,7 @@ reviews:
         done: Work on the review started
         event: work on the review started
         who: mk-together-team
+        phase: Safeguarding Adult Review, drafting
         stage: Review
         after: [{ terms-of-reference: agreed }, reviewer]
         rule: MK-G-13
@@ -1787,6 +1884,7 @@ reviews:
         who: review-group
         makes: actions
         in place of: [smart]
+        phase: Safeguarding Adult Review, action plan
         stage: Actions
         after: [final-report]
         rule: MK-I-10
@@ -1831,6 +1929,7 @@ reviews:
         done: Approach to testing agreed
         event: the Assurance Group decided what to test
         who: assurance
+        phase: Safeguarding Adult Review, checking impact
         stage: Impact
         after: [progress-reported]
         rule: MK-I-12
@@ -1849,6 +1948,7 @@ reviews:
         done: Final report considered by the partnership
         event: the partnership considered the report
         who: mktsp
+        phase: Safeguarding Adult Review, publication
         stage: Publication
         after: [final-report]
         rule: MK-G-17
@@ -2070,6 +2170,7 @@ reviews:
         event: the reviewer was appointed
         who: mk-together-team
         appoints: independent-reviewer
+        phase: Domestic Homicide Review, commissioning
         stage: Review
         after: [{ recommendation: dhr }, outcome-to-review-group, best-value]
         rule: MK-B-09
@@ -2125,6 +2226,7 @@ reviews:
         done: Work on the review started
         event: work on the review started
         who: mk-together-team
+        phase: Domestic Homicide Review, drafting
         stage: Review
         after: [{ terms-of-reference: agreed }, reviewer, review-panel]
         rule: MK-G-13
@@ -2213,6 +2315,7 @@ reviews:
         who: review-group
         makes: actions
         in place of: [smart]
+        phase: Domestic Homicide Review, action plan
         stage: Actions
         after: [final-report]
         rule: MK-I-10
@@ -2273,6 +2376,7 @@ reviews:
         done: Approach to testing agreed
         event: the Assurance Group decided what to test
         who: assurance
+        phase: Domestic Homicide Review, checking impact
         stage: Impact
         after: [progress-reported]
         rule: MK-I-12
@@ -2291,6 +2395,7 @@ reviews:
         done: Final report considered by the partnership
         event: the partnership considered the report
         who: mktsp
+        phase: Domestic Homicide Review, publication
         stage: Publication
         after: [final-report]
         rule: MK-G-17
@@ -2557,6 +2662,37 @@ reviews:
         level: refuse
         options: { found: Modifiable factors identified, none-found: No modifiable factors identified }
         if they disagree: not set
+        asks:
+          death-category:
+            name: Category of death
+            hint: If more than one applies, choose the first in the list.
+            one of:
+              inflicted: Deliberately inflicted injury, abuse or neglect
+              self-inflicted: Suicide or deliberate self-inflicted harm
+              trauma: Trauma and other external factors
+              malignancy: Malignancy
+              acute: Acute medical or surgical condition
+              chronic: Chronic medical condition
+              congenital: Chromosomal, genetic and congenital anomalies
+              perinatal: Perinatal or neonatal event
+              infection: Infection
+              sudden: Sudden unexpected, unexplained death
+            rule: MK-G-18
+            newly required: yes
+          factor-area:
+            name: Where was the main modifiable factor?
+            one of: { child: The child's own needs, social: Family and social environment, physical: Physical environment, services: Service provision }
+            for: found
+            rule: MK-G-18
+            newly required: yes
+          bereavement-support:
+            name: Was the family supported?
+            one of: { key-worker: "Yes, by a key worker", other: "Yes, in another way", declined: The family declined support, not-offered: Support was not offered }
+            rule: MK-S-03
+            says: The Child Death Group makes sure that bereaved families are supported.
+            cites: Handbook, Child Death terms of reference
+            level: refuse
+            newly required: yes
 
   financial-risk:
     name: Financial risk
@@ -2690,6 +2826,550 @@ reviews:
           decided: { name: What was decided?, takes: text, rule: MK-J-05 }
           scrutineer-heard: { name: Did the scrutineer take part?, takes: yes or no, personal: no, must be: yes, rule: MK-J-05 }
 
+  assurance-risk:
+    name: Assurance risk
+    concept: risk
+    rule: MK-Q-10
+    says: The Assurance Group develops and monitors a risk register.
+    cites: Handbook, Assurance terms of reference
+    level: refuse
+    assumed: The handbook gives no scale. Likelihood and impact are each scored from 1 to 5 and multiplied. The group's chair decides whether to escalate a risk to the partnership.
+    matter: yes
+    reference prefix: RISK
+    register: Assurance risk register
+    columns: [risk-owner, next-review]
+    score: [likelihood, severity]
+    next agenda: [escalation]
+    referral:
+      rule: MK-Q-10
+      by: assurance
+      asks:
+        risk-description: { name: What is the risk?, hint: Say what could happen and what the effect would be., takes: text, rule: MK-Q-10 }
+        risk-owner: { name: Owner, hint: A role or an agency., takes: short text, rule: MK-Q-10 }
+        likelihood: { name: Likelihood, one of: { "1": 1 Rare, "2": 2 Unlikely, "3": 3 Possible, "4": 4 Likely, "5": 5 Almost certain }, personal: no, rule: MK-Q-10 }
+        severity: { name: Impact, one of: { "1": 1 Negligible, "2": 2 Minor, "3": 3 Moderate, "4": 4 Major, "5": 5 Severe }, personal: no, rule: MK-Q-10 }
+        controls: { name: What is being done to reduce it?, takes: text, rule: MK-Q-10 }
+        next-review: { name: Next review, takes: date, personal: no, rule: MK-Q-10 }
+        related-cases: { name: Related cases, hint: Enter their references with commas between. This gives no one access to them., takes: cases }
+    steps:
+      rescore:
+        duty: Risk scored again
+        task: Review and score the risk
+        done: Risk scored again
+        who: assurance
+        rule: MK-Q-10
+        by: { answer: next-review }
+        asks:
+          likelihood: { name: Likelihood, one of: { "1": 1 Rare, "2": 2 Unlikely, "3": 3 Possible, "4": 4 Likely, "5": 5 Almost certain }, personal: no, rule: MK-Q-10 }
+          severity: { name: Impact, one of: { "1": 1 Negligible, "2": 2 Minor, "3": 3 Moderate, "4": 4 Major, "5": 5 Severe }, personal: no, rule: MK-Q-10 }
+          controls: { name: What is being done to reduce it?, takes: text, rule: MK-Q-10 }
+          next-review: { name: Next review, takes: date, personal: no, rule: MK-Q-10 }
+      next-step:
+        decision: Next step for the risk
+        task: Keep, escalate or close the risk
+        done: Next step decided
+        who: chair of assurance
+        after: [rescore]
+        rule: MK-Q-10
+        options:
+          keep: { name: Keep it on the register, reopens: rescore }
+          escalate: Escalate it to the Safeguarding Partnership
+          close: { name: Close it, closes: yes }
+        if they disagree: not set
+        asks: { risk-reasons: { name: Reasons for the decision, takes: text, for: [escalate, close], rule: MK-Q-10 } }
+      escalation:
+        decision: Escalated risk
+        task: Consider the escalated risk
+        done: Escalated risk considered
+        who: mktsp
+        phase: Escalated
+        after: [{ next-step: escalate }]
+        rule: MK-Q-10
+        options:
+          back: { name: Return it to the group, reopens: rescore }
+          close: { name: Close it, closes: yes }
+        if they disagree: not set
+        asks: { risk-direction: { name: The partnership's direction, takes: text, rule: MK-Q-10 } }
+
+  delivery-risk:
+    name: Delivery risk
+    concept: risk
+    rule: MK-Q-15
+    says: The Delivery Group maintains a partnership risk register and action plan.
+    cites: Handbook, Delivery terms of reference
+    level: refuse
+    assumed: The handbook gives no scale. Likelihood and impact are each scored from 1 to 5 and multiplied. The group's chair decides whether to escalate a risk to the partnership.
+    matter: yes
+    reference prefix: DRISK
+    register: Delivery risk register
+    columns: [risk-kind, risk-owner, next-review]
+    score: [likelihood, severity]
+    next agenda: [escalation]
+    referral:
+      rule: MK-Q-15
+      by: [delivery, assurance]
+      asks:
+        risk-description: { name: What is the risk?, hint: Say what could happen and what the effect would be., takes: text, rule: MK-Q-15 }
+        risk-kind:
+          name: Type
+          one of: { partnership: Partnership risk, emerging: Emerging vulnerability, rough-sleeping: Rough sleeping }
+          personal: no
+          rule: MK-U-12
+          says: The Delivery Group reviews new and emerging vulnerabilities, including those that affect people who sleep rough, and puts mitigation in place.
+          cites: Handbook, Delivery terms of reference
+          level: refuse
+        risk-owner: { name: Owner, hint: A role or an agency., takes: short text, rule: MK-Q-15 }
+        likelihood: { name: Likelihood, one of: { "1": 1 Rare, "2": 2 Unlikely, "3": 3 Possible, "4": 4 Likely, "5": 5 Almost certain }, personal: no, rule: MK-Q-15 }
+        severity: { name: Impact, one of: { "1": 1 Negligible, "2": 2 Minor, "3": 3 Moderate, "4": 4 Major, "5": 5 Severe }, personal: no, rule: MK-Q-15 }
+        controls: { name: What is being done to reduce it?, takes: text, rule: MK-Q-15 }
+        next-review: { name: Next review, takes: date, personal: no, rule: MK-Q-15 }
+        related-cases: { name: Related cases, hint: Enter their references with commas between. This gives no one access to them., takes: cases }
+    steps:
+      rescore:
+        duty: Risk scored again
+        task: Review and score the risk
+        done: Risk scored again
+        who: delivery
+        rule: MK-Q-15
+        by: { answer: next-review }
+        asks:
+          likelihood: { name: Likelihood, one of: { "1": 1 Rare, "2": 2 Unlikely, "3": 3 Possible, "4": 4 Likely, "5": 5 Almost certain }, personal: no, rule: MK-Q-15 }
+          severity: { name: Impact, one of: { "1": 1 Negligible, "2": 2 Minor, "3": 3 Moderate, "4": 4 Major, "5": 5 Severe }, personal: no, rule: MK-Q-15 }
+          controls: { name: What is being done to reduce it?, takes: text, rule: MK-Q-15 }
+          next-review: { name: Next review, takes: date, personal: no, rule: MK-Q-15 }
+      next-step:
+        decision: Next step for the risk
+        task: Keep, escalate or close the risk
+        done: Next step decided
+        who: chair of delivery
+        after: [rescore]
+        rule: MK-Q-15
+        options:
+          keep: { name: Keep it on the register, reopens: rescore }
+          escalate: Escalate it to the Safeguarding Partnership
+          close: { name: Close it, closes: yes }
+        if they disagree: not set
+        asks: { risk-reasons: { name: Reasons for the decision, takes: text, for: [escalate, close], rule: MK-Q-15 } }
+      escalation:
+        decision: Escalated risk
+        task: Consider the escalated risk
+        done: Escalated risk considered
+        who: mktsp
+        phase: Escalated
+        after: [{ next-step: escalate }]
+        rule: MK-Q-15
+        options:
+          back: { name: Return it to the group, reopens: rescore }
+          close: { name: Close it, closes: yes }
+        if they disagree: not set
+        asks: { risk-direction: { name: The partnership's direction, takes: text, rule: MK-Q-15 } }
+
+  task-and-finish-group:
+    name: Task and finish group
+    concept: task group
+    rule: MK-N-12
+    says: The Delivery Group commissions task and finish groups for medium and long-term projects, including actions from statutory reviews.
+    cites: Handbook, Delivery terms of reference
+    level: refuse
+    matter: yes
+    reference prefix: TFG
+    register: Task and finish groups
+    columns: [group-lead, group-ends]
+    next agenda: [group-closure]
+    referral:
+      rule: MK-N-12
+      by: delivery
+      asks:
+        group-purpose: { name: Purpose, takes: text, rule: MK-N-12 }
+        group-lead: { name: Lead, hint: A role or an agency., takes: short text, rule: MK-N-12 }
+        group-ends: { name: End date, takes: date, personal: no, rule: MK-N-12 }
+        related-cases: { name: Related cases, hint: Enter their references with commas between. This gives no one access to them., takes: cases }
+    steps:
+      highlights:
+        duty: Highlight report sent to the scrutineer
+        task: Send a highlight report
+        done: Highlight report sent to the scrutineer
+        who: delivery
+        any number of times: yes
+        rule: MK-Q-07
+        says: The scrutineer receives highlight reports and end of project reports from task and finish groups.
+        cites: Handbook, Independent scrutiny
+        level: refuse
+        tells: safeguarding-scrutineer
+        notice says: There is a new highlight report from a project.
+        asks: { group-progress: { name: "Progress, risks and decisions needed", takes: text, rule: MK-Q-07 } }
+      end-report:
+        duty: End of project report sent to the scrutineer
+        task: Send the end of project report
+        done: End of project report sent to the scrutineer
+        who: delivery
+        rule: MK-Q-07
+        by: { answer: group-ends }
+        tells: safeguarding-scrutineer
+        notice says: There is an end of project report.
+        asks: { project-report: { name: End of project report, takes: document, rule: MK-Q-07 } }
+      group-closure:
+        decision: Closure of the group
+        task: Decide whether the group has finished
+        done: Decision on the group recorded
+        who: delivery
+        phase: Reported
+        after: [end-report]
+        rule: MK-N-12
+        options: { finished: { name: It has finished, closes: yes }, continues: { name: It continues, reopens: end-report } }
+        if they disagree: not set
+        asks: { group-ends: { name: End date, takes: date, personal: no, for: continues, rule: MK-N-12 } }
+
+  agency-inspection:
+    name: Agency inspection
+    concept: inspection
+    rule: MK-Q-11
+    says: The Assurance Group receives single and joint agency inspection reports, and updates on the action plans that follow.
+    cites: Handbook, Assurance terms of reference
+    level: refuse
+    matter: yes
+    reference prefix: INSP
+    register: Inspections
+    columns: [inspectorate, inspected, judgement]
+    next agenda: [inspection-received, plan-progress]
+    referral:
+      rule: MK-Q-11
+      by: assurance
+      asks:
+        inspectorate: { name: Inspectorate, takes: short text, rule: MK-Q-11 }
+        inspected: { name: Services inspected, takes: short text, rule: MK-Q-11 }
+        judgement: { name: Judgement, takes: short text }
+        inspection-findings: { name: Safeguarding findings, takes: text, rule: MK-Q-11 }
+        inspection-address: { name: Link to the report, takes: web address }
+    steps:
+      inspection-received:
+        decision: Inspection report
+        task: Receive the inspection report
+        done: Inspection report received
+        who: assurance
+        rule: MK-Q-11
+        options: { monitor: Monitor the action plan, noted: { name: Noted with no action plan, closes: yes } }
+        if they disagree: not set
+        asks: { update-due: { name: Next update due, takes: date, personal: no, for: monitor, rule: MK-Q-11 } }
+      plan-update:
+        duty: Update on the action plan given
+        task: Give an update on the action plan
+        done: Update on the action plan given
+        who: assurance
+        phase: Monitoring the plan
+        after: [{ inspection-received: monitor }]
+        rule: MK-Q-11
+        by: { answer: update-due }
+        asks: { plan-update-text: { name: Progress on the action plan, takes: text, rule: MK-Q-11 } }
+      plan-progress:
+        decision: Progress on the inspection action plan
+        task: Consider the update
+        done: Update considered
+        who: assurance
+        after: [plan-update]
+        rule: MK-Q-11
+        options: { continues: { name: Keep monitoring, reopens: plan-update }, complete: The plan is complete }
+        if they disagree: not set
+        asks: { update-due: { name: Next update due, takes: date, personal: no, for: continues, rule: MK-Q-11 } }
+
+  partner-dispute:
+    name: Dispute between partners
+    concept: dispute
+    rule: MK-J-04
+    says: The safeguarding partners resolve disputes themselves. If there is no majority view, the scrutineer facilitates a resolution.
+    cites: Handbook, Disputes and whistleblowing
+    level: refuse
+    assumed: The MK Together Team records the outcome of the partners' discussion.
+    matter: yes
+    reference prefix: DISP
+    register: Disputes
+    columns: [dispute-parties]
+    referral:
+      rule: MK-J-04
+      by: [lsp, director-children, chief-superintendent, icb-chief-nurse]
+      asks:
+        dispute-parties: { name: Partners involved, takes: short text, rule: MK-J-04 }
+        dispute-subject: { name: What is the dispute about?, takes: text, rule: MK-J-04 }
+        related-cases: { name: Related cases, hint: Enter their references with commas between. This gives no one access to them., takes: cases }
+    steps:
+      partners-view:
+        duty: Safeguarding partners' view recorded
+        task: Record the partners' view
+        done: Safeguarding partners' view recorded
+        who: mk-together-team
+        phase: With the partners
+        rule: MK-J-04
+        answers: { majority: Resolved by a majority view, no-majority: No majority view }
+        asks: { dispute-resolution: { name: Resolution, takes: text, for: majority, rule: MK-J-04 } }
+      facilitation:
+        duty: Resolution facilitated
+        task: Facilitate a resolution
+        done: Resolution facilitated
+        who: safeguarding-scrutineer
+        phase: With the scrutineer
+        after: [{ partners-view: no-majority }]
+        rule: MK-J-04
+        asks: { dispute-resolution: { name: Resolution, takes: text, rule: MK-J-04 } }
+
+  policy-consultation:
+    name: Policy consultation
+    concept: consultation
+    rule: MK-U-08
+    says: The Assurance Group reviews, agrees and embeds multi-agency policies. Its members consult within their agencies and sign each policy.
+    cites: Handbook, Assurance terms of reference
+    level: refuse
+    matter: yes
+    reference prefix: POL
+    register: Multi-agency policies
+    columns: [consultation-closes]
+    next agenda: [policy-agreed]
+    referral:
+      rule: MK-U-08
+      by: assurance
+      asks:
+        policy-change: { name: What is proposed?, takes: text, rule: MK-U-08 }
+        consultation-closes: { name: Consultation closes, takes: date, personal: no, rule: MK-U-08 }
+    steps:
+      policy-drafted:
+        duty: Draft policy attached
+        task: Attach the draft policy
+        done: Draft policy attached
+        who: assurance
+        phase: Drafting
+        rule: MK-U-08
+        asks: { draft-policy: { name: Draft policy, takes: document, rule: MK-U-08, linked from: [responses, signatures] } }
+      responses:
+        duty: Consultation response sent
+        task: Respond to the consultation
+        done: Consultation response sent
+        who: each involved agency
+        phase: In consultation
+        after: [policy-drafted]
+        rule: MK-U-08
+        by: { answer: consultation-closes }
+        answers: { comments: We have comments, no-comments: We have no comments }
+        asks: { policy-comments: { name: Your agency's comments, takes: text, for: comments, rule: MK-U-08 } }
+      policy-agreed:
+        decision: Agreement of the policy
+        task: Agree the policy
+        done: Decision on the policy recorded
+        who: assurance
+        phase: Awaiting agreement
+        after: [responses]
+        rule: MK-U-08
+        options: { agreed: Agreed, amend: { name: Redraft and consult again, reopens: policy-drafted }, withdrawn: { name: Withdrawn, closes: yes } }
+        if they disagree: not set
+        asks: { consultation-closes: { name: Consultation closes, takes: date, personal: no, for: amend, rule: MK-U-08 } }
+      signatures:
+        duty: Policy signed for the agency
+        task: Sign the policy for your agency
+        done: Policy signed for the agency
+        who: each involved agency
+        phase: Awaiting signatures
+        after: [{ policy-agreed: agreed }]
+        rule: MK-U-08
+        asks:
+          signatory: { name: Who signs for your agency, takes: short text, rule: MK-U-08 }
+          embedding: { name: How will your agency put it into practice?, takes: text, rule: MK-U-08 }
+
+  learning-from-elsewhere:
+    name: Learning from elsewhere
+    concept: external learning
+    rule: MK-O-04
+    says: The Review Group considers reviews by the national Panel and other partnerships for local learning.
+    cites: Handbook, Review terms of reference
+    level: refuse
+    matter: yes
+    reference prefix: LEARN
+    register: Learning from other reviews
+    columns: [learning-source]
+    next agenda: [local-learning]
+    referral:
+      rule: MK-O-04
+      by: review-group
+      asks:
+        learning-source:
+          name: Source
+          one of: { national-panel: National Panel review, other-partnership: Another partnership's review, single-agency: Single-agency learning exercise }
+          personal: no
+          rule: MK-O-05
+          says: The Review Group also receives and reviews the learning from single-agency exercises.
+          cites: Handbook, Review terms of reference
+          level: refuse
+        learning-found: { name: What did it find?, takes: text, rule: MK-O-04 }
+        learning-address: { name: Link to the report, takes: web address }
+    steps:
+      local-learning:
+        decision: Local learning
+        task: Decide what applies locally
+        done: Local learning decided
+        who: review-group
+        rule: MK-O-04
+        options: { applies: There is local learning, noted: There is no local learning }
+        if they disagree: not set
+        asks: { local-learning-text: { name: Local learning, takes: text, for: applies, rule: MK-O-04 } }
+
+  section-11-audit:
+    name: Section 11 audit
+    concept: audit
+    rule: MK-T-02
+    matter: yes
+    reference prefix: AUDIT
+    register: Section 11 audits
+    columns: [assessments-due]
+    next agenda: [audit-findings]
+    referral:
+      rule: MK-T-02
+      by: delivery
+      asks:
+        audit-standards: { name: Standards to assess against, takes: text, rule: MK-T-02 }
+        assessments-due: { name: Self-assessments due, takes: date, personal: no, rule: MK-T-02 }
+    steps:
+      self-assessments:
+        duty: Self-assessment returned
+        task: Send your agency's self-assessment
+        done: Self-assessment returned
+        who: each involved agency
+        rule: MK-T-02
+        by: { answer: assessments-due }
+        asks: { self-assessment: { name: How does your agency meet each standard?, takes: text, rule: MK-T-02 } }
+      audit-findings:
+        decision: Findings of the audit
+        task: Agree the findings
+        done: Decision on the findings recorded
+        who: delivery
+        after: [self-assessments]
+        rule: MK-T-02
+        options: { agreed: Agreed, repeat: { name: Ask the agencies again, reopens: self-assessments } }
+        if they disagree: not set
+        asks: { audit-conclusions: { name: Findings, takes: text, for: agreed, rule: MK-T-02 } }
+
+  restraint-review:
+    name: Review of restraint
+    concept: report
+    rule: MK-Q-09
+    matter: yes
+    reference prefix: STC
+    register: Reviews of restraint
+    columns: [period-covered, report-due]
+    referral:
+      rule: MK-Q-09
+      by: delivery
+      asks:
+        period-covered: { name: Period covered, takes: short text, rule: MK-Q-09 }
+        report-due: { name: Draft due, takes: date, personal: no, rule: MK-Q-09 }
+    steps:
+      written:
+        duty: Report written
+        task: Write the report
+        done: Report written
+        who: delivery
+        phase: Drafting
+        rule: MK-Q-09
+        by: { answer: report-due }
+        asks:
+          period-report: { name: Report, takes: document, rule: MK-Q-09 }
+      approval:
+        decision: Approval of the report
+        task: Approve the report
+        done: Decision on the report recorded
+        who: delivery
+        phase: Awaiting approval
+        after: [written]
+        rule: MK-Q-09
+        options: { approved: Approved, amend: { name: Send it back for changes, reopens: written } }
+        if they disagree: not set
+        asks: { period-report: { name: Report, takes: document, rule: MK-Q-09, signs off: written } }
+
+  child-death-annual-report:
+    name: Child Death Group annual report
+    concept: report
+    rule: MK-Q-14
+    matter: yes
+    reference prefix: CDR
+    register: Child Death Group annual reports
+    columns: [period-covered, report-due]
+    referral:
+      rule: MK-Q-14
+      by: child-death
+      asks:
+        period-covered: { name: Period covered, takes: short text, rule: MK-Q-14 }
+        report-due: { name: Draft due, takes: date, personal: no, rule: MK-Q-14 }
+    steps:
+      written:
+        duty: Report written
+        task: Write the report
+        done: Report written
+        who: child-death
+        phase: Drafting
+        rule: MK-Q-14
+        by: { answer: report-due }
+        asks:
+          period-report: { name: Report, takes: document, rule: MK-Q-14 }
+          death-themes: { name: Themes in child deaths, takes: text, rule: MK-Q-14 }
+          earlier-actions: { name: Progress on last year's actions, takes: text, rule: MK-Q-14 }
+          future-work: { name: Recommendations for future work, takes: text, rule: MK-Q-14 }
+      approval:
+        decision: Approval of the report
+        task: Approve the report
+        done: Decision on the report recorded
+        who: child-death
+        phase: Awaiting approval
+        after: [written]
+        rule: MK-Q-14
+        options: { approved: Approved, amend: { name: Send it back for changes, reopens: written } }
+        if they disagree: not set
+        asks: { period-report: { name: Report, takes: document, rule: MK-Q-14, signs off: written } }
+
+  annual-safeguarding-report:
+    name: Annual safeguarding report
+    concept: report
+    rule: MK-U-03
+    matter: yes
+    reference prefix: ANNUAL
+    register: Annual safeguarding reports
+    columns: [period-covered, report-due]
+    referral:
+      rule: MK-U-03
+      by: delivery
+      asks:
+        period-covered: { name: Period covered, takes: short text, rule: MK-U-03 }
+        report-due: { name: Draft due, takes: date, personal: no, rule: MK-U-03 }
+    steps:
+      written:
+        duty: Report written
+        task: Write the report
+        done: Report written
+        who: delivery
+        phase: Drafting
+        rule: MK-U-03
+        by: { answer: report-due }
+        asks:
+          period-report: { name: Report, takes: document, rule: MK-U-03 }
+          priorities-progress: { name: Progress against the priorities, takes: text, rule: MK-U-03 }
+          assurance-protection: { name: How we know that children and adults are safeguarded, takes: text, rule: MK-U-03 }
+          assurance-agencies: { name: How we know that agencies work together, takes: text, rule: MK-U-03 }
+      approval:
+        decision: Approval of the report
+        task: Approve the report
+        done: Decision on the report recorded
+        who: mktsp
+        phase: Awaiting approval
+        after: [written]
+        rule: MK-U-03
+        options: { approved: Approved, amend: { name: Send it back for changes, reopens: written } }
+        if they disagree: not set
+        asks: { period-report: { name: Report, takes: document, rule: MK-U-03, signs off: written } }
+      published:
+        duty: Report published
+        task: Publish the report
+        done: Report published
+        who: mk-together-team
+        phase: Approved
+        after: [{ approval: approved }]
+        rule: MK-U-03
+        asks: { report-address: { name: Where it is published, takes: web address, rule: MK-U-03 } }
+
   board-action-log:
     name: Board action log
     concept: meeting actions
@@ -2820,3 +3500,25 @@ rules:
     cites: Thresholds, Threshold
     level: inform
     assumed: Impairment of physical health is also included, as in the statutory definition.
+  - { rule: MK-A-10, says: "Members of working groups have the authority to decide, commit resources and challenge on behalf of their organisations.", cites: "Handbook, Working Groups", level: inform }
+  - { rule: MK-A-32, says: "Relevant agencies engage with the partnership, contribute to its groups, follow its procedures and show their own safeguarding policies on request.", cites: "Handbook, Relevant Agencies", level: inform }
+  - { rule: MK-A-34, says: "Each agency makes sure that its nominee has the time and seniority for the role.", cites: "Handbook, Working group terms of reference", level: inform }
+  - { rule: MK-A-36, says: "The partnership is accountable to the Health and Care Partnership and, to a lesser degree, the Community Safety Partnership. It takes its own operational decisions.", cites: "Handbook, Safeguarding Partnership terms of reference", level: inform }
+  - { rule: MK-B-11, says: "Each chair keeps their group consistent with the other groups and working with them.", cites: "Handbook, Working group terms of reference", level: inform }
+  - { rule: MK-D-02, says: "The Delegated Safeguarding Partners meet every quarter, at the partnership's meetings.", cites: "Handbook, Specified roles", level: inform }
+  - { rule: MK-D-13, says: "The Community Safety Partnership and the Health and Care Partnership follow the council's committee rules unless their terms of reference say otherwise.", cites: "Handbook, Community Safety Partnership terms of reference", level: inform }
+  - { rule: MK-G-14, says: "The Review Group makes sure that reviews are properly commissioned, are of good quality and lead to clear actions.", cites: "Handbook, Review terms of reference", level: inform }
+  - { rule: MK-J-07, says: "An employee with a concern should first use their own organisation's whistleblowing policy.", cites: "Handbook, Disputes and whistleblowing", level: inform }
+  - { rule: MK-P-04, says: "The levels of need document is on the partnership's website.", cites: "Handbook, Levels of Need", level: inform }
+  - { rule: MK-S-02, says: "Reviews do not blame individuals.", cites: "Thresholds, Purpose of a statutory review", level: inform }
+  - { rule: MK-S-04, says: "The partnership seeks feedback from children and families and responds to it.", cites: "Handbook, Safeguarding Partnership terms of reference", level: inform }
+  - { rule: MK-U-01, says: "The threshold document is reviewed every year against Working Together, the Care Act and the guidance on domestic homicide reviews.", cites: "Thresholds, Foreword", level: inform }
+  - { rule: MK-U-02, says: "The Lead Safeguarding Partners are accountable for child safeguarding practice reviews, the Safeguarding Adults Board for adult reviews and the Community Safety Partnership for domestic homicide reviews. The Safeguarding Partnership carries out the first two functions.", cites: "Thresholds, Governance", level: inform }
+  - { rule: MK-U-05, says: "The partners work to the shared principles and commitments in the handbook.", cites: "Handbook, Principles", level: inform }
+  - { rule: MK-U-06, says: "Each of the three partnerships has the functions listed in its terms of reference.", cites: "Handbook, Terms of reference", level: inform }
+  - { rule: MK-U-07, says: "Each working group's terms of reference say what is expected of its members.", cites: "Handbook, Working group terms of reference", level: inform }
+  - { rule: MK-U-10, says: "The Child Death Group embeds the child death pathway, reviews the Joint Agency Response and oversees changes to them.", cites: "Handbook, Child Death terms of reference", level: inform }
+  - { rule: MK-U-11, says: "Every working group takes its strategic direction from the Safeguarding Partnership.", cites: "Handbook, Working group terms of reference", level: inform }
+  - { rule: MK-U-13, says: "Family centres are the local hubs for early help, and existing forums link schools' safeguarding leads with the partners.", cites: "Handbook, Partnership working with Education", level: inform }
+  - { rule: MK-U-14, says: "Statutory reviews identify improvements to systems and practice, and good practice. The scrutineer acts as a critical friend.", cites: "Thresholds, Purpose of a statutory review", level: inform }
+  - { rule: MK-Q-08, says: "The Review Group oversees the timeliness and quality of all live statutory reviews.", cites: "Thresholds, Review Group", level: inform }

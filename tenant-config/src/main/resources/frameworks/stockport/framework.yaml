@@ -5,6 +5,7 @@ partnership: stockport
 name: Stockport Safeguarding Children Board
 version: 4
 in force from: 2014-04-15
+to be reviewed by: 2016-04-15
 changes: >-
   Fourth version. Questions, guidance and rules are reworded in plain English, and each step has a name for the task and a name for its
   completion. Chronologies say whether the child was seen and mark key events. Reviews are divided into stages. The report to the
@@ -110,6 +111,7 @@ facts:
     name: Type of case
     one of: { near-miss: A near miss, poor-practice: Poor practice with a poor outcome, complex-good: A complex case with a positive outcome and good multi-agency work, good-practice: An example of good practice, other: Another type of case }
     personal: no
+  review-meetings: { name: Number of meetings that the learning review took, takes: number, personal: no }
 
 bodies:
   learning-and-improvement-panel:
@@ -478,6 +480,7 @@ reviews:
         event: the independent review was commissioned
         who: board-chair
         appoints: lead-reviewer
+        phase: Serious Case Review, commissioning
         stage: Review
         after: [{ chair-decision: scr }]
         rule: ST-B-04
@@ -553,6 +556,7 @@ reviews:
         done: Serious Case Review carried out
         event: the Serious Case Review was carried out
         who: head-of-safeguarding
+        phase: Serious Case Review, drafting
         stage: Review
         after: [scr-scope-agreed, scr-draft]
         rule: ST-G-02
@@ -570,6 +574,7 @@ reviews:
         done: Sign-off decision recorded
         event: the Board signed off the review
         who: safeguarding-board
+        phase: Serious Case Review, sign-off
         stage: Review
         after: [scr-conducted]
         rule: ST-I-06
@@ -591,6 +596,7 @@ reviews:
         task: Consider publication
         done: Publication considered
         who: board-chair
+        phase: Serious Case Review, publication
         stage: Publication
         after: [{ scr-sign-off: signed-off }]
         rule: ST-G-02
@@ -686,6 +692,7 @@ reviews:
         done: Dates, chronology template and terms of reference circulated
         event: the dates were circulated
         who: board-administrator
+        phase: Multi-Agency Learning Review, gathering information
         stage: Review
         after: [{ panel-decision: malr }]
         rule: ST-A-09
@@ -759,6 +766,7 @@ reviews:
         done: Case discussion held
         event: the discussion was held
         who: head-of-safeguarding
+        phase: Multi-Agency Learning Review, discussion
         stage: Review
         after: [chronologies-combined]
         rule: ST-G-03
@@ -808,6 +816,7 @@ reviews:
         who: head-of-safeguarding
         makes: recommendations
         in place of: [what-must-change]
+        phase: Multi-Agency Learning Review, findings
         stage: Review
         after: [discussion, { malr-sign-off: signed-off }]
         rule: ST-I-07
@@ -816,7 +825,9 @@ reviews:
         cites: Policy, Multi-Agency Learning Review
         level: refuse
         answers: { review-report: Review report, case-summary: Case summary }
+        takes a reason: [{ rule: ST-D-02, when: { fact: review-meetings, more than: 2 } }]
         asks:
+          review-meetings: { rule: ST-D-02, newly required: yes }
           what-must-change:
             name: What practice needs to change?
             takes: text
@@ -846,12 +857,37 @@ reviews:
         level: remind
         tells: safeguarding-board
         set by case: The policy does not set a deadline.
+      implementation-sub-told:
+        duty: Learning passed to the Implementation Sub Group
+        task: Pass the learning to the Implementation Sub Group
+        done: Learning passed to the Implementation Sub Group
+        who: head-of-safeguarding
+        after: [findings-reported]
+        newly required: yes
+        rule: ST-O-01
+        says: The Implementation Sub Group spreads the learning.
+        cites: Policy, Process for Multi-Agency Learning Review
+        level: remind
+        tells: [Implementation Sub Group]
+      training-sub-told:
+        duty: Learning passed to the Training Sub Group
+        task: Pass the learning to the Training Sub Group
+        done: Learning passed to the Training Sub Group
+        who: head-of-safeguarding
+        after: [findings-reported]
+        newly required: yes
+        rule: ST-O-02
+        says: The Training Sub Group spreads the learning through training.
+        cites: Policy, Process for Multi-Agency Learning Review
+        level: remind
+        tells: [Training Sub Group]
       action-plan-circulated:
         duty: Action plan circulated
         task: Circulate the action plan
         done: Action plan circulated
         who: performance-manager
         makes: actions
+        phase: Multi-Agency Learning Review, action plan
         stage: Actions
         after: [findings]
         rule: ST-N-01
@@ -1060,4 +1096,10 @@ rules:
   - rule: ST-D-02
     says: A Multi-Agency Learning Review generally takes one or two meetings.
     cites: Policy, Process for Multi-Agency Learning Review
-    level: inform
+    level: warn
+  - { rule: ST-O-04, says: "Weaknesses that a review finds are put right quickly.", cites: "Policy, Multi-Agency Learning Review", level: inform }
+  - { rule: ST-R-02, says: "A Multi-Agency Learning Review is a cost-effective way to learn.", cites: "Policy, Multi-Agency Learning Review", level: inform }
+  - { rule: ST-U-01, says: "The policies and procedures sub group approved the policy on 15 April 2014, for revision on 15 April 2016.", cites: "Policy, Version control", level: inform }
+  - { rule: ST-U-02, says: "The policy is based on Working Together 2013 and the Greater Manchester procedures.", cites: "Policy, Introduction", level: inform }
+  - { rule: ST-U-03, says: "Practitioners keep an open mind about which cases may offer learning.", cites: "Policy, Multi-Agency Learning Review", level: inform }
+  - { rule: ST-U-04, says: "The panel exists to make decisions about case reviews consistent.", cites: "Policy, Introduction", level: inform }

@@ -133,6 +133,7 @@ duties:
   yearly-report:
     duty: Yearly report published
     who: business-manager
+    opens: partners-yearly-report
     rule: NA-C-30
     says: At least every 12 months, the safeguarding partners publish a report on what they have done and how effective it has been.
     cites: "Children Act, section 16G"
@@ -153,6 +154,7 @@ duties:
     duty: Annual report of the Safeguarding Adults Board published
     who: business-manager
     tells: [the council's chief executive and leader, the local policing body, the local Healthwatch, the chair of the health and wellbeing board]
+    opens: adults-annual-report
     rule: NA-A-11
     says: The annual report sets out the findings of completed reviews, any ongoing reviews, the action taken on findings and the reasons for any decision not to act on one.
     cites: "Care Act, schedule 2"
@@ -355,6 +357,7 @@ reviews:
         done: Reviewer appointed
         who: safeguarding-partners
         appoints: independent-reviewer
+        phase: Local child safeguarding practice review, commissioning
         stage: Review
         after: [{ decision: local-review }]
         rule: NA-C-18
@@ -469,6 +472,7 @@ reviews:
         done: Report completed
         event: the report was completed
         who: business-manager
+        phase: Local child safeguarding practice review, drafting
         stage: Review
         after: [reviewer-appointed, { report-sign-off: signed-off }]
         rule: NA-C-21
@@ -485,6 +489,7 @@ reviews:
         done: Report sent to the Secretary of State and the national Panel
         event: the report was sent
         who: business-manager
+        phase: Local child safeguarding practice review, publication
         stage: Publication
         milestone: To Panel
         after: [report]
@@ -681,6 +686,7 @@ reviews:
         done: Reviewer appointed
         who: adults-board
         appoints: independent-reviewer
+        phase: Safeguarding Adult Review, commissioning
         stage: Review
         after: [{ decision: adult-review }]
         rule: NA-A-07
@@ -797,6 +803,7 @@ reviews:
         done: Report completed
         event: the report was completed
         who: business-manager
+        phase: Safeguarding Adult Review, drafting
         stage: Review
         clock: Report due
         milestone: Report
@@ -1003,6 +1010,7 @@ reviews:
         done: Report completed
         event: the report was completed
         who: business-manager
+        phase: Domestic abuse related death review, drafting
         stage: Review
         clock: Report due
         milestone: Report
@@ -1045,6 +1053,7 @@ reviews:
         done: Report quality assured by the Home Office
         event: the Home Office quality assured the report
         who: business-manager
+        phase: Domestic abuse related death review, quality assurance
         stage: Review
         after: [report]
         rule: NA-D-10
@@ -1060,6 +1069,7 @@ reviews:
         done: Report and summary published
         event: the report was published
         who: business-manager
+        phase: Domestic abuse related death review, publication
         stage: Publication
         after: [quality-assured]
         rule: NA-D-12
@@ -1070,6 +1080,98 @@ reviews:
         asks:
           no-names: { name: Have the report and summary been anonymised?, takes: yes or no, personal: no, must be: yes, rule: NA-D-12 }
         set by case: We found no deadline in the guidance.
+
+  partners-yearly-report:
+    name: Safeguarding partners' yearly report
+    concept: report
+    rule: NA-C-30
+    matter: yes
+    reference prefix: YEARLY
+    register: Yearly reports
+    columns: [period-covered, report-due]
+    referral:
+      rule: NA-C-30
+      by: business-manager
+      asks:
+        period-covered: { name: Period covered, takes: short text, rule: NA-C-30 }
+        report-due: { name: Draft due, takes: date, personal: no, rule: NA-C-30 }
+    steps:
+      written:
+        duty: Report written
+        task: Write the report
+        done: Report written
+        who: business-manager
+        phase: Drafting
+        rule: NA-C-30
+        by: { answer: report-due }
+        asks:
+          period-report: { name: Report, takes: document, rule: NA-C-30 }
+      approval:
+        decision: Approval of the report
+        task: Approve the report
+        done: Decision on the report recorded
+        who: safeguarding-partners
+        phase: Awaiting approval
+        after: [written]
+        rule: NA-C-30
+        options: { approved: Approved, amend: { name: Send it back for changes, reopens: written } }
+        if they disagree: not set
+        asks: { period-report: { name: Report, takes: document, rule: NA-C-30, signs off: written } }
+      published:
+        duty: Report published
+        task: Publish the report
+        done: Report published
+        who: business-manager
+        phase: Approved
+        after: [{ approval: approved }]
+        rule: NA-C-30
+        asks: { report-address: { name: Where it is published, takes: web address, rule: NA-C-30 } }
+
+  adults-annual-report:
+    name: Adults board's annual report
+    concept: report
+    rule: NA-A-11
+    matter: yes
+    reference prefix: ANNUAL
+    register: Annual reports of the adults board
+    columns: [period-covered, report-due]
+    referral:
+      rule: NA-A-11
+      by: business-manager
+      asks:
+        period-covered: { name: Period covered, takes: short text, rule: NA-A-11 }
+        report-due: { name: Draft due, takes: date, personal: no, rule: NA-A-11 }
+    steps:
+      written:
+        duty: Report written
+        task: Write the report
+        done: Report written
+        who: business-manager
+        phase: Drafting
+        rule: NA-A-11
+        by: { answer: report-due }
+        asks:
+          period-report: { name: Report, takes: document, rule: NA-A-11 }
+      approval:
+        decision: Approval of the report
+        task: Approve the report
+        done: Decision on the report recorded
+        who: adults-board
+        phase: Awaiting approval
+        after: [written]
+        rule: NA-A-11
+        options: { approved: Approved, amend: { name: Send it back for changes, reopens: written } }
+        if they disagree: not set
+        asks: { period-report: { name: Report, takes: document, rule: NA-A-11, signs off: written } }
+      published:
+        duty: Report published
+        task: Publish the report
+        done: Report published
+        who: business-manager
+        phase: Approved
+        after: [{ approval: approved }]
+        rule: NA-A-11
+        asks: { report-address: { name: Where it is published, takes: web address, rule: NA-A-11 } }
 
   board-action-log:
     name: Board action log

@@ -91,6 +91,7 @@ duties:
   yearly-report:
     duty: Yearly report published
     who: business-manager
+    opens: partners-yearly-report
     rule: NA-C-30
     says: At least every 12 months, the safeguarding partners publish a report on what they have done and how effective it has been.
     cites: "Children Act, section 16G"
@@ -288,6 +289,7 @@ reviews:
         done: Reviewer appointed
         who: safeguarding-partners
         appoints: independent-reviewer
+        phase: Local child safeguarding practice review, commissioning
         stage: Review
         after: [{ decision: local-review }]
         rule: NA-C-18
@@ -402,6 +404,7 @@ reviews:
         done: Report completed
         event: the report was completed
         who: business-manager
+        phase: Local child safeguarding practice review, drafting
         stage: Review
         after: [reviewer-appointed, { report-sign-off: signed-off }]
         rule: NA-C-21
@@ -418,6 +421,7 @@ reviews:
         done: Report sent to the Secretary of State and the national Panel
         event: the report was sent
         who: business-manager
+        phase: Local child safeguarding practice review, publication
         stage: Publication
         milestone: To Panel
         after: [report]
@@ -542,6 +546,52 @@ reviews:
       facts: [person-name, born, incident-on, council-aware, abuse, died, looked-after, care-leaver]
       asks:
         what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text }
+
+  partners-yearly-report:
+    name: Safeguarding partners' yearly report
+    concept: report
+    rule: NA-C-30
+    matter: yes
+    reference prefix: YEARLY
+    register: Yearly reports
+    columns: [period-covered, report-due]
+    referral:
+      rule: NA-C-30
+      by: business-manager
+      asks:
+        period-covered: { name: Period covered, takes: short text, rule: NA-C-30 }
+        report-due: { name: Draft due, takes: date, personal: no, rule: NA-C-30 }
+    steps:
+      written:
+        duty: Report written
+        task: Write the report
+        done: Report written
+        who: business-manager
+        phase: Drafting
+        rule: NA-C-30
+        by: { answer: report-due }
+        asks:
+          period-report: { name: Report, takes: document, rule: NA-C-30 }
+      approval:
+        decision: Approval of the report
+        task: Approve the report
+        done: Decision on the report recorded
+        who: safeguarding-partners
+        phase: Awaiting approval
+        after: [written]
+        rule: NA-C-30
+        options: { approved: Approved, amend: { name: Send it back for changes, reopens: written } }
+        if they disagree: not set
+        asks: { period-report: { name: Report, takes: document, rule: NA-C-30, signs off: written } }
+      published:
+        duty: Report published
+        task: Publish the report
+        done: Report published
+        who: business-manager
+        phase: Approved
+        after: [{ approval: approved }]
+        rule: NA-C-30
+        asks: { report-address: { name: Where it is published, takes: web address, rule: NA-C-30 } }
 
   board-action-log:
     name: Board action log

@@ -56,7 +56,7 @@ class ProgressRepositoryTest {
         Optional.of(
             new ClockSnapshot(
                 "Report due", DAY, NOW, StatutoryClock.Unit.WORKING_DAY, 15, false, true)),
-        Optional.of(new ReviewTimeliness(DAY, true)));
+        Optional.of(new ReviewTimeliness(DAY, true)), "Phase");
   }
 
   private static OpenTaskRow task(String step, String owes, Kind kind, Optional<Instant> due) {

@@ -28,7 +28,10 @@ final class AnsweredDeadlineValidator {
         .filter(DeadlineAnchor.AnsweredDate.class::isInstance)
         .map(anchor -> ((DeadlineAnchor.AnsweredDate) anchor).question())
         .distinct()
-        .forEach(question -> result.addViolation(check(question, event.answers().getOrDefault(question, new Value.NotKnown()), context)));
+        .flatMap(question -> check(question, event.answers().getOrDefault(question, new Value.NotKnown()), context).stream())
+.forEach(reason -> {
+// Older API clients could always give such a date in a case.
+if (context.proposal().allowsGaps() && !type.get().isMatter()) { result.note(Optional.empty(), "The deadline given is incomplete or has already passed."); } else { result.addViolation(reason); } });
   }
 
   private static Optional<Reason> check(String question, Value answer, CaseContext context) {

@@ -147,7 +147,7 @@ class CaseOverviewTest {
                         r.offers(),
                         r.closed(),
                         r.ended(),
-                        r.prohibited()))
+                        r.prohibited(), r.namedOn()))
             .toList();
     return new Assessment(
         assessment.knownAt(),

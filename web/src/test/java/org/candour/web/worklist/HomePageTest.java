@@ -74,7 +74,7 @@ class HomePageTest {
             0,
             "Appoint a reviewer",
             Optional.empty(),
-            false);
+            false, LondonTime.dayOf(NOW));
     return new HomeView(
         caller(role),
         NOW,
@@ -118,7 +118,7 @@ class HomePageTest {
             0,
             "Send your return",
             Optional.of(returnDue),
-            false);
+            false, LondonTime.dayOf(NOW));
     return new LiveReviews.Review(
         "T-1",
         "Evie <H>",
@@ -134,7 +134,7 @@ class HomePageTest {
             5,
             3,
             Optional.of(clock),
-            Optional.empty()),
+            Optional.empty(), ""),
         Optional.of(clock.at(NOW, CALENDAR)),
         Optional.empty(),
         true,
