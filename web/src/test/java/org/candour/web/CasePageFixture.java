@@ -172,8 +172,11 @@ public final class CasePageFixture {
    */
   public static Stream<CasePageFixture> all() {
     return BundledFrameworks.all().values().stream()
-        .flatMap(f -> f.reviews().values().stream().flatMap(t -> of(f, t).stream()));
-  }
+        .flatMap(f -> f.caseTypes().stream().flatMap(t -> of(f, t).stream())); }
+
+/** Returns a newly opened matter of every type in the bundled frameworks. */
+public static Stream<CasePageFixture> matters() {
+return BundledFrameworks.all().values().stream().flatMap(f -> f.matterTypes().stream().map(t -> of(f, t).orElseThrow())); }
 
   @Override
   public String toString() {
