@@ -1041,14 +1041,14 @@ examples:
     people: { lena: { agency: dudley-council, post: learning-coordinator } }
     facts: { course-completed-on: 2026-11-30 }
     when: { at: 2026-12-01, by: lena, refer: course-follow-up }
-    then: { due: { DU-H-22: 2027-02-28 }, steps: { participants-survey: open, managers-survey: waits } }
+    then: { due: { DU-H-22: "2027-02-28, not before 2027-02-28" }, steps: { participants-survey: open, managers-survey: waits } }
 
   course-entered:
     name: A course is entered by the Learning and Development Co-ordinator, with the day on which it was completed
     rules: [DU-H-22]
     review: course-follow-up
     rows:
-      - { when: { at: 2026-12-01, by: business-manager, agency: dudley-council, refer: course-follow-up, without: course-completed-on }, then: { marked: { warning: [DU-H-22] } } }
+      - { when: { at: 2026-12-01, by: business-manager, agency: dudley-council, refer: course-follow-up, without: course-completed-on }, then: { marked: { note: [DU-H-22] } } }
       - { when: { at: 2026-12-01, by: housing, refer: course-follow-up }, then: { refused: [DU-O-06] } }
 
   course-surveys:
@@ -1057,7 +1057,7 @@ examples:
     from: course
     rows:
       - { when: { at: 2027-02-28, do: participants-survey }, then: { marked: { late: none }, steps: { managers-survey: open } } }
-      - { when: { at: 2027-02-27, do: participants-survey }, then: { marked: { warning: [DU-H-22] } } }
+      - { when: { at: 2027-02-27, do: participants-survey }, then: { marked: { note: [DU-H-22] } } }
       - { when: { do: managers-survey }, then: { refused: [DU-O-07] } }
 
 # Confidentiality

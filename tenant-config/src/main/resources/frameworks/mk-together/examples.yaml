@@ -2287,7 +2287,7 @@ examples:
     review: task-and-finish-group
     given: [{ at: 2026-03-02, by: delivery/police, refer: task-and-finish-group, answers: { group-ends: 2026-09-30 } }]
     rows:
-      - { when: { by: delivery/health, do: highlights }, then: { due: { MK-Q-07: 2026-09-30 }, tells: { end-report: [safeguarding-scrutineer] } } }
+      - { when: { by: delivery/health, do: highlights }, then: { due: { MK-Q-07: 2026-09-30 }, tells: { end-report: [Independent Safeguarding Scrutineer] } } }
       - { when: { by: delivery/health, do: end-report }, then: { steps: { group-closure: open } } }
 
   inspection-monitored:

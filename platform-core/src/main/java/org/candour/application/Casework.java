@@ -1,7 +1,5 @@
 package org.candour.application;
 
-import org.candour.application.meetings.MatterFollowUp;
-import org.candour.application.matters.MatterService;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -28,7 +26,9 @@ import org.candour.application.files.FileStorageConfig;
 import org.candour.application.home.HomeService;
 import org.candour.application.letters.LetterService;
 import org.candour.application.mail.MailService;
+import org.candour.application.matters.MatterService;
 import org.candour.application.meetings.DutyService;
+import org.candour.application.meetings.MatterFollowUp;
 import org.candour.application.meetings.MeetingService;
 import org.candour.application.minutes.MinutesService;
 import org.candour.application.notes.NoteService;
@@ -106,10 +106,13 @@ public class Casework {
   }
 
   public CaseService cases() {
-    return new CaseService(runner, queries, MatterFollowUp::after); }
+    return new CaseService(runner, queries, MatterFollowUp::after);
+  }
 
-/** Returns the service for risks, task groups and other work that is not a case. */
-public MatterService matters() { return new MatterService(cases(), queries); }
+  /** Returns the service for risks, task groups and other work that is not a case. */
+  public MatterService matters() {
+    return new MatterService(cases(), queries);
+  }
 
   public CaseOverviewService overview() {
     return new CaseOverviewService(queries);

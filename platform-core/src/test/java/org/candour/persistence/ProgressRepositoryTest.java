@@ -56,7 +56,8 @@ class ProgressRepositoryTest {
         Optional.of(
             new ClockSnapshot(
                 "Report due", DAY, NOW, StatutoryClock.Unit.WORKING_DAY, 15, false, true)),
-        Optional.of(new ReviewTimeliness(DAY, true)), "Phase");
+        Optional.of(new ReviewTimeliness(DAY, true)),
+        "Phase");
   }
 
   private static OpenTaskRow task(String step, String owes, Kind kind, Optional<Instant> due) {
@@ -157,14 +158,14 @@ class ProgressRepositoryTest {
           Sql sql = ((JpaTx) tx).sql();
           sql.update(
               "insert into review_progress (partnership, subject, review, case_tag, case_calendar, review_type, phase, urgent_at, stage,"
-                  + " outcome, outcome_name, returns_requested, returns_received, clock_caption, clock_start, clock_due_at, clock_unit)"
-                  + " select partnership, id, 'review', tag, reckoned_by, 'rapid', 'initial', opened_at, '', '', '', 0, 0, '', ?, opened_at, 'day'"
+                  + " outcome, outcome_name, returns_requested, returns_received, clock_caption, clock_start, clock_due_at, clock_unit, phase_name)"
+                  + " select partnership, id, 'review', tag, reckoned_by, 'rapid', 'initial', opened_at, '', '', '', 0, 0, '', ?, opened_at, 'day', ''"
                   + " from review_case where partnership = ? and id >= ?",
               DAY,
               db.here().value(),
               rows.get(0).id());
           sql.update(
-              "insert into open_task select partnership, id, 'review', 'step', 'post:manager', 'other', 0, '', null, false"
+              "insert into open_task select partnership, id, 'review', 'step', 'post:manager', 'other', 0, '', null, false, date(opened_at)"
                   + " from review_case where partnership = ? and id >= ?",
               db.here().value(),
               rows.get(0).id());

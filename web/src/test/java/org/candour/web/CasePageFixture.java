@@ -41,6 +41,7 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -129,13 +130,28 @@ public final class CasePageFixture {
     return answers;
   }
 
+  private static boolean isDeadline(Field field) {
+    return BundledFrameworks.all().values().stream()
+        .flatMap(framework -> framework.reviews().values().stream())
+        .flatMap(type -> type.steps().stream())
+        .flatMap(step -> step.limits().stream())
+        .flatMap(limit -> limit.shape().anchors().stream())
+        .anyMatch(
+            anchor ->
+                anchor instanceof DeadlineAnchor.AnsweredDate answered
+                    && answered.question().equals(field.id()));
+  }
+
   private static Value sampleValue(Field field, int option, boolean yes) {
     return switch (field.kind()) {
       case YES_NO -> new Value.YesNo(yes);
       case WEB_ADDRESS -> new Value.Text("https://www.example.org/?a=1&b=2");
       case CHOICE ->
           new Value.Choice(field.options().get(Math.min(option, field.options().size() - 1)).id());
-      case DAY -> new Value.Moment(new OnDate(LocalDate.of(2026, 2, 27)));
+      case DAY ->
+          new Value.Moment(
+              new OnDate(
+                  isDeadline(field) ? LocalDate.of(2026, 3, 31) : LocalDate.of(2026, 2, 27)));
       case MOMENT -> new Value.Moment(new AtInstant(Instant.parse("2026-02-27T14:30:00Z")));
       case NUMBER -> new Value.Whole(3);
       case MONEY -> new Value.Money(100);
@@ -172,11 +188,14 @@ public final class CasePageFixture {
    */
   public static Stream<CasePageFixture> all() {
     return BundledFrameworks.all().values().stream()
-        .flatMap(f -> f.caseTypes().stream().flatMap(t -> of(f, t).stream())); }
+        .flatMap(f -> f.caseTypes().stream().flatMap(t -> of(f, t).stream()));
+  }
 
-/** Returns a newly opened matter of every type in the bundled frameworks. */
-public static Stream<CasePageFixture> matters() {
-return BundledFrameworks.all().values().stream().flatMap(f -> f.matterTypes().stream().map(t -> of(f, t).orElseThrow())); }
+  /** Returns a newly opened matter of every type in the bundled frameworks. */
+  public static Stream<CasePageFixture> matters() {
+    return BundledFrameworks.all().values().stream()
+        .flatMap(f -> f.matterTypes().stream().map(t -> of(f, t).orElseThrow()));
+  }
 
   @Override
   public String toString() {

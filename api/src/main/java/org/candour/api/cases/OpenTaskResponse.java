@@ -1,7 +1,7 @@
 package org.candour.api.cases;
 
-import java.time.LocalDate;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.request.ListRows;
@@ -19,7 +19,8 @@ public record OpenTaskResponse(
     String step,
     String name,
     String owes,
-    Optional<Instant> dueBefore, LocalDate waitingSince) {
+    Optional<Instant> dueBefore,
+    LocalDate waitingSince) {
 
   static OpenTaskResponse of(String reference, OpenTaskRow task) {
     return new OpenTaskResponse(
@@ -28,7 +29,8 @@ public record OpenTaskResponse(
         task.step(),
         task.name(),
         task.responsibleParty(),
-        task.dueAt(), task.waitingSince());
+        task.dueAt(),
+        task.waitingSince());
   }
 
   static List<OpenTaskResponse> all(List<ListRows.OpenTask> tasks) {

@@ -24,7 +24,8 @@ public record ProgressResponse(
     List<StageResponse> stages,
     Optional<DecisionResponse> outcome,
     Optional<ClockResponse> clock,
-    Optional<NextTaskResponse> nextTask, Optional<String> phase) {
+    Optional<NextTaskResponse> nextTask,
+    Optional<String> phase) {
 
   /** A stage, with the ids of its steps. */
   public record StageResponse(String name, ReviewStage.State state, List<String> steps) {}
@@ -68,7 +69,8 @@ public record ProgressResponse(
                     new NextTaskResponse(
                         task.status().step().id(),
                         task.name(),
-                        task.deadline().flatMap(StepDeadline::day))), progress.phase());
+                        task.deadline().flatMap(StepDeadline::day))),
+        progress.phase());
   }
 
   private static StageResponse stage(ReviewStage stage) {

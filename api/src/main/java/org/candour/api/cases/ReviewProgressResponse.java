@@ -17,7 +17,8 @@ public record ReviewProgressResponse(
     Optional<String> outcome,
     Optional<String> outcomeLabel,
     int returnsRequested,
-    int returnsReceived, Optional<String> phase) {
+    int returnsReceived,
+    Optional<String> phase) {
 
   static ReviewProgressResponse of(ReviewProgressRow row, String typeName) {
     return new ReviewProgressResponse(
@@ -29,7 +30,8 @@ public record ReviewProgressResponse(
         present(row.outcome()),
         present(row.outcomeName()),
         row.returnsRequested(),
-        row.returnsReceived(), present(row.phaseName()));
+        row.returnsReceived(),
+        present(row.phaseName()));
   }
 
   static Optional<String> present(String text) {

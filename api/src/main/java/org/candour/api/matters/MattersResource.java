@@ -1,35 +1,35 @@
 package org.candour.api.matters;
 
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Map;
 import org.candour.api.filter.ApiCallerResolver;
-import org.candour.application.request.Caller;
+import org.candour.api.filter.CommandOptionsParser;
+import org.candour.api.filter.OutcomeResponses;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.problem.ProblemException;
+import org.candour.api.view.FrameworkAnswerParsers;
 import org.candour.application.Casework;
 import org.candour.application.command.CommandOptions;
-import org.candour.api.filter.CommandOptionsParser;
-import jakarta.ws.rs.Consumes;
-import jakarta.ws.rs.core.Context;
-import org.candour.http.DownloadResponses;
-import org.candour.api.view.FrameworkAnswerParsers;
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.inject.Inject;
-import org.candour.api.json.JsonRequest;
-import java.util.Map;
 import org.candour.application.matters.MatterRegister;
 import org.candour.application.matters.MatterView;
+import org.candour.application.request.Caller;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.http.DownloadResponses;
 import org.candour.http.MaxBodySize;
-import jakarta.ws.rs.core.MediaType;
-import org.candour.api.filter.OutcomeResponses;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.PathParam;
-import org.candour.api.problem.ProblemException;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.ws.rs.core.Response;
-import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.criteria.Value;
-import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 
 /** REST endpoint for registers of matters. An open matter is read and changed as a case is. */
 @Path("partnerships/{partnership}/matters")
@@ -69,19 +69,26 @@ public class MattersResource {
   @Produces(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   @RateLimited(RateLimit.REFERRAL)
-  public Response open(@PathParam("register") String type, JsonRequest json, @Context HttpHeaders headers) {
+  public Response open(
+      @PathParam("register") String type, JsonRequest json, @Context HttpHeaders headers) {
     Caller caller = callers.caller(partnership);
     if (caller.framework().pathway(type).filter(ReviewType::isMatter).isEmpty()) {
       throw ProblemException.notFound();
     }
-    Map<String, Value> answers = FrameworkAnswerParsers.asks(caller.framework()).parseAll(json, "answers");
+    Map<String, Value> answers =
+        FrameworkAnswerParsers.asks(caller.framework()).parseAll(json, "answers");
     CommandOptions options = new CommandOptionsParser(headers).parse(json);
     json.validate();
-    return OutcomeResponses.withoutETag(casework.matters().open(caller.who(), type, answers, options), Response.Status.CREATED,
+    return OutcomeResponses.withoutETag(
+        casework.matters().open(caller.who(), type, answers, options),
+        Response.Status.CREATED,
         view -> RegisterResponse.MatterResponse.of(MatterView.of(view).orElseThrow()));
   }
 
   private MatterRegister register(String type) {
-    return casework.matters().register(callers.tenantUser(partnership), type).orElseThrow(ProblemException::notFound);
+    return casework
+        .matters()
+        .register(callers.tenantUser(partnership), type)
+        .orElseThrow(ProblemException::notFound);
   }
 }

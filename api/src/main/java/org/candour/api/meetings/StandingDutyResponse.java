@@ -30,7 +30,8 @@ public record StandingDutyResponse(
     List<String> tells,
     List<RecurringObligationResponse> standing,
     List<DoneResponse> done,
-    boolean mayRecord, Optional<String> opens) {
+    boolean mayRecord,
+    Optional<String> opens) {
 
   /**
    * A recorded completion.
@@ -69,6 +70,7 @@ public record StandingDutyResponse(
             .filter(e -> e.what() instanceof DutyDone dutyDone && dutyDone.duty().equals(duty.id()))
             .map(DoneResponse::of)
             .toList(),
-        view.mine().contains(duty.id()), duty.opens());
+        view.mine().contains(duty.id()),
+        duty.opens());
   }
 }

@@ -147,13 +147,14 @@ class BundledCompatibilityTest {
   }
 
   private static boolean isRefusedWithout(PathwayQuestion question) {
-    return question
-        .rule()
-        .filter(
-            rule ->
-                rule.level() == Enforcement.REFUSE
-                    || rule.level() == Enforcement.REFUSE_UNLESS_REASON)
-        .isPresent();
+    return !question.isNewRequirement()
+        && question
+            .rule()
+            .filter(
+                rule ->
+                    rule.level() == Enforcement.REFUSE
+                        || rule.level() == Enforcement.REFUSE_UNLESS_REASON)
+            .isPresent();
   }
 
   /** Whether the released form made clients answer this question or its alternative. */

@@ -1,7 +1,5 @@
 package org.candour.deploy.demo;
 
-import org.candour.api.view.FrameworkAnswerParsers;
-import org.candour.domain.criteria.Value;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
@@ -36,6 +34,7 @@ import org.candour.application.documents.DocumentView;
 import org.candour.application.files.AttachmentTarget;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.packs.PackTarget;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
@@ -46,9 +45,10 @@ import org.candour.engine.commission.Commission;
  * Runs the script of one demo case, line by line.
  *
  * <p>Each line is a REST API request body plus {@code by}, the acting user. {@code refer} opens the
- * case, {@code matter} opens a matter, {@code call} calls a meeting of a body under the alias {@code as}, and {@code at} names the
- * meeting at which a line happens. Later lines can refer to results as {@code $case} and {@code
- * $item}. {@link DemoScriptActions} handles the other kinds of line.
+ * case, {@code matter} opens a matter, {@code call} calls a meeting of a body under the alias
+ * {@code as}, and {@code at} names the meeting at which a line happens. Later lines can refer to
+ * results as {@code $case} and {@code $item}. {@link DemoScriptActions} handles the other kinds of
+ * line.
  */
 final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
   private final Casework casework;
@@ -106,8 +106,8 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
       line.put("type", take(line, "refer"));
       refer(user, JsonRequest.of(line));
     } else if (line.has("matter")) {
-openMatter(user, take(line, "matter"), JsonRequest.of(line));
-} else if (DemoScriptActions.handles(line)) {
+      openMatter(user, take(line, "matter"), JsonRequest.of(line));
+    } else if (DemoScriptActions.handles(line)) {
       actions.run(user, line, this);
     } else if (CommentCommandParser.names().contains(line.path("do").asText())) {
       onDraft(user, line);
@@ -129,12 +129,14 @@ openMatter(user, take(line, "matter"), JsonRequest.of(line));
   }
 
   private void openMatter(TenantUser user, String type, JsonRequest json) {
-Map<String, Value> answers = FrameworkAnswerParsers.asks(framework).parseAll(json, "answers");
-CommandOptions options = CommandOptionsParser.of(json);
-json.validate();
-variables.put("$case", requireSuccess(casework.matters().open(user, type, answers, options)).reference()); }
+    Map<String, Value> answers = FrameworkAnswerParsers.asks(framework).parseAll(json, "answers");
+    CommandOptions options = CommandOptionsParser.of(json);
+    json.validate();
+    variables.put(
+        "$case", requireSuccess(casework.matters().open(user, type, answers, options)).reference());
+  }
 
-private void onCase(TenantUser user, JsonRequest json) {
+  private void onCase(TenantUser user, JsonRequest json) {
     CaseCommand command = CaseCommandParser.read(json, framework);
     CommandOptions options = CommandOptionsParser.of(json);
     json.validate();

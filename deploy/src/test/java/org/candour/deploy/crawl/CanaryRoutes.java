@@ -154,7 +154,7 @@ final class CanaryRoutes {
       case "act" -> List.of(path.contains("/duties/") ? "do" : "decide");
       case "version" -> List.of("1");
       case "template" -> List.of("children");
-case "register" -> List.of("board-action-log");
+      case "register" -> List.of("board-action-log");
       case "guide" -> List.of("index");
       case "chapter" -> List.of("bodies");
       case "spot" -> List.of("changes");

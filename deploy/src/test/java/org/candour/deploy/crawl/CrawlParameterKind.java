@@ -41,7 +41,7 @@ enum CrawlParameterKind {
           Map.entry("expected", PERSON),
           Map.entry("body", OF_FRAMEWORK),
           Map.entry("type", OF_FRAMEWORK),
-Map.entry("register", OF_FRAMEWORK),
+          Map.entry("register", OF_FRAMEWORK),
           Map.entry("step", OF_FRAMEWORK),
           Map.entry("rule", OF_FRAMEWORK),
           Map.entry("agency", OF_FRAMEWORK),

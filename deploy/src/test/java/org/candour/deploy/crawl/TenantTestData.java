@@ -177,7 +177,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("review", review.path("review").asText());
     all.put("paper", file.at("/papers/0/paper").asText(none()));
     all.put("type", review.at("/type/id").asText());
-all.put("register", "board-action-log");
+    all.put("register", "board-action-log");
     all.put("step", offer(review.path("next")).orElseThrow());
     all.put("act", "do");
     all.put("plan-meeting:step", story.decision());

@@ -1,55 +1,56 @@
 package org.candour.deploy.demo;
 
-import org.candour.application.worklist.ChangeCursor;
-import org.candour.application.command.ActionCommand;
-import org.junit.jupiter.api.AfterAll;
-import org.candour.application.command.AgencyCommand;
-import org.candour.application.command.AgendaCommand;
-import org.candour.domain.time.AtInstant;
-import java.util.concurrent.atomic.AtomicLong;
-import org.candour.domain.body.AttendanceClass;
-import org.candour.application.command.AttendanceCommand;
-import org.junit.jupiter.api.BeforeAll;
-import org.candour.application.cases.CaseView;
-import org.candour.application.Casework;
-import java.util.stream.Collectors;
-import org.candour.application.command.CommandOptions;
-import org.candour.application.command.DecisionCommand;
-import org.junit.jupiter.api.DisplayName;
-import org.candour.domain.journal.EntryBasis;
-import java.util.HashMap;
-import org.candour.deploy.admin.InstallationFixture;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.time.LocalDate;
-import org.candour.domain.time.LondonTime;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import org.candour.engine.assessment.MatterAnswers;
-import org.candour.application.matters.MatterView;
-import org.candour.domain.body.MeetingMode;
-import org.candour.application.meetings.MeetingView;
-import org.candour.application.command.NewMeetingCommand;
-import org.candour.domain.time.OnDate;
-import org.candour.application.store.progress.OpenTaskRow;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.ActionCommand;
+import org.candour.application.command.AgencyCommand;
+import org.candour.application.command.AgendaCommand;
+import org.candour.application.command.AttendanceCommand;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.DecisionCommand;
+import org.candour.application.command.NewMeetingCommand;
 import org.candour.application.command.Outcome;
-import org.candour.domain.tenancy.PartnershipId;
-import org.candour.deploy.admin.PartnershipProvisioner;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.application.command.ProgressCommand;
-import org.candour.domain.journal.ProgressEvent;
-import org.candour.application.journal.ProgressProjector;
-import org.candour.domain.rule.Reason;
-import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.command.ReviewCommand;
 import org.candour.application.command.ScheduleCommand;
-import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.candour.application.command.TenantUser;
-import org.junit.jupiter.api.Test;
+import org.candour.application.journal.ProgressProjector;
+import org.candour.application.matters.MatterView;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.progress.OpenTaskRow;
+import org.candour.application.worklist.ChangeCursor;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.MatterAnswers;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("database")
 @DisplayName("Matters, in the demo partnerships")
@@ -59,7 +60,8 @@ class MattersTest {
   private static final InstantSource CLOCK = () -> WEDNESDAY.plusMillis(MILLIS.getAndIncrement());
   private static final TenantUser MANAGER = mk("grace-adeyemi");
   private static final TenantUser CHAIR = mk("fiona-garrick");
-  private static final TenantUser DUDLEY = new TenantUser(new PartnershipId("dudley"), new PersonId("angela-dunn"));
+  private static final TenantUser DUDLEY =
+      new TenantUser(new PartnershipId("dudley"), new PersonId("angela-dunn"));
   private static final String RISKS = "assurance-risk";
   private static final String REVIEW = "review-1";
   private static final CommandOptions NOW = CommandOptions.now();
@@ -71,8 +73,10 @@ class MattersTest {
   static void start() throws Exception {
     own = InstallationFixture.start();
     casework = new Casework(own.store(), new ReferenceDataCache(InstallationFixture.TEXTS), CLOCK);
-    PartnershipProvisioner provisioner = new PartnershipProvisioner(own.store(), InstallationFixture.TEXTS, CLOCK);
-    assertThat(new DemoSeeder(null, provisioner, casework, new NoOpFilesAndPacks(), CLOCK).open()).isEmpty();
+    PartnershipProvisioner provisioner =
+        new PartnershipProvisioner(own.store(), InstallationFixture.TEXTS, CLOCK);
+    assertThat(new DemoSeeder(null, provisioner, casework, new NoOpFilesAndPacks(), CLOCK).open())
+        .isEmpty();
   }
 
   @AfterAll
@@ -93,7 +97,9 @@ class MattersTest {
     assertThat(casework.lists().cases(MANAGER, "", 1).total()).isEqualTo(cases);
     assertThat(casework.home().view(MANAGER).orElseThrow().reviews().total()).isEqualTo(live);
     assertThat(casework.lists().find(MANAGER, "Zeppelin", 1).rows()).isEmpty();
-    assertThat(casework.lists().changed(MANAGER, ChangeCursor.of("0").orElseThrow()).toString()).contains("MK-2026-").doesNotContain("RISK-");
+    assertThat(casework.lists().changed(MANAGER, ChangeCursor.of("0").orElseThrow()).toString())
+        .contains("MK-2026-")
+        .doesNotContain("RISK-");
     assertThat(row(MANAGER, risk.reference()).title()).isEqualTo("Zeppelin shortage");
   }
 
@@ -111,8 +117,10 @@ class MattersTest {
 
   @Test
   void refuse_a_score_outside_the_scale_and_a_review_date_that_has_passed() {
-    assertThat(refusal(openRisk(CHAIR, Map.of("likelihood", new Value.Choice("6"))))).contains("must be one of");
-    assertThat(refusal(openRisk(CHAIR, Map.of("next-review", day("2026-06-09"))))).contains("has already passed");
+    assertThat(refusal(openRisk(CHAIR, Map.of("likelihood", new Value.Choice("6")))))
+        .contains("must be one of");
+    assertThat(refusal(openRisk(CHAIR, Map.of("next-review", day("2026-06-09")))))
+        .contains("has already passed");
     assertThat(refusal(openRisk(mk("nina-calloway"), Map.of()))).contains("can only be opened by");
   }
 
@@ -124,8 +132,25 @@ class MattersTest {
     assertThat(first.body()).isEqualTo("mktsp");
     assertThat(row(CHAIR, risk).status()).isEqualTo("Escalated");
 
-    done(casework.meetings().execute(MANAGER, "mktsp", first.meeting(), new ScheduleCommand.CallOffMeeting("Snow"), NOW));
-    MeetingView next = done(casework.meetings().call(MANAGER, "mktsp", new OnDate(LocalDate.of(2026, 7, 29)), MeetingMode.REMOTE, NOW));
+    done(
+        casework
+            .meetings()
+            .execute(
+                MANAGER,
+                "mktsp",
+                first.meeting(),
+                new ScheduleCommand.CallOffMeeting("Snow"),
+                NOW));
+    MeetingView next =
+        done(
+            casework
+                .meetings()
+                .call(
+                    MANAGER,
+                    "mktsp",
+                    new OnDate(LocalDate.of(2026, 7, 29)),
+                    MeetingMode.REMOTE,
+                    NOW));
 
     assertThat(next.cases().values()).extracting(MeetingView.CaseLabel::reference).contains(risk);
   }
@@ -140,19 +165,45 @@ class MattersTest {
     assertThat(casework.matters().openableCases(CHAIR, row(CHAIR, risk))).isEmpty();
     assertThat(casework.cases().view(CHAIR, listed)).isEmpty();
     assertThat(refusal(openRisk(CHAIR, answer))).contains("There is no case " + listed);
-    assertThat(refusal(openRisk(MANAGER, Map.of("related-cases", new Value.Text(listed + ", " + listed))))).contains("each listed once");
-    assertThat(casework.matters().register(mk("nina-calloway"), RISKS).orElseThrow().matters()).isEmpty();
+    assertThat(
+            refusal(
+                openRisk(MANAGER, Map.of("related-cases", new Value.Text(listed + ", " + listed)))))
+        .contains("each listed once");
+    assertThat(casework.matters().register(mk("nina-calloway"), RISKS).orElseThrow().matters())
+        .isEmpty();
   }
 
   @Test
   void take_a_reason_to_close_with_an_open_action() {
     String risk = done(openRisk(CHAIR, Map.of())).reference();
-    done(casework.cases().execute(MANAGER, risk, new ActionCommand.AgreeActions(REVIEW, Optional.empty(), Optional.empty(), Optional.empty(),
-        List.of(new ActionCommand.AgreeActions.Agreed("Recruit", "icb", Optional.empty(), LocalDate.of(2026, 9, 1)))), NOW));
+    done(
+        casework
+            .cases()
+            .execute(
+                MANAGER,
+                risk,
+                new ActionCommand.AgreeActions(
+                    REVIEW,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(
+                        new ActionCommand.AgreeActions.Agreed(
+                            "Recruit", "icb", Optional.empty(), LocalDate.of(2026, 9, 1)))),
+                NOW));
     rescore(risk, "1");
 
     assertThat(refusal(decide(risk, "close", NOW))).contains("1 action is still open");
-    done(decide(risk, "close", new CommandOptions(EntryBasis.ACT, Optional.empty(), Optional.of("It has moved to the council."), Optional.empty(), Optional.empty())));
+    done(
+        decide(
+            risk,
+            "close",
+            new CommandOptions(
+                EntryBasis.ACT,
+                Optional.empty(),
+                Optional.of("It has moved to the council."),
+                Optional.empty(),
+                Optional.empty())));
     assertThat(row(CHAIR, risk).status()).isEqualTo("Closed");
   }
 
@@ -160,30 +211,108 @@ class MattersTest {
   void are_kept_apart_from_cases() {
     String risk = done(openRisk(MANAGER, Map.of())).reference();
 
-    assertThat(refusal(casework.cases().execute(MANAGER, risk, new ReviewCommand.OpenReview("death-in-care", "mkcc", Map.of(), Map.of()), NOW))).contains("kept apart");
+    assertThat(
+            refusal(
+                casework
+                    .cases()
+                    .execute(
+                        MANAGER,
+                        risk,
+                        new ReviewCommand.OpenReview("death-in-care", "mkcc", Map.of(), Map.of()),
+                        NOW)))
+        .contains("kept apart");
   }
 
   @Test
   void meet_the_recurring_duty_that_opens_them_once_finished() {
-    String audit = done(casework.matters().open(MANAGER, "section-11-audit",
-        Map.of("title", text(), "audit-standards", text(), "assessments-due", day("2026-06-30")), NOW)).reference();
-    done(casework.cases().execute(MANAGER, audit, new AgencyCommand.NameAgencies(REVIEW, Set.of("org-1")), NOW));
+    String audit =
+        done(casework
+                .matters()
+                .open(
+                    MANAGER,
+                    "section-11-audit",
+                    Map.of(
+                        "title",
+                        text(),
+                        "audit-standards",
+                        text(),
+                        "assessments-due",
+                        day("2026-06-30")),
+                    NOW))
+            .reference();
+    done(
+        casework
+            .cases()
+            .execute(MANAGER, audit, new AgencyCommand.NameAgencies(REVIEW, Set.of("org-1")), NOW));
     CaseView asked = casework.cases().view(mk("nina-calloway"), audit).orElseThrow();
     assertThat(MatterView.of(asked).orElseThrow().answer("audit-standards")).isEqualTo("Invented.");
-    done(casework.cases().execute(mk("nina-calloway"), audit,
-        new ProgressCommand.DoStep(REVIEW, "self-assessments", Optional.of("org-1"), Optional.empty(), Map.of("self-assessment", text())), NOW));
+    done(
+        casework
+            .cases()
+            .execute(
+                mk("nina-calloway"),
+                audit,
+                new ProgressCommand.DoStep(
+                    REVIEW,
+                    "self-assessments",
+                    Optional.of("org-1"),
+                    Optional.empty(),
+                    Map.of("self-assessment", text())),
+                NOW));
     assertThat(isOwed("section-11")).isTrue();
 
-    String meeting = done(casework.meetings().call(MANAGER, "delivery", new AtInstant(CLOCK.instant().plusSeconds(1)), MeetingMode.IN_ROOM, NOW)).status().meeting();
+    String meeting =
+        done(casework
+                .meetings()
+                .call(
+                    MANAGER,
+                    "delivery",
+                    new AtInstant(CLOCK.instant().plusSeconds(1)),
+                    MeetingMode.IN_ROOM,
+                    NOW))
+            .status()
+            .meeting();
     MILLIS.addAndGet(2_000);
     MeetingView held = null;
     for (String member : List.of("leon-baptiste", "amara-quinn", "dev-sandhu")) {
-      held = done(casework.meetings().execute(MANAGER, "delivery", meeting,
-          new AttendanceCommand.Arrive(new PersonId(member), AttendanceClass.MEMBER, MeetingMode.IN_ROOM, Optional.empty()), NOW));
+      held =
+          done(
+              casework
+                  .meetings()
+                  .execute(
+                      MANAGER,
+                      "delivery",
+                      meeting,
+                      new AttendanceCommand.Arrive(
+                          new PersonId(member),
+                          AttendanceClass.MEMBER,
+                          MeetingMode.IN_ROOM,
+                          Optional.empty()),
+                      NOW));
     }
-    done(casework.meetings().execute(MANAGER, "delivery", meeting, new AttendanceCommand.TakeChair(new PersonId("leon-baptiste")), NOW));
-    done(casework.meetings().execute(MANAGER, "delivery", meeting,
-        new AgendaCommand.DecideItem(held.status().items().get(0).item(), "agreed", Map.of("audit-conclusions", text()), List.of(), Optional.empty()), NOW));
+    done(
+        casework
+            .meetings()
+            .execute(
+                MANAGER,
+                "delivery",
+                meeting,
+                new AttendanceCommand.TakeChair(new PersonId("leon-baptiste")),
+                NOW));
+    done(
+        casework
+            .meetings()
+            .execute(
+                MANAGER,
+                "delivery",
+                meeting,
+                new AgendaCommand.DecideItem(
+                    held.status().items().get(0).item(),
+                    "agreed",
+                    Map.of("audit-conclusions", text()),
+                    List.of(),
+                    Optional.empty()),
+                NOW));
 
     assertThat(isOwed("section-11")).isFalse();
   }
@@ -191,33 +320,77 @@ class MattersTest {
   @Test
   void an_undated_task_says_since_when_it_has_waited() {
     CaseView dispute = casework.cases().view(MANAGER, "DISP-2026-0001").orElseThrow();
-    LocalDate noMajority = dispute.assessment().matter().orElseThrow().step("partners-view").orElseThrow().met().orElseThrow().day();
+    LocalDate noMajority =
+        dispute
+            .assessment()
+            .matter()
+            .orElseThrow()
+            .step("partners-view")
+            .orElseThrow()
+            .met()
+            .orElseThrow()
+            .day();
 
-    assertThat(new ProgressProjector(dispute.assessment()).project().tasks()).singleElement()
-        .extracting(OpenTaskRow::waitingSince).isEqualTo(noMajority).isNotEqualTo(LondonTime.dayOf(WEDNESDAY));
+    assertThat(new ProgressProjector(dispute.assessment()).project().tasks())
+        .singleElement()
+        .extracting(OpenTaskRow::waitingSince)
+        .isEqualTo(noMajority)
+        .isNotEqualTo(LondonTime.dayOf(WEDNESDAY));
   }
 
   @Test
   void a_panel_meeting_on_the_case_counts_as_that_months_meeting() {
-    String review = casework.lists().find(DUDLEY, "Harold Nightingale", 1).rows().get(0).reference();
-    MeetingView booked = done(casework.meetings().call(DUDLEY,
-        new NewMeetingCommand.CallMeeting("sar-panel", new AtInstant(CLOCK.instant()), MeetingMode.IN_ROOM),
-        new AgendaCommand.ListItem(review, REVIEW, "panel-meets"), NOW));
+    String review =
+        casework.lists().find(DUDLEY, "Harold Nightingale", 1).rows().get(0).reference();
+    MeetingView booked =
+        done(
+            casework
+                .meetings()
+                .call(
+                    DUDLEY,
+                    new NewMeetingCommand.CallMeeting(
+                        "sar-panel", new AtInstant(CLOCK.instant()), MeetingMode.IN_ROOM),
+                    new AgendaCommand.ListItem(review, REVIEW, "panel-meets"),
+                    NOW));
     assertThat(panelMeetings(review)).isZero();
 
     for (String member : List.of("denise-harper", "jo-stanton")) {
-      done(casework.meetings().execute(DUDLEY, "sar-panel", booked.status().meeting(),
-          new AttendanceCommand.Arrive(new PersonId(member), AttendanceClass.MEMBER, MeetingMode.IN_ROOM, Optional.empty()), NOW));
+      done(
+          casework
+              .meetings()
+              .execute(
+                  DUDLEY,
+                  "sar-panel",
+                  booked.status().meeting(),
+                  new AttendanceCommand.Arrive(
+                      new PersonId(member),
+                      AttendanceClass.MEMBER,
+                      MeetingMode.IN_ROOM,
+                      Optional.empty()),
+                  NOW));
     }
 
     assertThat(panelMeetings(review)).isEqualTo(1);
-    assertThat(casework.lists().cases(DUDLEY, review, 1).rows().get(0).reviews().get(0).progress().phaseName())
+    assertThat(
+            casework
+                .lists()
+                .cases(DUDLEY, review, 1)
+                .rows()
+                .get(0)
+                .reviews()
+                .get(0)
+                .progress()
+                .phaseName())
         .isEqualTo("Safeguarding Adult Review, commissioning");
   }
 
   private static long panelMeetings(String review) {
     return casework.cases().view(DUDLEY, review).orElseThrow().history().stream()
-        .filter(entry -> entry.effective() && entry.what() instanceof ProgressEvent.StepDone done && done.step().equals("panel-meets"))
+        .filter(
+            entry ->
+                entry.effective()
+                    && entry.what() instanceof ProgressEvent.StepDone done
+                    && done.step().equals("panel-meets"))
         .count();
   }
 
@@ -234,21 +407,46 @@ class MattersTest {
   }
 
   private static Map<String, Value> score(String likelihood, String next) {
-    return Map.of("likelihood", new Value.Choice(likelihood), "severity", new Value.Choice("4"), "controls", text(), "next-review", day(next));
+    return Map.of(
+        "likelihood",
+        new Value.Choice(likelihood),
+        "severity",
+        new Value.Choice("4"),
+        "controls",
+        text(),
+        "next-review",
+        day(next));
   }
 
   private static void rescore(String risk, String likelihood) {
-    done(casework.cases().execute(CHAIR, risk, new ProgressCommand.DoStep(REVIEW, "rescore", Optional.empty(), Optional.empty(), score(likelihood, "2026-12-01")), NOW));
+    done(
+        casework
+            .cases()
+            .execute(
+                CHAIR,
+                risk,
+                new ProgressCommand.DoStep(
+                    REVIEW,
+                    "rescore",
+                    Optional.empty(),
+                    Optional.empty(),
+                    score(likelihood, "2026-12-01")),
+                NOW));
   }
 
   private static Outcome<CaseView> decide(String risk, String option, CommandOptions options) {
     Map<String, Value> answers = option.equals("keep") ? Map.of() : Map.of("risk-reasons", text());
-    return casework.cases().execute(CHAIR, risk, new DecisionCommand.Decide(REVIEW, "next-step", option, answers), options);
+    return casework
+        .cases()
+        .execute(
+            CHAIR, risk, new DecisionCommand.Decide(REVIEW, "next-step", option, answers), options);
   }
 
   private static MatterView row(TenantUser reader, String reference) {
     return casework.matters().register(reader, RISKS).orElseThrow().matters().stream()
-        .filter(matter -> matter.reference().equals(reference)).findFirst().orElseThrow();
+        .filter(matter -> matter.reference().equals(reference))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static <T> T done(Outcome<T> outcome) {
@@ -257,7 +455,8 @@ class MattersTest {
 
   private static String refusal(Outcome<CaseView> outcome) {
     assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-    return ((Outcome.Refused<CaseView>) outcome).reasons().stream().map(Reason::says).collect(Collectors.joining(" "));
+    return ((Outcome.Refused<CaseView>) outcome)
+        .reasons().stream().map(Reason::says).collect(Collectors.joining(" "));
   }
 
   private static Value text() {

@@ -1,6 +1,5 @@
 package org.candour.application.cases;
 
-import org.candour.application.request.CommandContext;
 import java.time.Instant;
 import java.util.Optional;
 import org.candour.application.command.CaseCommand;
@@ -8,6 +7,7 @@ import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
+import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;
@@ -18,9 +18,10 @@ import org.candour.application.store.ReadKind;
 
 /** Commands and queries on a case. */
 public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowUp followUp) {
-/** Creates a service for commands that complete no step, such as notes and erasures. */
-public CaseService(CommandRunner runner, QueryRunner queries) { this(runner, queries, (context, row, assessment) -> false); }
-
+  /** Creates a service for commands that complete no step, such as notes and erasures. */
+  public CaseService(CommandRunner runner, QueryRunner queries) {
+    this(runner, queries, (context, row, assessment) -> false);
+  }
 
   /** Makes a referral, which creates a case with its first review. */
   public Outcome<CaseView> refer(
@@ -54,12 +55,19 @@ public CaseService(CommandRunner runner, QueryRunner queries) { this(runner, que
         where -> replay(user, where));
   }
 
-  private CommandRunner.Written<CaseView> followedUp(CommandContext context, CaseCommandHandler.UpdatedCase updated) {
-if (!followUp.after(context, updated.row(), updated.assessment())) { return toResult(context.request(), updated); }
-PartnershipData.Loaded now = context.data().caseFile(updated.row().id(), context.now());
-return toResult(context.request(), new CaseCommandHandler.UpdatedCase(updated.row(), now.journal().entries(), now.assessment(), now.journal().head())); }
+  private CommandRunner.Written<CaseView> followedUp(
+      CommandContext context, CaseCommandHandler.UpdatedCase updated) {
+    if (!followUp.after(context, updated.row(), updated.assessment())) {
+      return toResult(context.request(), updated);
+    }
+    PartnershipData.Loaded now = context.data().caseFile(updated.row().id(), context.now());
+    return toResult(
+        context.request(),
+        new CaseCommandHandler.UpdatedCase(
+            updated.row(), now.journal().entries(), now.assessment(), now.journal().head()));
+  }
 
-private static CommandRunner.Written<CaseView> toResult(
+  private static CommandRunner.Written<CaseView> toResult(
       RequestContext request, CaseCommandHandler.UpdatedCase grown) {
     CaseView view =
         new CaseViewBuilder(request)

@@ -82,7 +82,8 @@ public record ProgressProjector(Assessment assessment) {
         returns.map(step -> step.agencies().size()).orElse(0),
         returns.map(step -> step.byAgency().size()).orElse(0),
         clock.map(ProgressProjector::fit),
-        ReviewTimeliness.of(review, progress), fit(progress.phase().orElse("")));
+        ReviewTimeliness.of(review, progress),
+        fit(progress.phase().orElse("")));
   }
 
   private static Phase phase(ReviewStatus review, ReviewProgress progress) {
@@ -134,7 +135,9 @@ public record ProgressProjector(Assessment assessment) {
                 Kind.OTHER,
                 priority,
                 "Request agency returns",
-                Optional.empty(), false, review.waitingSince(step.step(), JournalWriter.UNIT)));
+                Optional.empty(),
+                false,
+                review.waitingSince(step.step(), JournalWriter.UNIT)));
       }
       Set<String> owners = new HashSet<>();
       for (PendingTask owed : pending) {
@@ -166,7 +169,8 @@ public record ProgressProjector(Assessment assessment) {
         priority,
         fit(task.name()),
         deadline.flatMap(StepDeadline::dueBefore),
-        deadline.filter(StepDeadline::target).isPresent(), review.waitingSince(task.status().step(), owed.owner().code()));
+        deadline.filter(StepDeadline::target).isPresent(),
+        review.waitingSince(task.status().step(), owed.owner().code()));
   }
 
   private Kind kind(ReviewStatus review, PendingTask owed, Step step) {

@@ -1,31 +1,32 @@
 package org.candour.application.meetings;
 
-import org.candour.application.store.AccessScope;
-import org.candour.application.command.AgendaCommand;
-import org.candour.engine.assessment.Assessment;
-import org.candour.engine.meetings.BodyFile;
-import org.candour.application.cases.CaseCommandHandler;
-import org.candour.application.store.CaseRow;
-import org.candour.application.request.CommandContext;
-import org.candour.application.command.CommandOptions;
 import java.time.Duration;
-import org.candour.application.store.Ids;
 import java.time.Instant;
-import org.candour.domain.journal.JournalSubject;
-import org.candour.domain.time.LondonTime;
-import org.candour.application.store.matters.MatterRepository;
-import org.candour.application.store.MeetingRow;
 import java.util.Optional;
-import org.candour.domain.pathway.Owner;
-import org.candour.engine.assessment.ReviewStatus;
-import org.candour.domain.pathway.ReviewType;
-import org.candour.application.search.SearchCandidates;
-import org.candour.domain.pathway.Step;
-import org.candour.engine.assessment.StepStatus;
 import java.util.stream.Stream;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.command.AgendaCommand;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.request.CommandContext;
+import org.candour.application.search.SearchCandidates;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.Ids;
+import org.candour.application.store.MeetingRow;
+import org.candour.application.store.matters.MatterRepository;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.meetings.BodyFile;
+
 /**
- * Carries a matter's progress over to bodies: an escalated decision goes on the next agenda, and
- * a finished matter meets the recurring duty that opens it.
+ * Carries a matter's progress over to bodies: an escalated decision goes on the next agenda, and a
+ * finished matter meets the recurring duty that opens it.
  */
 public final class MatterFollowUp {
   private static final Duration LOOK_AHEAD = Duration.ofDays(2 * 366);
@@ -38,12 +39,17 @@ public final class MatterFollowUp {
     if (matter.isEmpty()) {
       return false;
     }
-    RecurringDutyCalculator duties = new RecurringDutyCalculator(context.partnership(), context.tx(), context.data(), context.now());
+    RecurringDutyCalculator duties =
+        new RecurringDutyCalculator(
+            context.partnership(), context.tx(), context.data(), context.now());
     context.caller().framework().duties().values().stream()
         .filter(duty -> duty.opens().equals(Optional.of(matter.get().type().id())))
         .map(duty -> duty.body().orElse(BodyFile.NO_BODY))
         .distinct()
-        .forEach(body -> duties.rebuildDeadlines(body, context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body))));
+        .forEach(
+            body ->
+                duties.rebuildDeadlines(
+                    body, context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body))));
     return listEscalated(context, row, matter.get());
   }
 
@@ -54,9 +60,14 @@ public final class MatterFollowUp {
       if (escalations(type).noneMatch(step -> bodyOf(step).equals(body))) {
         continue;
       }
-      for (CaseRow row : context.tx().repository(MatterRepository.class).ofType(context.partnership(), type.id())) {
+      for (CaseRow row :
+          context
+              .tx()
+              .repository(MatterRepository.class)
+              .ofType(context.partnership(), type.id())) {
         if (row.status().equals("open")) {
-          Optional<ReviewStatus> matter = context.data().caseFile(row, context.now()).assessment().matter();
+          Optional<ReviewStatus> matter =
+              context.data().caseFile(row, context.now()).assessment().matter();
           listed |= matter.isPresent() && listEscalated(context, row, matter.get());
         }
       }
@@ -75,15 +86,26 @@ public final class MatterFollowUp {
   private static boolean listEscalated(CommandContext context, CaseRow row, ReviewStatus matter) {
     boolean listed = false;
     for (Step step : escalations(matter.type()).toList()) {
-      boolean waits = matter.step(step.id()).filter(status -> status.state() == StepStatus.State.OPEN).isPresent();
-      if (!waits || isListed(context, row, step) || !context.request().reads(row.id(), matter.review())) {
+      boolean waits =
+          matter
+              .step(step.id())
+              .filter(status -> status.state() == StepStatus.State.OPEN)
+              .isPresent();
+      if (!waits
+          || isListed(context, row, step)
+          || !context.request().reads(row.id(), matter.review())) {
         continue;
       }
       Optional<MeetingRow> next = nextMeeting(context, bodyOf(step));
       if (next.isPresent()) {
-        MeetingCommandHandler handler = new MeetingCommandHandler(
-            new CaseCommandHandler(new CommandContext(context.request(), CommandOptions.now())), bodyOf(step));
-        handler.handle(next.get().meeting(), handler.journal(), new AgendaCommand.ListItem(row.reference(), matter.review(), step.id()));
+        MeetingCommandHandler handler =
+            new MeetingCommandHandler(
+                new CaseCommandHandler(new CommandContext(context.request(), CommandOptions.now())),
+                bodyOf(step));
+        handler.handle(
+            next.get().meeting(),
+            handler.journal(),
+            new AgendaCommand.ListItem(row.reference(), matter.review(), step.id()));
         listed = true;
       }
     }
@@ -94,13 +116,22 @@ public final class MatterFollowUp {
   private static boolean isListed(CommandContext context, CaseRow row, Step step) {
     Instant today = LondonTime.startOf(LondonTime.dayOf(context.now()));
     return context.tx().meetings().ofCase(context.partnership(), row.id()).stream()
-        .filter(listed -> listed.item().step().equals(Optional.of(step.id())) && listed.item().state().equals("listed"))
-        .anyMatch(listed -> !listed.meeting().cancelled() && !listed.meeting().startsAt().isBefore(today));
+        .filter(
+            listed ->
+                listed.item().step().equals(Optional.of(step.id()))
+                    && listed.item().state().equals("listed"))
+        .anyMatch(
+            listed ->
+                !listed.meeting().cancelled() && !listed.meeting().startsAt().isBefore(today));
   }
 
   private static Optional<MeetingRow> nextMeeting(CommandContext context, String body) {
     AccessScope scope = new SearchCandidates(context.request()).scope();
-    return context.tx().meetings().between(context.partnership(), scope, context.now(), context.now().plus(LOOK_AHEAD)).stream()
+    return context
+        .tx()
+        .meetings()
+        .between(context.partnership(), scope, context.now(), context.now().plus(LOOK_AHEAD))
+        .stream()
         .filter(meeting -> meeting.body().equals(body) && !meeting.cancelled())
         .findFirst();
   }

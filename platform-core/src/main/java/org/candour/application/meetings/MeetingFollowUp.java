@@ -1,27 +1,28 @@
 package org.candour.application.meetings;
 
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.command.AgendaCommand;
 import org.candour.application.command.AttendanceCommand;
-import org.candour.application.cases.CaseCommandHandler;
-import org.candour.application.store.CaseRow;
-import org.candour.application.request.CommandContext;
 import org.candour.application.command.CommandOptions;
-import org.candour.engine.Engine;
-import org.candour.domain.journal.EntryBasis;
-import org.candour.domain.time.EventTime;
-import java.util.List;
-import java.time.LocalDate;
-import org.candour.domain.time.LondonTime;
-import java.util.Map;
 import org.candour.application.command.MeetingCommand;
-import org.candour.engine.meetings.MeetingStatus;
-import java.util.Optional;
-import org.candour.application.request.PartnershipData;
-import org.candour.domain.journal.ProgressEvent;
-import org.candour.engine.assessment.ReviewStatus;
 import org.candour.application.command.ScheduleCommand;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.store.CaseRow;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.meetings.MeetingStatus;
+
 /** Updates the cases and matters that a change to one of a body's meetings affects. */
 record MeetingFollowUp(MeetingCommandHandler work) {
   /** Puts waiting matters on the body's next agenda, after a meeting was booked or cancelled. */
@@ -31,21 +32,24 @@ record MeetingFollowUp(MeetingCommandHandler work) {
         : updated;
   }
 
-  MeetingCommandHandler.UpdatedMeeting after(MeetingCommand command, MeetingCommandHandler.UpdatedMeeting updated) {
+  MeetingCommandHandler.UpdatedMeeting after(
+      MeetingCommand command, MeetingCommandHandler.UpdatedMeeting updated) {
     if (command instanceof ScheduleCommand.CallOffMeeting) {
       return afterBooking(updated);
     }
     if (command instanceof AgendaCommand.DecideItem decided && hasMatters()) {
       return afterDecision(decided.item(), updated);
     }
-    if ((command instanceof AttendanceCommand || command instanceof AgendaCommand.ListItem) && meetsDuties()) {
+    if ((command instanceof AttendanceCommand || command instanceof AgendaCommand.ListItem)
+        && meetsDuties()) {
       completeDuties(updated);
     }
     return updated;
   }
 
   private boolean hasMatters() {
-    return work.change().data().history().versions().stream().anyMatch(version -> !version.matterTypes().isEmpty());
+    return work.change().data().history().versions().stream()
+        .anyMatch(version -> !version.matterTypes().isEmpty());
   }
 
   private boolean meetsDuties() {
@@ -56,39 +60,66 @@ record MeetingFollowUp(MeetingCommandHandler work) {
   }
 
   private boolean isMetByMeeting(Step step) {
-    return step instanceof Step.Obligation duty && duty.metByMeetingOf().equals(Optional.of(work.body()));
+    return step instanceof Step.Obligation duty
+        && duty.metByMeetingOf().equals(Optional.of(work.body()));
   }
 
   private Optional<MeetingStatus> status(MeetingCommandHandler.UpdatedMeeting updated) {
-    return Engine.assess(work.bodyFile(updated.journal(), Optional.of(updated.meeting())), updated.meeting(), work.now());
+    return Engine.assess(
+        work.bodyFile(updated.journal(), Optional.of(updated.meeting())),
+        updated.meeting(),
+        work.now());
   }
 
-  private MeetingCommandHandler.UpdatedMeeting afterDecision(String item, MeetingCommandHandler.UpdatedMeeting updated) {
+  private MeetingCommandHandler.UpdatedMeeting afterDecision(
+      String item, MeetingCommandHandler.UpdatedMeeting updated) {
     CaseRow row = work.caseOf(status(updated).flatMap(meeting -> meeting.item(item)).orElseThrow());
-    return MatterFollowUp.after(work.change(), row, work.change().data().caseFile(row, work.now()).assessment())
+    return MatterFollowUp.after(
+            work.change(), row, work.change().data().caseFile(row, work.now()).assessment())
         ? new MeetingCommandHandler.UpdatedMeeting(work.journal(), updated.meeting())
         : updated;
   }
 
-  /** Once a meeting has attendance, it completes the duties that it meets in the cases on its agenda. */
+  /**
+   * Once a meeting has attendance, it completes the duties that it meets in the cases on its
+   * agenda.
+   */
   private void completeDuties(MeetingCommandHandler.UpdatedMeeting updated) {
-    status(updated).filter(MeetingStatus::attended)
-        .ifPresent(meeting -> meeting.items().forEach(item -> completeDuties(item, meeting.startsAt())));
+    status(updated)
+        .filter(MeetingStatus::attended)
+        .ifPresent(
+            meeting -> meeting.items().forEach(item -> completeDuties(item, meeting.startsAt())));
   }
 
   private void completeDuties(MeetingStatus.ItemStanding item, EventTime held) {
     CaseRow row = work.caseOf(item);
-    List<StepStatus> steps = work.change().data().caseFile(row, work.now()).assessment().review(item.review()).map(ReviewStatus::steps).orElse(List.of());
-    CommandOptions options = held.day().isBefore(LondonTime.dayOf(work.now()))
-        ? new CommandOptions(EntryBasis.REPORT, Optional.of(held), Optional.empty(), Optional.empty(), Optional.empty())
-        : CommandOptions.now();
-    CaseCommandHandler cases = new CaseCommandHandler(new CommandContext(work.change().request(), options));
+    List<StepStatus> steps =
+        work.change()
+            .data()
+            .caseFile(row, work.now())
+            .assessment()
+            .review(item.review())
+            .map(ReviewStatus::steps)
+            .orElse(List.of());
+    CommandOptions options =
+        held.day().isBefore(LondonTime.dayOf(work.now()))
+            ? new CommandOptions(
+                EntryBasis.REPORT,
+                Optional.of(held),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty())
+            : CommandOptions.now();
+    CaseCommandHandler cases =
+        new CaseCommandHandler(new CommandContext(work.change().request(), options));
     for (StepStatus step : steps) {
       if (step.state() != StepStatus.State.OPEN || !isMetByMeeting(step.step())) {
         continue;
       }
       PartnershipData.Journal journal = work.change().data().caseFile(row, work.now()).journal();
-      ProgressEvent.StepDone done = new ProgressEvent.StepDone(item.review(), step.step().id(), Optional.empty(), Optional.empty(), Map.of());
+      ProgressEvent.StepDone done =
+          new ProgressEvent.StepDone(
+              item.review(), step.step().id(), Optional.empty(), Optional.empty(), Map.of());
       if (!isRecorded(done, held.day(), journal)) {
         cases.appendIfAccepted(row, journal, List.of(done));
       }
@@ -96,10 +127,14 @@ record MeetingFollowUp(MeetingCommandHandler work) {
   }
 
   /** A withdrawn entry counts, so that later attendance does not undo a correction. */
-  private static boolean isRecorded(ProgressEvent.StepDone done, LocalDate day, PartnershipData.Journal journal) {
+  private static boolean isRecorded(
+      ProgressEvent.StepDone done, LocalDate day, PartnershipData.Journal journal) {
     return journal.entries().stream()
-        .anyMatch(entry -> entry.what() instanceof ProgressEvent.StepDone earlier
-            && earlier.review().equals(done.review()) && earlier.step().equals(done.step())
-            && entry.metadata().happened().day().equals(day));
+        .anyMatch(
+            entry ->
+                entry.what() instanceof ProgressEvent.StepDone earlier
+                    && earlier.review().equals(done.review())
+                    && earlier.step().equals(done.step())
+                    && entry.metadata().happened().day().equals(day));
   }
 }

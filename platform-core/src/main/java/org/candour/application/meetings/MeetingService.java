@@ -44,8 +44,13 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
         new NewMeetingCommand.CallMeeting(body, startsAt, mode),
         options,
         Optional.empty(),
-        context -> { MeetingCommandHandler handler = entries(context, body);
-return toResult(context, body, new MeetingFollowUp(handler).afterBooking(handler.call(startsAt, mode))); },
+        context -> {
+          MeetingCommandHandler handler = entries(context, body);
+          return toResult(
+              context,
+              body,
+              new MeetingFollowUp(handler).afterBooking(handler.call(startsAt, mode)));
+        },
         where -> replay(user, body, where));
   }
 
@@ -65,7 +70,10 @@ return toResult(context, body, new MeetingFollowUp(handler).afterBooking(handler
           MeetingCommandHandler.UpdatedMeeting called =
               handler.call(calls.startsAt(), calls.mode());
           return toResult(
-              context, calls.body(), new MeetingFollowUp(handler).afterBooking(handler.handle(called.meeting(), called.journal(), item)));
+              context,
+              calls.body(),
+              new MeetingFollowUp(handler)
+                  .afterBooking(handler.handle(called.meeting(), called.journal(), item)));
         },
         where -> replay(user, calls.body(), where));
   }
@@ -91,7 +99,11 @@ return toResult(context, body, new MeetingFollowUp(handler).afterBooking(handler
                     new MeetingViewBuilder(context.request()).of(body, meeting, journal),
                     Outcome.Changed::new));
           }
-          return toResult(context, body, new MeetingFollowUp(handler).after(command, handler.handle(meeting, journal, command)));
+          return toResult(
+              context,
+              body,
+              new MeetingFollowUp(handler)
+                  .after(command, handler.handle(meeting, journal, command)));
         },
         where -> replay(user, body, where));
   }

@@ -1,7 +1,6 @@
 package org.candour.application.meetings;
 
 import java.time.Instant;
-import org.candour.engine.assessment.MatterAnswers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -41,6 +40,7 @@ import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.access.BodyVisibility;
+import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.Invitees;
 import org.candour.engine.meetings.Invitees.Invitee;
@@ -242,7 +242,10 @@ record MeetingViewBuilder(RequestContext request) {
           item.caseId(),
           label(
               reference,
-              type(summary, item.review()).filter(ReviewType::isMatter).map(type -> matterTitle(type, reference, item)).orElseGet(() -> CaseViewBuilder.title(summary.facts(), reference)),
+              type(summary, item.review())
+                  .filter(ReviewType::isMatter)
+                  .map(type -> matterTitle(type, reference, item))
+                  .orElseGet(() -> CaseViewBuilder.title(summary.facts(), reference)),
               item,
               summary,
               attendees));
@@ -251,10 +254,18 @@ record MeetingViewBuilder(RequestContext request) {
   }
 
   private String matterTitle(ReviewType type, String reference, ItemStanding item) {
-List<JournalEntry> journal = request.data().caseFile(item.caseId(), request.now()).journal().entries();
-return new MatterAnswers(journal, Instant.MAX).title().filter(title -> request.reads(item.caseId(), item.review())).orElse(type.name()) + " (" + reference + ")"; }
+    List<JournalEntry> journal =
+        request.data().caseFile(item.caseId(), request.now()).journal().entries();
+    return new MatterAnswers(journal, Instant.MAX)
+            .title()
+            .filter(title -> request.reads(item.caseId(), item.review()))
+            .orElse(type.name())
+        + " ("
+        + reference
+        + ")";
+  }
 
-private MeetingView.CaseLabel label(
+  private MeetingView.CaseLabel label(
       String reference,
       String title,
       ItemStanding item,

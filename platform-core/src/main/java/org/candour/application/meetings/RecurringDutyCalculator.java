@@ -1,6 +1,5 @@
 package org.candour.application.meetings;
 
-import org.candour.application.store.matters.MatterRepository;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
@@ -16,6 +15,7 @@ import org.candour.application.store.DueRow;
 import org.candour.application.store.Ids;
 import org.candour.application.store.PageOfCases;
 import org.candour.application.store.Store;
+import org.candour.application.store.matters.MatterRepository;
 import org.candour.domain.body.frequency.AfterOccasion;
 import org.candour.domain.body.frequency.Frequency;
 import org.candour.domain.body.frequency.WhileLive;
@@ -152,18 +152,26 @@ public record RecurringDutyCalculator(
                     known.beginning(LondonTime.dayOf(storedPartnership.openedAt())))
             .orElse(known);
     for (RecurringDuty duty : duties(framework, body).toList()) {
-if (duty.opens().isPresent()) { own = own.withDone(duty.id(), finished(duty.opens().get())); } }
-return dependsOnCases(framework, body) ? own.withCases(framework, openCases()) : own;
+      if (duty.opens().isPresent()) {
+        own = own.withDone(duty.id(), finished(duty.opens().get()));
+      }
+    }
+    return dependsOnCases(framework, body) ? own.withCases(framework, openCases()) : own;
   }
 
-/** Returns the days on which matters of a type were finished. One that a decision closed early is not. */
-private List<LocalDate> finished(String type) {
-return tx.repository(MatterRepository.class).ofType(p, type).stream()
-.filter(row -> row.status().equals("concluded"))
-.flatMap(row -> data.caseFile(row, now).assessment().matter().stream())
-.filter(matter -> matter.closed().isEmpty())
-.flatMap(matter -> matter.ended().stream())
-.map(ending -> ending.when().day()).toList(); }
+  /**
+   * Returns the days on which matters of a type were finished. One that a decision closed early is
+   * not.
+   */
+  private List<LocalDate> finished(String type) {
+    return tx.repository(MatterRepository.class).ofType(p, type).stream()
+        .filter(row -> row.status().equals("concluded"))
+        .flatMap(row -> data.caseFile(row, now).assessment().matter().stream())
+        .filter(matter -> matter.closed().isEmpty())
+        .flatMap(matter -> matter.ended().stream())
+        .map(ending -> ending.when().day())
+        .toList();
+  }
 
   private static boolean dependsOnCases(Framework framework, String body) {
     Stream<Frequency> meetings =

@@ -1,6 +1,5 @@
 package org.candour.application.retention;
 
-import org.candour.domain.pathway.ReviewType;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,6 +30,7 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.RetentionEvent.RetentionEnded;
 import org.candour.domain.pathway.RetentionRules;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
@@ -73,9 +73,15 @@ record RetentionQueries(RequestContext request) {
   }
 
   Row row(String reference, RetentionStatus retentionStatus) {
-String name = request.data().history().versions().stream().flatMap(version -> version.matterTypes().stream())
- .filter(type -> reference.startsWith(type.matter().orElseThrow().prefix() + "-")).map(ReviewType::name).findFirst().orElse("Case");
-    return Row.of(new RetainedRecordId.Case(reference), name + " " + reference, retentionStatus); }
+    String name =
+        request.data().history().versions().stream()
+            .flatMap(version -> version.matterTypes().stream())
+            .filter(type -> reference.startsWith(type.matter().orElseThrow().prefix() + "-"))
+            .map(ReviewType::name)
+            .findFirst()
+            .orElse("Case");
+    return Row.of(new RetainedRecordId.Case(reference), name + " " + reference, retentionStatus);
+  }
 
   Row row(RetainedRecordId.Meeting of, RetentionStatus retentionStatus) {
     return Row.of(of, title(of.body(), retentionStatus), retentionStatus);

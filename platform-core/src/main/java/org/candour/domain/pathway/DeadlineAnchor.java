@@ -15,9 +15,9 @@ public sealed interface DeadlineAnchor {
   record FactDate(String fact, String name) implements DeadlineAnchor {}
 
   /** The latest date given in answer to a question of the review. */
-record AnsweredDate(String question, String name) implements DeadlineAnchor {}
+  record AnsweredDate(String question, String name) implements DeadlineAnchor {}
 
-/** The receipt of the referral that began the review. */
+  /** The receipt of the referral that began the review. */
   record Referral(String name) implements DeadlineAnchor {}
 
   /** The completion of a step, by doing, deciding or answering it. */

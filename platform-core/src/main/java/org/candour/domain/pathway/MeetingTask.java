@@ -3,7 +3,8 @@ package org.candour.domain.pathway;
 /**
  * The preparation for a meeting that completes a duty, so that it need not be ticked off as well.
  *
- * @param decision the id of the decision that the meeting is to make, or of the body for {@link Kind#HELD}
+ * @param decision the id of the decision that the meeting is to make, or of the body for {@link
+ *     Kind#HELD}
  */
 public record MeetingTask(Kind kind, String decision) {
   /** The kinds of preparation. */
@@ -12,6 +13,7 @@ public record MeetingTask(Kind kind, String decision) {
     BOOKING,
     /** Sending that meeting's pack to its members. */
     PAPERS,
-/** Holding any meeting of a body with the case on its agenda. */
-HELD }
+    /** Holding any meeting of a body with the case on its agenda. */
+    HELD
+  }
 }

@@ -117,9 +117,11 @@ public record ReviewType(
   }
 
   /** Returns whether a decision goes on its body's next agenda as soon as it is open. */
-public boolean goesOnNextAgenda(String step) { return matter.filter(type -> type.nextAgenda().contains(step)).isPresent(); }
+  public boolean goesOnNextAgenda(String step) {
+    return matter.filter(type -> type.nextAgenda().contains(step)).isPresent();
+  }
 
-public boolean isMatter() {
+  public boolean isMatter() {
     return matter.isPresent();
   }
 

@@ -179,9 +179,11 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
     }
 
     /** Returns the id of the body whose meetings on the case complete the duty. */
-public Optional<String> metByMeetingOf() { return completedBy(MeetingTask.Kind.HELD); }
+    public Optional<String> metByMeetingOf() {
+      return completedBy(MeetingTask.Kind.HELD);
+    }
 
-/** Returns the names of those notified. */
+    /** Returns the names of those notified. */
     public List<String> told() {
       return tells.stream().map(Owner::name).toList();
     }

@@ -18,12 +18,18 @@ public record StepLabels(
     Optional<String> done,
     Optional<Stage> stage,
     Optional<String> clock,
-    Optional<String> milestone, Optional<String> phase) {
+    Optional<String> milestone,
+    Optional<String> phase) {
 
   /** The labels of a step whose framework gives it only a name. */
   public static final StepLabels NONE =
       new StepLabels(
-          Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
 
   /** A stage of a review, with its position in the review's list of stages. */
   public record Stage(String name, int position) {}

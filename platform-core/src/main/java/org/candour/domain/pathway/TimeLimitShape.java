@@ -1,6 +1,5 @@
 package org.candour.domain.pathway;
 
-import org.candour.domain.time.Days;
 import java.time.DayOfWeek;
 import java.util.List;
 import java.util.Optional;
@@ -8,6 +7,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.candour.domain.rule.RuleDescription;
 import org.candour.domain.time.BlackoutDays;
+import org.candour.domain.time.Days;
 import org.candour.domain.time.Limit;
 import org.candour.domain.time.MinimumGap;
 import org.candour.domain.time.Recurrence;
@@ -41,9 +41,14 @@ public sealed interface TimeLimitShape {
     }
 
     @Override
-    public RuleDescription describe(UnaryOperator<String> steps) { return RuleDescription.of("It is due no later than " + limitText() + "."); }
+    public RuleDescription describe(UnaryOperator<String> steps) {
+      return RuleDescription.of("It is due no later than " + limitText() + ".");
+    }
 
-    private String limitText() { return anchor instanceof DeadlineAnchor.AnsweredDate && limit.equals(new Days(0)) ? anchor.name() : limit.since(anchor.name());
+    private String limitText() {
+      return anchor instanceof DeadlineAnchor.AnsweredDate && limit.equals(new Days(0))
+          ? anchor.name()
+          : limit.since(anchor.name());
     }
   }
 

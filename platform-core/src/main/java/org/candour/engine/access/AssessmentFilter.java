@@ -158,7 +158,8 @@ record AssessmentFilter(
         offers,
         review.closed().filter(closed -> outcomes.contains(closed.by().id())),
         review.ended().filter(ended -> outcomes.contains(ended.by().id())),
-        List.of(), Map.of());
+        List.of(),
+        Map.of());
   }
 
   private static StepStatus keepingOvertaken(StepStatus whole, StepStatus shown) {

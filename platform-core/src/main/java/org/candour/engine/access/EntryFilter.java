@@ -204,7 +204,9 @@ final class EntryFilter {
   }
 
   private boolean seesReferral(String review) {
-    return reader.referred(review) || (assessment.matter().isPresent() && reader.isAskedForReturn()) || shared.contains(new ReviewStepKey(review, Paper.REFERRAL));
+    return reader.referred(review)
+        || (assessment.matter().isPresent() && reader.isAskedForReturn())
+        || shared.contains(new ReviewStepKey(review, Paper.REFERRAL));
   }
 
   private boolean isShared(JournalEvent event) {

@@ -1,13 +1,12 @@
 package org.candour.engine.assessment;
 
-import org.candour.engine.validation.KnownEntry;
-import org.candour.domain.journal.ReviewStepKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.DeadlineAnchor.FactDate;
 import org.candour.domain.pathway.DeadlineAnchor.FirstOf;
@@ -20,6 +19,7 @@ import org.candour.domain.time.OnDate;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.assessment.TimeLimitCalculator.Anchored;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * Resolves the anchors of one review, the events that deadlines count from, to their actual or
@@ -43,8 +43,10 @@ record AnchorResolver(
           .moment()
           .map(when -> new Anchored(when, index.placeOf(fact.fact())));
     }
-    if (anchor instanceof DeadlineAnchor.AnsweredDate answered) { return answered(answered.question()); }
-if (anchor instanceof StepMet step) {
+    if (anchor instanceof DeadlineAnchor.AnsweredDate answered) {
+      return answered(answered.question());
+    }
+    if (anchor instanceof StepMet step) {
       StepStatus status = steps.apply(step.step());
       return status.since().map(when -> new Anchored(when, status.place().orElse(0L)));
     }
@@ -53,14 +55,27 @@ if (anchor instanceof StepMet step) {
         : planned(anchor);
   }
 
-  /** Reads the whole journal, because a date set by a step still applies once that step is reopened. */
-private Optional<Anchored> answered(String question) {
-return index.all().stream().filter(KnownEntry::isActive)
-.filter(known -> known.place() == review.opening().place() || ReviewStepKey.from(known.what()).filter(key -> key.review().equals(review.id())).isPresent())
-.flatMap(known -> Stream.ofNullable(known.what().answers().get(question)).flatMap(value -> value.moment().stream()).map(when -> new Anchored(when, known.place())))
-.reduce((earlier, later) -> later); }
+  /**
+   * Reads the whole journal, because a date set by a step still applies once that step is reopened.
+   */
+  private Optional<Anchored> answered(String question) {
+    return index.all().stream()
+        .filter(KnownEntry::isActive)
+        .filter(
+            known ->
+                known.place() == review.opening().place()
+                    || ReviewStepKey.from(known.what())
+                        .filter(key -> key.review().equals(review.id()))
+                        .isPresent())
+        .flatMap(
+            known ->
+                Stream.ofNullable(known.what().answers().get(question))
+                    .flatMap(value -> value.moment().stream())
+                    .map(when -> new Anchored(when, known.place())))
+        .reduce((earlier, later) -> later);
+  }
 
-/** Returns whether the anchor depends on a partial date. */
+  /** Returns whether the anchor depends on a partial date. */
   boolean hasPartialDate(DeadlineAnchor anchor) {
     return anchor
         .parts()

@@ -44,7 +44,7 @@ public final class ReviewJournalIndex {
   private final Map<String, LocalDate> extensions = new HashMap<>();
   private final Map<String, LocalDate> individualDeadlines = new HashMap<>();
   private final Set<String> involved = new TreeSet<>();
-private final Map<String, LocalDate> namedOn = new HashMap<>();
+  private final Map<String, LocalDate> namedOn = new HashMap<>();
 
   ReviewJournalIndex(KnownEntry opening, ReviewOpened opened) {
     this(opening, opened, opening.entry().metadata().framework());
@@ -214,7 +214,7 @@ private final Map<String, LocalDate> namedOn = new HashMap<>();
     all.add(known);
     if (known.what() instanceof AgenciesNamed named) {
       involved.addAll(named.agencies());
-named.agencies().forEach(agency -> namedOn.putIfAbsent(agency, known.happened().day()));
+      named.agencies().forEach(agency -> namedOn.putIfAbsent(agency, known.happened().day()));
     } else if (known.what() instanceof AgenciesAsked asked) {
       asked
           .by()
@@ -252,9 +252,11 @@ named.agencies().forEach(agency -> namedOn.putIfAbsent(agency, known.happened().
   }
 
   /** Returns the day on which each agency was first named as involved. */
-public Map<String, LocalDate> namedOn() { return namedOn; }
+  public Map<String, LocalDate> namedOn() {
+    return namedOn;
+  }
 
-public Set<String> involved() {
+  public Set<String> involved() {
     return involved;
   }
 

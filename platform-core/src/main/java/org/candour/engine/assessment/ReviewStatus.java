@@ -1,18 +1,18 @@
 package org.candour.engine.assessment;
 
 import java.time.LocalDate;
-import java.util.Map;
-import org.candour.domain.pathway.Owner;
-import org.candour.domain.pathway.StepGuard;
-import java.util.stream.Stream;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
@@ -41,18 +41,30 @@ public record ReviewStatus(
     List<Offer> offers,
     Optional<ReviewEnding> closed,
     Optional<ReviewEnding> ended,
-    List<Reason> prohibited, Map<String, LocalDate> namedOn) {
+    List<Reason> prohibited,
+    Map<String, LocalDate> namedOn) {
   public ReviewStatus {
     tests = LazyList.orCopy(tests);
     steps = List.copyOf(steps);
     offers = LazyList.orCopy(offers);
     prohibited = List.copyOf(prohibited);
-namedOn = Map.copyOf(namedOn);
+    namedOn = Map.copyOf(namedOn);
   }
 
   public ReviewStatus withOffers(List<Offer> offers) {
     return new ReviewStatus(
-        review, type, version, opened, agency, tests, steps, offers, closed, ended, prohibited, namedOn);
+        review,
+        type,
+        version,
+        opened,
+        agency,
+        tests,
+        steps,
+        offers,
+        closed,
+        ended,
+        prohibited,
+        namedOn);
   }
 
   /** Returns a copy that notes deadlines whose responsible role is vacant. */
@@ -105,7 +117,8 @@ namedOn = Map.copyOf(namedOn);
         offers.stream().filter(o -> !gone.contains(o.step())).toList(),
         closed,
         ended,
-        prohibited, namedOn);
+        prohibited,
+        namedOn);
   }
 
   ReviewStatus withheld() {
@@ -120,12 +133,24 @@ namedOn = Map.copyOf(namedOn);
         List.of(),
         Optional.empty(),
         Optional.empty(),
-        List.of(), Map.of());
+        List.of(),
+        Map.of());
   }
 
   public ReviewStatus with(List<StepStatus> steps) {
     return new ReviewStatus(
-        review, type, version, opened, agency, tests, steps, offers, closed, ended, prohibited, namedOn);
+        review,
+        type,
+        version,
+        opened,
+        agency,
+        tests,
+        steps,
+        offers,
+        closed,
+        ended,
+        prohibited,
+        namedOn);
   }
 
   ReviewStatus testedOn(Facts facts) {
@@ -140,7 +165,8 @@ namedOn = Map.copyOf(namedOn);
         offers,
         closed,
         ended,
-        prohibited, namedOn);
+        prohibited,
+        namedOn);
   }
 
   public Optional<StepStatus> step(String id) {
@@ -148,17 +174,26 @@ namedOn = Map.copyOf(namedOn);
   }
 
   /**
- * Returns the day since which a step has been waiting for an owner: when the last thing that it depends on happened.
- *
- * @param owner the owner's code
- */
-public LocalDate waitingSince(Step step, String owner) {
-Stream<String> earlier = Stream.concat(step.guard().prerequisites().map(StepGuard.After::step), step instanceof Step.Endorsement endorsement ? Stream.of(endorsement.of()) : Stream.empty());
-return Stream.concat(earlier.flatMap(id -> step(id).flatMap(StepStatus::met).stream()).map(EventTime::day),
- Stream.ofNullable(namedOn.get(owner.replaceFirst("^agency:", ""))).filter(day -> step.owner() instanceof Owner.EachInvolvedAgency))
-.reduce(opened.day(), (a, b) -> b.isAfter(a) ? b : a); }
+   * Returns the day since which a step has been waiting for an owner: when the last thing that it
+   * depends on happened.
+   *
+   * @param owner the owner's code
+   */
+  public LocalDate waitingSince(Step step, String owner) {
+    Stream<String> earlier =
+        Stream.concat(
+            step.guard().prerequisites().map(StepGuard.After::step),
+            step instanceof Step.Endorsement endorsement
+                ? Stream.of(endorsement.of())
+                : Stream.empty());
+    return Stream.concat(
+            earlier.flatMap(id -> step(id).flatMap(StepStatus::met).stream()).map(EventTime::day),
+            Stream.ofNullable(namedOn.get(owner.replaceFirst("^agency:", "")))
+                .filter(day -> step.owner() instanceof Owner.EachInvolvedAgency))
+        .reduce(opened.day(), (a, b) -> b.isAfter(a) ? b : a);
+  }
 
-/** Returns the deadlines of all steps. */
+  /** Returns the deadlines of all steps. */
   public List<StepDeadline> due() {
     return steps.stream().flatMap(s -> s.due().stream()).toList();
   }

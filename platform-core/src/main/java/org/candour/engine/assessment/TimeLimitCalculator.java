@@ -224,7 +224,9 @@ record TimeLimitCalculator(
   }
 
   private static String words(DeadlineCalculation calculation, DeadlineAnchor anchor) {
-if (anchor instanceof DeadlineAnchor.AnsweredDate) { return calculation.date() + ". This is " + anchor.name() + "."; }
+    if (anchor instanceof DeadlineAnchor.AnsweredDate) {
+      return calculation.date() + ". This is " + anchor.name() + ".";
+    }
     return calculation.words() + ". Counted from: " + anchor.name() + ".";
   }
 }

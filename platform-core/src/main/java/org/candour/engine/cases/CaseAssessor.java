@@ -183,7 +183,8 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
             List.of(),
             closed,
             type.isOfCase() ? closed : closed.or(() -> ReviewEnding.byLastStep(all)),
-            new Prohibitions(type, index.facts()).all(), review.namedOn());
+            new Prohibitions(type, index.facts()).all(),
+            review.namedOn());
     return status.owedBy(responsible(framework, index, status));
   }
 

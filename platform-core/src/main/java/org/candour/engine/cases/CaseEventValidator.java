@@ -81,7 +81,7 @@ public final class CaseEventValidator {
     MatterValidator.validateClosing(event, context, result);
     (event instanceof FileAttached file ? file.of() : ReviewStepKey.from(event))
         .ifPresent(key -> CommissionValidator.checkOwnReview(key, context, caseFile, result));
-AnsweredDeadlineValidator.validate(event, context, result);
+    AnsweredDeadlineValidator.validate(event, context, result);
     dispatch(event, context, caseFile, readership, result);
   }
 

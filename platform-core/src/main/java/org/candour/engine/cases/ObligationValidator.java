@@ -66,8 +66,14 @@ final class ObligationValidator {
           result);
     } else {
       stepDone.agency().ifPresent(a -> result.addViolation(notByAgency(step)));
-      boolean recordsMeeting = step.metByMeetingOf().filter(body -> context.isBusinessUnit() || context.holds(new Owner.OfBody(body, body))).isPresent();
-if (!recordsMeeting) { result.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name())); }
+      boolean recordsMeeting =
+          step.metByMeetingOf()
+              .filter(
+                  body -> context.isBusinessUnit() || context.holds(new Owner.OfBody(body, body)))
+              .isPresent();
+      if (!recordsMeeting) {
+        result.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name()));
+      }
     }
   }
 

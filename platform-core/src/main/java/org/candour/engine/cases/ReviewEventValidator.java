@@ -1,6 +1,5 @@
 package org.candour.engine.cases;
 
-import org.candour.domain.pathway.ReviewType;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
@@ -8,6 +7,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.validation.ValidationResult;
 
@@ -32,10 +32,22 @@ final class ReviewEventValidator {
 
   private static void validateOpening(CaseContext context, ValidationResult result) {
     if (context.assessment().reference().isPresent()) {
-      result.addViolation(Reason.integrity("what", "This case has already been opened.")); }
-// The policy says who opens a matter, and may name the scrutineer.
-boolean matter = context.proposal().what().stream().anyMatch(event -> event instanceof ReviewOpened opened && context.framework().pathway(opened.type()).filter(ReviewType::isMatter).isPresent());
-if (!matter) { result.addViolation(context.outsiderRefusal()); }
+      result.addViolation(Reason.integrity("what", "This case has already been opened."));
+    }
+    // The policy says who opens a matter, and may name the scrutineer.
+    boolean matter =
+        context.proposal().what().stream()
+            .anyMatch(
+                event ->
+                    event instanceof ReviewOpened opened
+                        && context
+                            .framework()
+                            .pathway(opened.type())
+                            .filter(ReviewType::isMatter)
+                            .isPresent());
+    if (!matter) {
+      result.addViolation(context.outsiderRefusal());
+    }
   }
 
   /** Any user with a role may record facts. Unknown facts are refused by name. */

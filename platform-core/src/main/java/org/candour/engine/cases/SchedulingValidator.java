@@ -30,9 +30,10 @@ final class SchedulingValidator {
             status -> {
               if (status.step() instanceof Step.Decision) {
                 validate(sittingPlanned, status, context, result);
-              } else if (status.step() instanceof Step.Obligation duty && duty.metByMeetingOf().equals(Optional.of(sittingPlanned.body()))) {
-validateProgressItem(sittingPlanned, status, context, result);
-} else {
+              } else if (status.step() instanceof Step.Obligation duty
+                  && duty.metByMeetingOf().equals(Optional.of(sittingPlanned.body()))) {
+                validateProgressItem(sittingPlanned, status, context, result);
+              } else {
                 validateEndorsementItem(sittingPlanned, status, context, result);
               }
             });
@@ -63,11 +64,19 @@ validateProgressItem(sittingPlanned, status, context, result);
   }
 
   /** A duty that a meeting meets puts the case on the agenda without a decision to make. */
-private static void validateProgressItem(SittingPlanned planned, StepStatus status, CaseContext context, ValidationResult result) {
-if (status.isDone()) { result.addViolation(Reason.integrity("step", "“" + status.step().name() + "” needs no further meeting.")); }
-if (!context.isBusinessUnit() && !context.holds(new Owner.OfBody(planned.body(), planned.body()))) { result.addViolation(notAuthorised()); } }
+  private static void validateProgressItem(
+      SittingPlanned planned, StepStatus status, CaseContext context, ValidationResult result) {
+    if (status.isDone()) {
+      result.addViolation(
+          Reason.integrity("step", "“" + status.step().name() + "” needs no further meeting."));
+    }
+    if (!context.isBusinessUnit()
+        && !context.holds(new Owner.OfBody(planned.body(), planned.body()))) {
+      result.addViolation(notAuthorised());
+    }
+  }
 
-private static Reason notAuthorised() {
+  private static Reason notAuthorised() {
     return Reason.authority(
             "Only the business unit or a member of the group can change the agenda.")
         .withRemedy("Ask the business unit to put it on the agenda.");
@@ -133,8 +142,14 @@ private static Reason notAuthorised() {
     if (!isPlannedBody(decides, sittingPlanned)) {
       result.addViolation(notThisMeeting(step, rung, taker.orElse(decides)));
     }
-    boolean escalated = status.state() == State.OPEN && context.assessment().matter().filter(matter -> matter.type().goesOnNextAgenda(step.id())).isPresent();
-if (!context.isBusinessUnit() && !context.holds(decides) && !escalated) {
+    boolean escalated =
+        status.state() == State.OPEN
+            && context
+                .assessment()
+                .matter()
+                .filter(matter -> matter.type().goesOnNextAgenda(step.id()))
+                .isPresent();
+    if (!context.isBusinessUnit() && !context.holds(decides) && !escalated) {
       result.addViolation(notAuthorised());
     }
     if (!context.reported()) {

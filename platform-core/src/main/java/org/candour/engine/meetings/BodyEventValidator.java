@@ -259,12 +259,18 @@ record BodyEventValidator(
   }
 
   /** The matter's own entry, made with this one, is refused unless it really is escalated. */
-private boolean isEscalation(JournalEvent event) {
-return event instanceof ItemListed listed && bodyFile.frameworks().versions().stream().flatMap(version -> version.matterTypes().stream()).anyMatch(type -> type.goesOnNextAgenda(listed.step())); }
+  private boolean isEscalation(JournalEvent event) {
+    return event instanceof ItemListed listed
+        && bodyFile.frameworks().versions().stream()
+            .flatMap(version -> version.matterTypes().stream())
+            .anyMatch(type -> type.goesOnNextAgenda(listed.step()));
+  }
 
-private void mayRecord(JournalEvent event) {
+  private void mayRecord(JournalEvent event) {
     boolean self = event instanceof InterestDeclared i && i.person().equals(proposal.by().person());
-    if (!self && !isEscalation(event) && !MeetingRecorders.includes(proposal.by().person(), bodyFile.body(), authority)) {
+    if (!self
+        && !isEscalation(event)
+        && !MeetingRecorders.includes(proposal.by().person(), bodyFile.body(), authority)) {
       result.addViolation(
           Reason.authority(
                   "Meetings of the "

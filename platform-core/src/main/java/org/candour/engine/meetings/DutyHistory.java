@@ -1,6 +1,5 @@
 package org.candour.engine.meetings;
 
-import java.util.stream.Stream;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.domain.body.MeetingProgramme.Held;
 import org.candour.domain.body.frequency.Occurrences;
 import org.candour.domain.body.frequency.Occurrences.Live;
@@ -65,12 +65,18 @@ public record DutyHistory(
   }
 
   /** Returns a copy in which a duty was also carried out on these days. */
-public DutyHistory withDone(String duty, List<LocalDate> days) {
-Map<String, List<Occurrences.Time>> all = new HashMap<>(done);
-all.put(duty, Stream.concat(done.getOrDefault(duty, List.of()).stream(), days.stream().map(Occurrences.Time::on)).toList());
-return new DutyHistory(meetings, all, occasions, live, begins); }
+  public DutyHistory withDone(String duty, List<LocalDate> days) {
+    Map<String, List<Occurrences.Time>> all = new HashMap<>(done);
+    all.put(
+        duty,
+        Stream.concat(
+                done.getOrDefault(duty, List.of()).stream(),
+                days.stream().map(Occurrences.Time::on))
+            .toList());
+    return new DutyHistory(meetings, all, occasions, live, begins);
+  }
 
-/** Returns a copy that starts on this day. */
+  /** Returns a copy that starts on this day. */
   public DutyHistory beginning(LocalDate day) {
     return new DutyHistory(meetings, done, occasions, live, Optional.of(day));
   }

@@ -28,7 +28,8 @@ public final class ProgressOptions {
             List.of(),
             Optional.empty(),
             Optional.empty(),
-            List.of(), Map.of());
+            List.of(),
+            Map.of());
     return new StageCalculator(blank, Optional.empty())
         .stages().stream().skip(1).map(ReviewStage::name).toList(); // the referral is never current
   }

@@ -1,10 +1,10 @@
 package org.candour.engine.progress;
 
-import java.util.stream.IntStream;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
@@ -19,14 +19,16 @@ import org.candour.engine.assessment.StepStatus.State;
  * @param outcome the decision on what follows the referral, once it has been made
  * @param clock the statutory clock that is running, if any
  * @param tasks the steps that can be done now, most urgent first
- * @param phase what the review has become, such as "Practice review, drafting"; empty until a step with a phase opens, and once nothing is outstanding
+ * @param phase the framework's name for what the review has become; empty until a step with a phase
+ *     opens, and once nothing is outstanding
  */
 public record ReviewProgress(
     List<ReviewStage> stages,
     Optional<ReviewOutcome> outcome,
     Optional<StatutoryClock> clock,
-    List<Task> tasks, Optional<String> phase) {
-public ReviewProgress {
+    List<Task> tasks,
+    Optional<String> phase) {
+  public ReviewProgress {
     stages = List.copyOf(stages);
     tasks = List.copyOf(tasks);
   }
@@ -36,20 +38,40 @@ public ReviewProgress {
     Optional<ReviewOutcome> outcome = ReviewOutcome.of(review);
     List<ReviewStage> stages = new StageCalculator(review, outcome).stages();
     return new ReviewProgress(
-        stages, outcome, new ClockSelector(review, now).running(), tasks(review, stages), phase(review, stages)); }
+        stages,
+        outcome,
+        new ClockSelector(review, now).running(),
+        tasks(review, stages),
+        phase(review, stages));
+  }
 
-/** The last phase reached, ignoring steps that opened early in a stage that is still to come. */
-private static Optional<String> phase(ReviewStatus review, List<ReviewStage> stages) {
-if (review.steps().stream().allMatch(StepStatus::isDone)) { return Optional.empty(); }
-int current = IntStream.range(0, stages.size()).filter(i -> stages.get(i).state() == ReviewStage.State.CURRENT).findFirst().orElse(stages.size());
-return review.steps().stream()
-.filter(step -> step.step().labels().phase().isPresent() && (isActionable(step) || step.state() == State.MET))
-.filter(step -> position(step, stages) <= current)
-.sorted(Comparator.comparingInt(step -> position(step, stages)))
-.reduce((earlier, later) -> later).flatMap(step -> step.step().labels().phase()); }
+  /** The last phase reached, ignoring steps that opened early in a stage that is still to come. */
+  private static Optional<String> phase(ReviewStatus review, List<ReviewStage> stages) {
+    if (review.steps().stream().allMatch(StepStatus::isDone)) {
+      return Optional.empty();
+    }
+    int current =
+        IntStream.range(0, stages.size())
+            .filter(i -> stages.get(i).state() == ReviewStage.State.CURRENT)
+            .findFirst()
+            .orElse(stages.size());
+    return review.steps().stream()
+        .filter(
+            step ->
+                step.step().labels().phase().isPresent()
+                    && (isActionable(step) || step.state() == State.MET))
+        .filter(step -> position(step, stages) <= current)
+        .sorted(Comparator.comparingInt(step -> position(step, stages)))
+        .reduce((earlier, later) -> later)
+        .flatMap(step -> step.step().labels().phase());
+  }
 
-private static int position(StepStatus step, List<ReviewStage> stages) {
-return IntStream.range(0, stages.size()).filter(i -> stages.get(i).contains(step.step().id())).findFirst().orElse(0); }
+  private static int position(StepStatus step, List<ReviewStage> stages) {
+    return IntStream.range(0, stages.size())
+        .filter(i -> stages.get(i).contains(step.step().id()))
+        .findFirst()
+        .orElse(0);
+  }
 
   /** Returns the stage that the review has reached; empty if it has none or all are finished. */
   public Optional<ReviewStage> currentStage() {

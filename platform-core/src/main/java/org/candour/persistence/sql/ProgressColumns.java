@@ -44,10 +44,12 @@ final class ProgressColumns {
           "clock_target",
           "clock_counts_closures",
           "concluded_on",
-          "concluded_on_time", "phase_name");
+          "concluded_on_time",
+          "phase_name");
 
   /** The columns of {@code open_task} after its key. */
-  static final List<String> TASK = List.of("kind", "priority", "name", "due_at", "target", "waiting_since");
+  static final List<String> TASK =
+      List.of("kind", "priority", "name", "due_at", "target", "waiting_since");
 
   private ProgressColumns() {}
 
@@ -84,7 +86,8 @@ final class ProgressColumns {
         clock.map(ClockSnapshot::target).orElse(null),
         clock.map(ClockSnapshot::countsClosures).orElse(null),
         row.timeliness().map(ReviewTimeliness::concluded).orElse(null),
-        row.timeliness().map(ReviewTimeliness::onTime).orElse(null), row.phaseName());
+        row.timeliness().map(ReviewTimeliness::onTime).orElse(null),
+        row.phaseName());
   }
 
   static List<@Nullable Object> values(PartnershipId partnership, String caseId, OpenTaskRow row) {
@@ -98,7 +101,8 @@ final class ProgressColumns {
         row.priority(),
         row.name(),
         row.dueAt().map(SqlTimestamps::forStorage).orElse(null),
-        row.target(), row.waitingSince());
+        row.target(),
+        row.waitingSince());
   }
 
   static ReviewItem reviewItem(ResultSet row) throws SQLException {
@@ -125,7 +129,8 @@ final class ProgressColumns {
         clock(row),
         concluded == null
             ? Optional.empty()
-            : Optional.of(new ReviewTimeliness(concluded, row.getBoolean("concluded_on_time"))), row.getString("phase_name"));
+            : Optional.of(new ReviewTimeliness(concluded, row.getBoolean("concluded_on_time"))),
+        row.getString("phase_name"));
   }
 
   private static Optional<ClockSnapshot> clock(ResultSet row) throws SQLException {
@@ -160,6 +165,7 @@ final class ProgressColumns {
         row.getInt("priority"),
         row.getString("name"),
         Optional.ofNullable(row.getTimestamp("due_at")).map(Timestamp::toInstant),
-        row.getBoolean("target"), row.getObject("waiting_since", LocalDate.class));
+        row.getBoolean("target"),
+        row.getObject("waiting_since", LocalDate.class));
   }
 }

@@ -230,7 +230,8 @@ class HomeServiceTest {
             0,
             0,
             Optional.empty(),
-            Optional.empty(), "");
+            Optional.empty(),
+            "");
     db.run(
         tx -> {
           CaseRow withOldTag =

@@ -105,12 +105,12 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
         SchemaNavigator.keys(schema, "then")
             .filter(then -> !SchemaNavigator.ref(then).equals(Optional.of(LIMIT)))
             .ifPresent(then -> read(then, prefix, into));
+        SchemaNavigator.keys(schema, "else").ifPresent(other -> read(other, prefix, into));
         if (SchemaNavigator.keys(schema, "if").stream()
             .anyMatch(test -> test.containsKey("properties"))) {
           into.replaceAll(
               (key, formField) -> before.contains(key) ? formField : formField.withRequired(false));
         }
-        SchemaNavigator.keys(schema, "else").ifPresent(other -> read(other, prefix, into));
         return;
       }
       List<Branch> branches = new ArrayList<>();

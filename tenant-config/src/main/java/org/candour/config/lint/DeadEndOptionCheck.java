@@ -15,7 +15,8 @@ import org.candour.domain.pathway.StepGuard;
 
 /**
  * Reports a decision option that has no effect (no step follows it, it has no {@code counts as},
- * and it neither closes nor reopens anything) when another option of the same decision does.
+ * and it neither closes nor reopens anything) when another option of the same decision does. In a
+ * matter, such an option is simply how the work is finished.
  */
 final class DeadEndOptionCheck implements SemanticChecks.Check {
   @Override
@@ -23,7 +24,9 @@ final class DeadEndOptionCheck implements SemanticChecks.Check {
     return StepTraversal.each(
         framework,
         (review, step) ->
-            step instanceof Step.Decision decision ? of(review, decision) : Stream.empty());
+            step instanceof Step.Decision decision && !review.isMatter()
+                ? of(review, decision)
+                : Stream.empty());
   }
 
   private static Stream<Violation> of(ReviewType review, Step.Decision decision) {

@@ -50,9 +50,20 @@ final class DeadlineAnchorCheck implements SemanticChecks.Check {
       TimeLimitShape shape,
       DeadlineAnchor anchor) {
     if (anchor instanceof DeadlineAnchor.AnsweredDate answered) {
-return review.questions().anyMatch(field -> field.id().equals(answered.question()) && field.kind() == FieldKind.DAY && !field.personal())
-? Optional.empty() : Optional.of("“" + answered.question() + "” is not a question of this review that takes a date and has “personal: no”"); }
-if (anchor instanceof DeadlineAnchor.FactDate date) {
+      return review
+              .questions()
+              .anyMatch(
+                  field ->
+                      field.id().equals(answered.question())
+                          && field.kind() == FieldKind.DAY
+                          && !field.personal())
+          ? Optional.empty()
+          : Optional.of(
+              "“"
+                  + answered.question()
+                  + "” is not a question of this review that takes a date and has “personal: no”");
+    }
+    if (anchor instanceof DeadlineAnchor.FactDate date) {
       return Optional.ofNullable(framework.facts().get(date.fact()))
           .filter(fact -> fact.kind() != FieldKind.DAY && fact.kind() != FieldKind.MOMENT)
           .map(fact -> "“" + fact.label() + "” is not a date");

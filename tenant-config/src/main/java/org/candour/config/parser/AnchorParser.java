@@ -74,12 +74,16 @@ final class AnchorParser {
         : new DeadlineAnchor.LastOf(events, name);
   }
 
-  /** Parses {@code answer}: the date given to a question. A later check finds an unknown question. */
-DeadlineAnchor answered(YamlSection section) {
-String question = section.text("answer");
-return new DeadlineAnchor.AnsweredDate(question, "the date given for “" + steps.questionName(question) + "”"); }
+  /**
+   * Parses {@code answer}: the date given to a question. A later check finds an unknown question.
+   */
+  DeadlineAnchor answered(YamlSection section) {
+    String question = section.text("answer");
+    return new DeadlineAnchor.AnsweredDate(
+        question, "the date given for “" + steps.questionName(question) + "”");
+  }
 
-/** Parses the event that a text names. */
+  /** Parses the event that a text names. */
   DeadlineAnchor named(YamlNode.Text of) {
     return anchor(of);
   }

@@ -41,7 +41,8 @@ final class StepLabelParser {
         text(step, "done"),
         ofReview ? step.optionalText("stage").map(this::stage) : Optional.empty(),
         ofReview ? text(step, "clock") : Optional.empty(),
-        ofReview ? text(step, "milestone") : Optional.empty(), ofReview ? text(step, "phase") : Optional.empty());
+        ofReview ? text(step, "milestone") : Optional.empty(),
+        ofReview ? text(step, "phase") : Optional.empty());
   }
 
   private static Optional<String> text(YamlSection step, String key) {

@@ -29,7 +29,7 @@ import org.candour.domain.rule.Rule;
 final class StepParser {
   private static final String NOT_SET = "not set";
   private static final String MET_BY = "met by";
-private static final String BY_BOOKING = "done by booking";
+  private static final String BY_BOOKING = "done by booking";
   private static final String BY_PAPERS = "done by sending papers";
   private static final String AGREES = "a manager agrees first";
 
@@ -107,7 +107,9 @@ private static final String BY_BOOKING = "done by booking";
         doneOn(section, byReferral),
         labels.labels(section),
         inReview ? publication(section, common) : Optional.empty(),
-        inReview ? meetingTask(section, common.owner()).or(() -> metByMeeting(section, common.owner())) : Optional.empty(),
+        inReview
+            ? meetingTask(section, common.owner()).or(() -> metByMeeting(section, common.owner()))
+            : Optional.empty(),
         inReview ? section.optionalText("requests").map(steps::check) : Optional.empty(),
         inReview
             ? section
@@ -140,21 +142,44 @@ private static final String BY_BOOKING = "done by booking";
   }
 
   /** Parses "meeting", for a duty of a body, or "meeting of" and the id of a body. */
-private Optional<MeetingTask> metByMeeting(YamlSection section, Owner owner) {
-Optional<YamlNode.Text> given = section.optionalText(MET_BY);
-if (given.isEmpty()) { return Optional.empty(); }
-String text = given.get().text();
-if (!text.matches("meeting( of \\S+)?")) {
-context.frameworkErrors().add(given.get().place(), Kind.BAD_VALUE, text, "“meeting”, or “meeting of” and the id of a group");
-return Optional.empty(); }
-Optional<String> body = text.equals("meeting")
- ? Optional.of(owner).filter(Owner.OfBody.class::isInstance).map(of -> ((Owner.OfBody) of).body())
- : Optional.of(context.names().check(SymbolKind.BODY, new YamlNode.Text(given.get().place(), text.substring("meeting of ".length()))));
-if (body.isEmpty() || owner instanceof Owner.ByAgency) { section.reportError(Kind.NOT_TOGETHER, MET_BY + ": " + text, "who: " + owner.name()); }
-if (section.peek("answers")) { section.reportError(Kind.NOT_TOGETHER, MET_BY, "answers"); }
-return body.map(id -> new MeetingTask(MeetingTask.Kind.HELD, id)); }
+  private Optional<MeetingTask> metByMeeting(YamlSection section, Owner owner) {
+    Optional<YamlNode.Text> given = section.optionalText(MET_BY);
+    if (given.isEmpty()) {
+      return Optional.empty();
+    }
+    String text = given.get().text();
+    if (!text.matches("meeting( of \\S+)?")) {
+      context
+          .frameworkErrors()
+          .add(
+              given.get().place(),
+              Kind.BAD_VALUE,
+              text,
+              "“meeting”, or “meeting of” and the id of a group");
+      return Optional.empty();
+    }
+    Optional<String> body =
+        text.equals("meeting")
+            ? Optional.of(owner)
+                .filter(Owner.OfBody.class::isInstance)
+                .map(of -> ((Owner.OfBody) of).body())
+            : Optional.of(
+                context
+                    .names()
+                    .check(
+                        SymbolKind.BODY,
+                        new YamlNode.Text(
+                            given.get().place(), text.substring("meeting of ".length()))));
+    if (body.isEmpty() || owner instanceof Owner.ByAgency) {
+      section.reportError(Kind.NOT_TOGETHER, MET_BY + ": " + text, "who: " + owner.name());
+    }
+    if (section.peek("answers")) {
+      section.reportError(Kind.NOT_TOGETHER, MET_BY, "answers");
+    }
+    return body.map(id -> new MeetingTask(MeetingTask.Kind.HELD, id));
+  }
 
-private Optional<MeetingTask> meetingTask(
+  private Optional<MeetingTask> meetingTask(
       YamlSection section, String key, MeetingTask.Kind kind) {
     return section
         .optionalText(key)

@@ -16,12 +16,14 @@ final class StepSymbolTable {
   private final Map<String, Map<String, String>> outcomes = new LinkedHashMap<>();
   private final Set<String> decisions = new LinkedHashSet<>();
   private final Map<String, String> questions = new LinkedHashMap<>();
-private final String referral;
+  private final String referral;
   private final SymbolTable names;
 
   StepSymbolTable(YamlNode review, SymbolTable names) {
     this(referral(review), below(review, "steps"), names);
-if (review instanceof YamlNode.Keys keys) { keys.at("referral").ifPresent(this::gatherQuestions); }
+    if (review instanceof YamlNode.Keys keys) {
+      keys.at("referral").ifPresent(this::gatherQuestions);
+    }
   }
 
   private StepSymbolTable(String referral, Map<String, YamlNode.Entry> steps, SymbolTable names) {
@@ -42,15 +44,19 @@ if (review instanceof YamlNode.Keys keys) { keys.at("referral").ifPresent(this::
   }
 
   private void gatherQuestions(YamlNode form) {
-below(form, "asks").forEach((id, entry) -> questions.putIfAbsent(id, text(entry.value(), "name", id))); }
+    below(form, "asks")
+        .forEach((id, entry) -> questions.putIfAbsent(id, text(entry.value(), "name", id)));
+  }
 
-/** Returns the wording of a question, or its id if the review does not ask it. */
-String questionName(String question) { return questions.getOrDefault(question, question); }
+  /** Returns the wording of a question, or its id if the review does not ask it. */
+  String questionName(String question) {
+    return questions.getOrDefault(question, question);
+  }
 
-private void gather(String id, YamlNode step) {
+  private void gather(String id, YamlNode step) {
     String name = text(step, "duty", text(step, "decision", text(step, "endorsement", id)));
     called.put(id, name);
-gatherQuestions(step);
+    gatherQuestions(step);
     if (step instanceof YamlNode.Keys keys && keys.at("decision").isPresent()) {
       decisions.add(id);
     }

@@ -246,8 +246,11 @@ final class TimeLimitParser {
           anchors.before(section));
     }
     if (section.has("by") && section.node("by").orElse(null) instanceof YamlNode.Keys keys) {
-return new TimeLimitShape.Within(byTime(section, new Days(0)), YamlSection.read(keys, context.frameworkErrors(), anchors::answered)); }
-Optional<YamlNode.Text> by = section.optionalText("by");
+      return new TimeLimitShape.Within(
+          byTime(section, new Days(0)),
+          YamlSection.read(keys, context.frameworkErrors(), anchors::answered));
+    }
+    Optional<YamlNode.Text> by = section.optionalText("by");
     if (by.isPresent()) {
       return by(by.get(), section);
     }

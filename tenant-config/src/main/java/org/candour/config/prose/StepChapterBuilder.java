@@ -163,7 +163,7 @@ final class StepChapterBuilder {
     describe(
         "clock", "Shown as", labels.clock(), "Until it is completed, the case shows the clock ");
     describe("phase", "Shown as", labels.phase(), "From when it opens, the review is shown as ");
-describe("milestone", "Shown as", labels.milestone(), "Its date is marked on the clock as ");
+    describe("milestone", "Shown as", labels.milestone(), "Its date is marked on the clock as ");
   }
 
   private void describe(String key, String topic, Optional<String> value, String introduction) {
@@ -207,8 +207,19 @@ describe("milestone", "Shown as", labels.milestone(), "Its date is marked on the
             .forKey("done by referral")
             .addStatement(rule, "When", "Making the referral completes this step.");
       }
-      duty.metByMeetingOf().flatMap(displayNames.framework()::body).ifPresent(body -> clauses.forKey("met by").addStatement(rule, "When", "A meeting of the " + body.name() + " with the case on its agenda completes this task."));
-duty.completedBy(MeetingTask.Kind.BOOKING)
+      duty.metByMeetingOf()
+          .flatMap(displayNames.framework()::body)
+          .ifPresent(
+              body ->
+                  clauses
+                      .forKey("met by")
+                      .addStatement(
+                          rule,
+                          "When",
+                          "A meeting of the "
+                              + body.name()
+                              + " with the case on its agenda completes this task."));
+      duty.completedBy(MeetingTask.Kind.BOOKING)
           .ifPresent(
               decision ->
                   clauses

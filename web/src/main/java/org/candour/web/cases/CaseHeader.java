@@ -1,12 +1,12 @@
 package org.candour.web.cases;
 
-import org.candour.application.matters.MatterView;
-import java.util.Optional;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.matters.MatterView;
 import org.candour.application.request.Caller;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
@@ -72,7 +72,9 @@ public record CaseHeader(
           : "";
     }
 
-    private static String says(CaseView view, OpenedByMistake openedByMistake) { return (view.assessment().matter().isPresent() ? "This" : "This case") + " was opened by mistake. It was closed on "
+    private static String says(CaseView view, OpenedByMistake openedByMistake) {
+      return (view.assessment().matter().isPresent() ? "This" : "This case")
+          + " was opened by mistake. It was closed on "
           + openedByMistake.when().words()
           + ". Its history is kept, and it has no tasks.";
     }
@@ -132,8 +134,10 @@ public record CaseHeader(
 
   /** Returns the case's display name, with its reference and the subject's initials. */
   public static String name(CaseView view) {
-Optional<MatterView> matter = MatterView.of(view);
-if (matter.isPresent()) { return matter.get().title() + ", " + view.reference(); }
+    Optional<MatterView> matter = MatterView.of(view);
+    if (matter.isPresent()) {
+      return matter.get().title() + ", " + view.reference();
+    }
     String initials = CaseSubject.of(view.assessment().facts()).initials();
     return (view.title().contains(view.reference())
             ? view.title()
@@ -172,9 +176,17 @@ if (matter.isPresent()) { return matter.get().title() + ", " + view.reference();
   /** Returns the layout of a subpage of a case. */
   public static Page subpage(CaseView view, String title) {
     Caller caller = view.caller();
-return view.assessment().matter().map(matter -> Page.of(caller, MenuSection.BUSINESS, title).withBreadcrumbs(
-Link.to("Business", Urls.of("p", caller.who().partnership().value(), "business")), Link.to(view.title(), url(caller, view.reference()))))
-.orElseGet(() -> subpage(caller, view.reference(), view.title(), title));
+    return view.assessment()
+        .matter()
+        .map(
+            matter ->
+                Page.of(caller, MenuSection.BUSINESS, title)
+                    .withBreadcrumbs(
+                        Link.to(
+                            "Business",
+                            Urls.of("p", caller.who().partnership().value(), "business")),
+                        Link.to(view.title(), url(caller, view.reference()))))
+        .orElseGet(() -> subpage(caller, view.reference(), view.title(), title));
   }
 
   /** Returns the layout of a subpage when only the case's reference and title are available. */

@@ -1,8 +1,5 @@
 package org.candour.web.cases;
 
-import org.candour.application.matters.MatterView;
-import org.candour.engine.progress.ReviewProgress;
-import org.candour.engine.assessment.ReviewStatus;
 import java.time.LocalDate;
 import java.time.Period;
 import java.util.ArrayList;
@@ -13,11 +10,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.Incident;
+import org.candour.application.matters.MatterView;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.progress.ReviewProgress;
 
 /**
  * The identity banner of a case. Like {@link CaseSubject}, it recognises facts by their ids.
@@ -33,19 +33,34 @@ public record CaseIdentity(String name, List<Detail> details, boolean matter) {
   public record Detail(String label, String value) {}
 
   /** Returns what the pages call it. */
-public String noun() { return matter ? "record" : "case"; }
+  public String noun() {
+    return matter ? "record" : "case";
+  }
 
-static CaseIdentity of(CaseView view) {
-return MatterView.of(view).map(CaseIdentity::ofMatter).orElseGet(() -> ofCase(view)); }
+  static CaseIdentity of(CaseView view) {
+    return MatterView.of(view).map(CaseIdentity::ofMatter).orElseGet(() -> ofCase(view));
+  }
 
-private static CaseIdentity ofMatter(MatterView matter) {
-return new CaseIdentity(matter.title(), List.of(new Detail("Reference", matter.reference()), new Detail("Type", matter.type().name()), new Detail("Status", matter.status()), new Detail("Opened", CaseDates.brief(matter.opened().day()))), true); }
+  private static CaseIdentity ofMatter(MatterView matter) {
+    return new CaseIdentity(
+        matter.title(),
+        List.of(
+            new Detail("Reference", matter.reference()),
+            new Detail("Type", matter.type().name()),
+            new Detail("Status", matter.status()),
+            new Detail("Opened", CaseDates.brief(matter.opened().day()))),
+        true);
+  }
 
-/** A review that the reader sees in full goes by its phase. */
-private static String phaseOrType(ReviewStatus review, CaseView view) {
-return ReviewProgress.of(review, view.assessment().about()).phase().filter(phase -> view.reads(review.review())).orElse(review.type().name()); }
+  /** A review that the reader sees in full goes by its phase. */
+  private static String phaseOrType(ReviewStatus review, CaseView view) {
+    return ReviewProgress.of(review, view.assessment().about())
+        .phase()
+        .filter(phase -> view.reads(review.review()))
+        .orElse(review.type().name());
+  }
 
-private static CaseIdentity ofCase(CaseView view) {
+  private static CaseIdentity ofCase(CaseView view) {
     Facts facts = view.assessment().facts();
     CaseSubject subject = CaseSubject.of(facts);
     List<Detail> details = new ArrayList<>();
@@ -64,7 +79,8 @@ private static CaseIdentity ofCase(CaseView view) {
             new Incident(facts).harm().stream(),
             new Incident(facts).date().map(CaseDates::brief).stream()),
         ", ");
-    return new CaseIdentity(subject.names().stream().findFirst().orElse(view.title()), details, false);
+    return new CaseIdentity(
+        subject.names().stream().findFirst().orElse(view.title()), details, false);
   }
 
   private static void add(List<Detail> details, String label, Stream<String> parts, String glue) {

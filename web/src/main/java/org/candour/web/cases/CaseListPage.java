@@ -137,7 +137,8 @@ public record CaseListPage(
     return row.reviews().stream()
         .map(
             review ->
-                new Review(review.progress().nameOr(review.typeName()),
+                new Review(
+                    review.progress().nameOr(review.typeName()),
                     review.progress().stageLabel(),
                     review.progress().outcomeName()))
         .toList();

@@ -1,8 +1,5 @@
 package org.candour.web.cases;
 
-import org.candour.domain.pathway.Owner;
-import org.candour.engine.assessment.ReviewStatus;
-import org.candour.domain.pathway.Step;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +9,9 @@ import org.candour.application.commission.CommissionView;
 import org.candour.application.request.PrimaryRole;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.ScrutinyEvent;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.contacts.Contacts;
 import org.candour.web.common.Link;
@@ -68,10 +68,14 @@ enum CaseTab {
    */
   static List<Link> links(CaseView view, String base, String page) {
     return Arrays.stream(values())
-        .filter(tab -> tab.visible.test(view) && view.assessment().matter().map(tab::isUsedBy).orElse(true))
+        .filter(
+            tab ->
+                tab.visible.test(view)
+                    && view.assessment().matter().map(tab::isUsedBy).orElse(true))
         .map(
             tab ->
-                new Link(tab == MANAGE && view.assessment().matter().isPresent() ? "Manage" : tab.label,
+                new Link(
+                    tab == MANAGE && view.assessment().matter().isPresent() ? "Manage" : tab.label,
                     base + tab.path,
                     tab.path.equals(page) || tab.subpages.contains(page)))
         .toList();
@@ -96,14 +100,19 @@ enum CaseTab {
   }
 
   private boolean isUsedBy(ReviewStatus matter) {
-List<Step> steps = matter.type().steps();
-return switch (this) {
-case FAMILY -> false;
-case RETURNS -> steps.stream().anyMatch(step -> step.owner() instanceof Owner.ByAgency);
-case MEETINGS -> steps.stream().anyMatch(step -> step instanceof Step.Decision && step.owner() instanceof Owner.OfBody);
-default -> true; }; }
+    List<Step> steps = matter.type().steps();
+    return switch (this) {
+      case FAMILY -> false;
+      case RETURNS -> steps.stream().anyMatch(step -> step.owner() instanceof Owner.ByAgency);
+      case MEETINGS ->
+          steps.stream()
+              .anyMatch(
+                  step -> step instanceof Step.Decision && step.owner() instanceof Owner.OfBody);
+      default -> true;
+    };
+  }
 
-private static boolean isScrutinised(CaseView view) {
+  private static boolean isScrutinised(CaseView view) {
     return !view.isLimited()
         && (view.caller().scrutineer()
             || view.history().stream().anyMatch(entry -> entry.what() instanceof ScrutinyEvent));

@@ -14,7 +14,8 @@ public record ManageCasePage(CaseHeader head, List<Option> options) {
     CaseHeader head = CaseHeader.of(view, "/manage");
     String base = head.base();
     String noun = head.identity().noun();
-boolean live = view.assessment().mistake().isEmpty() && !view.isLimited() && !head.identity().matter();
+    boolean live =
+        view.assessment().mistake().isEmpty() && !view.isLimited() && !head.identity().matter();
     List<Option> options = new ArrayList<>();
     if (live) {
       options.add(
@@ -58,7 +59,9 @@ boolean live = view.assessment().mistake().isEmpty() && !view.isLimited() && !he
       options.add(
           new Option(
               "Close a " + noun + " opened by mistake",
-              "Close a duplicate or mistaken " + (head.identity().matter() ? noun : "referral") + ". Its history is kept.",
+              "Close a duplicate or mistaken "
+                  + (head.identity().matter() ? noun : "referral")
+                  + ". Its history is kept.",
               head.setAside()));
     }
     return new ManageCasePage(head, options);

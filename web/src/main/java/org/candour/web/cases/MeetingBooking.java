@@ -1,13 +1,13 @@
 package org.candour.web.cases;
 
-import org.candour.domain.body.Body;
-import java.util.Optional;
-import org.candour.domain.pathway.Step;
-import java.util.stream.Stream;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.body.Body;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.StepStatus;
@@ -31,23 +31,36 @@ public record MeetingBooking(
   /** Returns the bookings that the user may make in a case. */
   public static List<MeetingBooking> all(CaseView view) {
     return view.assessment().reviews().stream()
-        .flatMap(review -> Stream.concat(review.offers().stream()
-                    .filter(offer -> offer.act() == Offer.Act.PLAN_MEETING && offer.open())
-                    .filter(
-                        offer -> view.isTheirs(review.review(), offer) && !view.caller().closed())
-                    .flatMap(offer -> review.step(offer.step()).stream()), review.steps().stream().filter(step -> mayBookProgressMeeting(view, step)))
+        .flatMap(
+            review ->
+                Stream.concat(
+                        review.offers().stream()
+                            .filter(offer -> offer.act() == Offer.Act.PLAN_MEETING && offer.open())
+                            .filter(
+                                offer ->
+                                    view.isTheirs(review.review(), offer)
+                                        && !view.caller().closed())
+                            .flatMap(offer -> review.step(offer.step()).stream()),
+                        review.steps().stream().filter(step -> mayBookProgressMeeting(view, step)))
                     .map(step -> of(view, review.review(), step)))
         .toList();
   }
 
   private static boolean mayBookProgressMeeting(CaseView view, StepStatus step) {
-return step.state() == StepStatus.State.OPEN && meetingBody(view, step).isPresent() && view.caller().inBusinessUnit() && !view.caller().closed(); }
+    return step.state() == StepStatus.State.OPEN
+        && meetingBody(view, step).isPresent()
+        && view.caller().inBusinessUnit()
+        && !view.caller().closed();
+  }
 
-/** Returns the name of the body whose meeting completes a duty. */
-private static Optional<String> meetingBody(CaseView view, StepStatus step) {
-return step.step() instanceof Step.Obligation duty ? duty.metByMeetingOf().flatMap(view.framework()::body).map(Body::name) : Optional.empty(); }
+  /** Returns the name of the body whose meeting completes a duty. */
+  private static Optional<String> meetingBody(CaseView view, StepStatus step) {
+    return step.step() instanceof Step.Obligation duty
+        ? duty.metByMeetingOf().flatMap(view.framework()::body).map(Body::name)
+        : Optional.empty();
+  }
 
-/** Returns those to offer on the overview: with a deadline, and no meeting yet. */
+  /** Returns those to offer on the overview: with a deadline, and no meeting yet. */
   public static List<MeetingBooking> outstanding(CaseView view) {
     return all(view).stream()
         .filter(booking -> !booking.booked() && !booking.due().isEmpty())
@@ -60,7 +73,9 @@ return step.step() instanceof Step.Obligation duty ? duty.metByMeetingOf().flatM
         review,
         id,
         step.step().name(),
-        meetingBody(view, step).or(() -> step.takenBy(view.assessment().facts()).map(Owner::name)).orElse(""),
+        meetingBody(view, step)
+            .or(() -> step.takenBy(view.assessment().facts()).map(Owner::name))
+            .orElse(""),
         step.due().stream()
             .filter(due -> due.isOpen() && !due.target())
             .flatMap(due -> due.day().stream())

@@ -13,7 +13,7 @@ public enum FlashMessage {
   SENT_BEFORE(
       "You have already sent this referral today, so we have not created a second case. To refer a different case, change at least one answer."),
   RECORDED("Your changes have been recorded."),
-MATTER_OPENED("It has been added to the register."),
+  MATTER_OPENED("It has been added to the register."),
   DECIDED("The decision has been recorded."),
   DISAGREED("The disagreement has been recorded and escalated."),
   ATTENDANCE("Attendance has been saved."),

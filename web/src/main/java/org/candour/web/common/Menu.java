@@ -17,17 +17,19 @@ record Menu(String base, MenuSection current) {
     Link meetings = link("Meetings", MenuSection.MEETINGS);
     Link actions = link("Actions", MenuSection.ACTIONS);
     Link business = link("Business", MenuSection.BUSINESS);
-Link policy = link("Policy", MenuSection.POLICY);
+    Link policy = link("Policy", MenuSection.POLICY);
     return switch (caller.role()) {
       case BUSINESS_UNIT ->
-          List.of(home, cases, meetings, business, actions, link("People", MenuSection.PEOPLE), policy);
+          List.of(
+              home, cases, meetings, business, actions, link("People", MenuSection.PEOPLE), policy);
       case SCRUTINEER ->
           List.of(
               home,
               link("Scrutiny", MenuSection.SCRUTINY),
               Link.to("Compare", "/scrutiny"),
               cases,
-              meetings, business,
+              meetings,
+              business,
               actions,
               policy);
       case CHAIR ->
@@ -35,7 +37,8 @@ Link policy = link("Policy", MenuSection.POLICY);
               link("Overview", MenuSection.WORK),
               link("Approvals", MenuSection.APPROVALS),
               cases,
-              meetings, business,
+              meetings,
+              business,
               actions);
       case MEMBER -> List.of(home, meetings, cases, business, actions);
       case REVIEWER -> List.of(link("Your reviews", MenuSection.WORK), meetings);

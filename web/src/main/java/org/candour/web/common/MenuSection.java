@@ -6,7 +6,7 @@ public enum MenuSection {
   APPROVALS("/approvals"),
   CASES("/cases"),
   ACTIONS("/actions"),
-BUSINESS("/business"),
+  BUSINESS("/business"),
   MEETINGS("/meetings"),
   REFER("/refer"),
   PEOPLE("/people"),

@@ -68,7 +68,7 @@ public class TemplateRenderer {
             ROOT + "actions/parts.vm",
             ROOT + "worklist/parts.vm",
             ROOT + "meetings/parts.vm",
-ROOT + "matters/parts.vm",
+            ROOT + "matters/parts.vm",
             ROOT + "admin/fields.vm",
             ROOT + "people/fields.vm",
             ROOT + "organisations/fields.vm",

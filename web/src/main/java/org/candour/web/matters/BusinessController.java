@@ -1,44 +1,44 @@
 package org.candour.web.matters;
 
-import java.util.ArrayList;
-import org.candour.application.request.Caller;
-import org.candour.web.cases.CaseHeader;
-import org.candour.application.Casework;
-import org.candour.web.form.CommandOptionFields;
-import jakarta.ws.rs.core.Context;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
-import org.candour.web.form.FieldError;
-import org.candour.web.common.FlashMessage;
-import org.candour.web.form.FormAnswers;
-import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.form.FormData;
 import jakarta.ws.rs.GET;
-import jakarta.inject.Inject;
-import org.candour.web.common.Link;
-import java.util.List;
-import org.candour.application.matters.MatterRegister;
-import org.candour.http.MaxBodySize;
-import org.candour.web.common.MenuSection;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.NotFoundException;
-import org.candour.web.form.OutcomePage;
 import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.application.Casework;
+import org.candour.application.matters.MatterRegister;
+import org.candour.application.request.Caller;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Reason;
+import org.candour.http.MaxBodySize;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
-import org.candour.http.RateLimit;
-import org.candour.http.RateLimited;
-import org.candour.domain.rule.Reason;
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.ws.rs.core.Response;
-import org.candour.domain.pathway.ReviewType;
-import jakarta.ws.rs.core.SecurityContext;
 import org.candour.web.common.Urls;
-import jakarta.ws.rs.Path;
+import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormAnswers;
+import org.candour.web.form.FormData;
+import org.candour.web.form.OutcomePage;
 
 /** Lists the registers, shows one, and opens a matter in it. */
 @Path("p/{partnership}/business")
@@ -56,16 +56,29 @@ public class BusinessController {
   @GET
   public Response registers(@Context SecurityContext security) {
     Caller caller = callers.requireCaller(partnership, security);
-    return pages.show("matters/business.vm", Page.of(caller, MenuSection.BUSINESS, "Business"), BusinessPage.of(caller, casework.matters().registers(caller.who())));
+    return pages.show(
+        "matters/business.vm",
+        Page.of(caller, MenuSection.BUSINESS, "Business"),
+        BusinessPage.of(caller, casework.matters().registers(caller.who())));
   }
 
   @GET
   @Path("{register}")
-  public Response register(@PathParam("register") String type, @QueryParam("which") @DefaultValue("open") String which, @QueryParam("page") @DefaultValue("1") String page, @Context SecurityContext security) {
-    MatterRegister register = casework.matters().register(PageCallerResolver.tenantUser(partnership, security), type).orElseThrow(NotFoundException::new);
+  public Response register(
+      @PathParam("register") String type,
+      @QueryParam("which") @DefaultValue("open") String which,
+      @QueryParam("page") @DefaultValue("1") String page,
+      @Context SecurityContext security) {
+    MatterRegister register =
+        casework
+            .matters()
+            .register(PageCallerResolver.tenantUser(partnership, security), type)
+            .orElseThrow(NotFoundException::new);
     int number = page.matches("[1-9][0-9]{0,5}") ? Integer.parseInt(page) : 1;
-    return pages.show("matters/register.vm",
-        Page.of(register.caller(), MenuSection.BUSINESS, register.name()).withBreadcrumbs(business()),
+    return pages.show(
+        "matters/register.vm",
+        Page.of(register.caller(), MenuSection.BUSINESS, register.name())
+            .withBreadcrumbs(business()),
         RegisterPage.of(register, which.equals("all"), number, clock.instant()));
   }
 
@@ -80,7 +93,10 @@ public class BusinessController {
   @Path("{register}/open")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @RateLimited(RateLimit.REFERRAL)
-  public Response open(@PathParam("register") String id, MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+  public Response open(
+      @PathParam("register") String id,
+      MultivaluedMap<String, String> sent,
+      @Context SecurityContext security) {
     Caller caller = callers.requireCaller(partnership, security);
     ReviewType type = type(caller, id);
     FormData formData = new FormData(sent);
@@ -91,25 +107,50 @@ public class BusinessController {
       return show(422, caller, type, formData, wrong);
     }
     return OutcomePage.of(
-        casework.matters().open(caller.who(), id, answers.values(), CommandOptionFields.options(formData)),
-        view -> PageResponses.redirectTo(CaseHeader.url(caller, view.reference()), FlashMessage.MATTER_OPENED),
-        (status, reasons) -> show(status, caller, type, formData, reasons.stream().map(reason -> error(type, reason)).toList()));
+        casework
+            .matters()
+            .open(caller.who(), id, answers.values(), CommandOptionFields.options(formData)),
+        view ->
+            PageResponses.redirectTo(
+                CaseHeader.url(caller, view.reference()), FlashMessage.MATTER_OPENED),
+        (status, reasons) ->
+            show(
+                status,
+                caller,
+                type,
+                formData,
+                reasons.stream().map(reason -> error(type, reason)).toList()));
   }
 
   private static FieldError error(ReviewType type, Reason reason) {
-    return FieldError.of(reason, reason.field()
-        .filter(id -> type.referral().asks().stream().anyMatch(ask -> ask.field().id().equals(id)))
-        .map(FormAnswers.ANSWER::concat).orElse(""));
+    return FieldError.of(
+        reason,
+        reason
+            .field()
+            .filter(
+                id -> type.referral().asks().stream().anyMatch(ask -> ask.field().id().equals(id)))
+            .map(FormAnswers.ANSWER::concat)
+            .orElse(""));
   }
 
   private static ReviewType type(Caller caller, String id) {
-    return caller.framework().pathway(id).filter(ReviewType::isMatter).orElseThrow(NotFoundException::new);
+    return caller
+        .framework()
+        .pathway(id)
+        .filter(ReviewType::isMatter)
+        .orElseThrow(NotFoundException::new);
   }
 
-  private Response show(int status, Caller caller, ReviewType type, FormData formData, List<FieldError> wrong) {
+  private Response show(
+      int status, Caller caller, ReviewType type, FormData formData, List<FieldError> wrong) {
     OpenMatterPage page = OpenMatterPage.of(caller, type, formData, wrong);
-    return pages.show(status, "matters/open.vm",
-        Page.of(caller, MenuSection.BUSINESS, "Add: " + type.name()).withBreadcrumbs(business(), Link.to(page.register(), page.back())).failing(!wrong.isEmpty()), page);
+    return pages.show(
+        status,
+        "matters/open.vm",
+        Page.of(caller, MenuSection.BUSINESS, "Add: " + type.name())
+            .withBreadcrumbs(business(), Link.to(page.register(), page.back()))
+            .failing(!wrong.isEmpty()),
+        page);
   }
 
   private Link business() {

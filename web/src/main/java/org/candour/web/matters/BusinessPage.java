@@ -1,17 +1,26 @@
 package org.candour.web.matters;
 
-import org.candour.application.request.Caller;
 import java.util.List;
 import org.candour.application.matters.MatterService;
+import org.candour.application.request.Caller;
 import org.candour.web.common.Urls;
+
 /** View model of the list of registers. */
 public record BusinessPage(String base, List<Card> registers) {
   /** One register, with how much is in it. */
   public record Card(String name, String href, String count) {}
 
   static BusinessPage of(Caller caller, List<MatterService.Summary> registers) {
-    return new BusinessPage(Urls.of("p", caller.who().partnership().value()),
-        registers.stream().map(register -> new Card(register.type().matter().orElseThrow().register(), RegisterPage.url(caller, register.type().id()), count(register))).toList());
+    return new BusinessPage(
+        Urls.of("p", caller.who().partnership().value()),
+        registers.stream()
+            .map(
+                register ->
+                    new Card(
+                        register.type().matter().orElseThrow().register(),
+                        RegisterPage.url(caller, register.type().id()),
+                        count(register)))
+            .toList());
   }
 
   private static String count(MatterService.Summary register) {
@@ -19,6 +28,8 @@ public record BusinessPage(String base, List<Card> registers) {
       return "Nothing recorded yet";
     }
     long closed = register.total() - register.open();
-    return register.type().steps().isEmpty() ? register.total() + " recorded" : register.open() + " open" + (closed == 0 ? "" : ", " + closed + " closed");
+    return register.type().steps().isEmpty()
+        ? register.total() + " recorded"
+        : register.open() + " open" + (closed == 0 ? "" : ", " + closed + " closed");
   }
 }

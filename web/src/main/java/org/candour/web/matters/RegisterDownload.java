@@ -1,20 +1,20 @@
 package org.candour.web.matters;
 
-import org.candour.application.Casework;
-import jakarta.ws.rs.core.Context;
-import org.candour.http.DownloadResponses;
-import jakarta.ws.rs.GET;
-import jakarta.inject.Inject;
-import org.candour.application.matters.MatterRegister;
-import jakarta.ws.rs.NotFoundException;
-import org.candour.web.common.PageCallerResolver;
-import jakarta.ws.rs.PathParam;
-import org.candour.http.RateLimit;
-import org.candour.http.RateLimited;
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import jakarta.ws.rs.Path;
+import org.candour.application.Casework;
+import org.candour.application.matters.MatterRegister;
+import org.candour.http.DownloadResponses;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.web.common.PageCallerResolver;
 
 /** Downloads a register as a spreadsheet. It renders no page, so it is not an MVC controller. */
 @Path("p/{partnership}/business/{register}/spreadsheet")
@@ -24,8 +24,15 @@ public class RegisterDownload {
 
   @GET
   @RateLimited(RateLimit.EXPORT)
-  public Response download(@PathParam("partnership") String partnership, @PathParam("register") String type, @Context SecurityContext security) {
-    return casework.matters().register(PageCallerResolver.tenantUser(partnership, security), type)
-        .map(MatterRegister::spreadsheet).map(DownloadResponses::workbook).orElseThrow(NotFoundException::new);
+  public Response download(
+      @PathParam("partnership") String partnership,
+      @PathParam("register") String type,
+      @Context SecurityContext security) {
+    return casework
+        .matters()
+        .register(PageCallerResolver.tenantUser(partnership, security), type)
+        .map(MatterRegister::spreadsheet)
+        .map(DownloadResponses::workbook)
+        .orElseThrow(NotFoundException::new);
   }
 }

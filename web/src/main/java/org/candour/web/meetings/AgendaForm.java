@@ -1,6 +1,5 @@
 package org.candour.web.meetings;
 
-import org.candour.domain.pathway.Step;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.candour.application.request.Caller;
 import org.candour.application.request.ListRows.MeetingRow;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
@@ -58,7 +58,8 @@ record AgendaForm(
         .flatMap(r -> r.step(step))
         .flatMap(
             s ->
-                meetingBody(s, view).or(() -> s.takenBy(view.assessment().facts()))
+                meetingBody(s, view)
+                    .or(() -> s.takenBy(view.assessment().facts()))
                     .filter(Owner.OfBody.class::isInstance)
                     .map(Owner.OfBody.class::cast)
                     .map(body -> of(view, caller, review, s, body, meetings, formData)));
@@ -81,9 +82,14 @@ record AgendaForm(
   }
 
   private static Optional<Owner> meetingBody(StepStatus step, CaseView view) {
-return step.step() instanceof Step.Obligation duty ? duty.metByMeetingOf().flatMap(view.framework()::body).map(body -> new Owner.OfBody(body.id(), body.name())) : Optional.empty(); }
+    return step.step() instanceof Step.Obligation duty
+        ? duty.metByMeetingOf()
+            .flatMap(view.framework()::body)
+            .map(body -> new Owner.OfBody(body.id(), body.name()))
+        : Optional.empty();
+  }
 
-/** Returns a copy with the warnings for the selectable dates. */
+  /** Returns a copy with the warnings for the selectable dates. */
   AgendaForm withDateNotes(Function<Set<LocalDate>, Map<LocalDate, List<String>>> proposed) {
     Set<LocalDate> days =
         Stream.concat(

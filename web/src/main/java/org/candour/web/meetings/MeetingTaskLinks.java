@@ -31,7 +31,8 @@ public final class MeetingTaskLinks {
                             task.step() instanceof Step.Obligation duty
                                 ? duty.meetingTask()
                                 : Optional.empty())
-                    .filter(task -> task.kind() != MeetingTask.Kind.HELD).flatMap(task -> url(view, status, task)));
+                    .filter(task -> task.kind() != MeetingTask.Kind.HELD)
+                    .flatMap(task -> url(view, status, task)));
   }
 
   private static Optional<String> url(CaseView view, ReviewStatus review, MeetingTask task) {

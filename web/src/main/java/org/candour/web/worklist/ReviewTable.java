@@ -122,7 +122,8 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
     return new Row(
         named ? review.subject() : TaskLine.about(review.subject(), review.reference()),
         href,
-        Stream.of(named ? review.reference() : "", progress.nameOr(withType ? review.typeName() : ""))
+        Stream.of(
+                named ? review.reference() : "", progress.nameOr(withType ? review.typeName() : ""))
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(", ")),
         progress.stageLabel(),

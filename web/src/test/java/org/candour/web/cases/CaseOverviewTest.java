@@ -147,7 +147,8 @@ class CaseOverviewTest {
                         r.offers(),
                         r.closed(),
                         r.ended(),
-                        r.prohibited(), r.namedOn()))
+                        r.prohibited(),
+                        r.namedOn()))
             .toList();
     return new Assessment(
         assessment.knownAt(),

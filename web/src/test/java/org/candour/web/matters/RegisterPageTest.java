@@ -1,23 +1,28 @@
 package org.candour.web.matters;
 
-import java.io.ByteArrayInputStream;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.ByteArrayOutputStream;
-import org.candour.web.CasePageFixture;
-import org.junit.jupiter.api.DisplayName;
-import org.candour.web.form.FormData;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.candour.application.matters.MatterRegister;
 import org.candour.application.matters.MatterView;
-import org.candour.web.common.MenuSection;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.candour.web.common.Page;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
+import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import java.util.zip.ZipInputStream;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.form.FormData;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("A register")
 class RegisterPageTest {
@@ -26,22 +31,33 @@ class RegisterPageTest {
   }
 
   private static String render(String template, CasePageFixture fixture, Object view) {
-    return TestPageRenderer.page("matters/" + template + ".vm", Page.of(fixture.caller(), MenuSection.BUSINESS, "Register"), view);
+    return TestPageRenderer.page(
+        "matters/" + template + ".vm",
+        Page.of(fixture.caller(), MenuSection.BUSINESS, "Register"),
+        view);
   }
 
   @ParameterizedTest
   @MethodSource("matters")
-  void shows_the_policys_columns_on_the_page_and_in_the_spreadsheet(CasePageFixture fixture) throws IOException {
-    MatterRegister register = new MatterRegister(fixture.caller(), fixture.type, true, List.of(MatterView.of(fixture.view()).orElseThrow()));
+  void shows_the_policys_columns_on_the_page_and_in_the_spreadsheet(
+      CasePageFixture fixture, @TempDir Path folder) throws IOException {
+    MatterRegister register =
+        new MatterRegister(
+            fixture.caller(),
+            fixture.type,
+            true,
+            List.of(MatterView.of(fixture.view()).orElseThrow()));
     ByteArrayOutputStream workbook = new ByteArrayOutputStream();
 
-    String html = render("register", fixture, RegisterPage.of(register, false, 1, CasePageFixture.NOW));
+    String html =
+        render("register", fixture, RegisterPage.of(register, false, 1, CasePageFixture.NOW));
     register.spreadsheet().writeTo(workbook);
 
     StringBuilder cells = new StringBuilder();
-    try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(workbook.toByteArray()))) {
-      while (zip.getNextEntry() != null) {
-        cells.append(new String(zip.readAllBytes(), StandardCharsets.UTF_8));
+    Path file = Files.write(folder.resolve("register.xlsx"), workbook.toByteArray());
+    try (ZipFile zip = new ZipFile(file.toFile())) {
+      for (ZipEntry part : Collections.list(zip.entries())) {
+        cells.append(new String(zip.getInputStream(part).readAllBytes(), StandardCharsets.UTF_8));
       }
     }
     for (String text : List.of(html, cells.toString())) {
@@ -54,8 +70,14 @@ class RegisterPageTest {
   @ParameterizedTest
   @MethodSource("matters")
   void has_a_form_that_asks_for_a_title_and_not_who_refers(CasePageFixture fixture) {
-    String html = render("open", fixture, OpenMatterPage.of(fixture.caller(), fixture.type, FormData.empty(), List.of()));
+    String html =
+        render(
+            "open",
+            fixture,
+            OpenMatterPage.of(fixture.caller(), fixture.type, FormData.empty(), List.of()));
 
-    assertThat(html).contains("name=\"answer-title\"").doesNotContain("name=\"agency\"", "name=\"fact-");
+    assertThat(html)
+        .contains("name=\"answer-title\"")
+        .doesNotContain("name=\"agency\"", "name=\"fact-");
   }
 }

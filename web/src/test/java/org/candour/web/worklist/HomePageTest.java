@@ -74,7 +74,8 @@ class HomePageTest {
             0,
             "Appoint a reviewer",
             Optional.empty(),
-            false, LondonTime.dayOf(NOW));
+            false,
+            LondonTime.dayOf(NOW));
     return new HomeView(
         caller(role),
         NOW,
@@ -118,7 +119,8 @@ class HomePageTest {
             0,
             "Send your return",
             Optional.of(returnDue),
-            false, LondonTime.dayOf(NOW));
+            false,
+            LondonTime.dayOf(NOW));
     return new LiveReviews.Review(
         "T-1",
         "Evie <H>",
@@ -134,7 +136,8 @@ class HomePageTest {
             5,
             3,
             Optional.of(clock),
-            Optional.empty(), ""),
+            Optional.empty(),
+            ""),
         Optional.of(clock.at(NOW, CALENDAR)),
         Optional.empty(),
         true,
@@ -158,11 +161,11 @@ class HomePageTest {
             Page.of(caller(role), MenuSection.WORK, "").menu().stream().map(Link::text).toList();
 
     assertThat(menu.apply(PrimaryRole.BUSINESS_UNIT))
-        .containsExactly("Home", "Cases", "Meetings", "Actions", "People", "Policy");
+        .containsExactly("Home", "Cases", "Meetings", "Business", "Actions", "People", "Policy");
     assertThat(menu.apply(PrimaryRole.CHAIR))
-        .containsExactly("Overview", "Approvals", "Cases", "Meetings", "Actions");
+        .containsExactly("Overview", "Approvals", "Cases", "Meetings", "Business", "Actions");
     assertThat(menu.apply(PrimaryRole.MEMBER))
-        .containsExactly("Home", "Meetings", "Cases", "Actions");
+        .containsExactly("Home", "Meetings", "Cases", "Business", "Actions");
     assertThat(menu.apply(PrimaryRole.AGENCY_CONTACT)).containsExactly("Requests", "Actions");
     assertThat(menu.apply(PrimaryRole.SCRUTINEER)).contains("Scrutiny", "Compare");
   }

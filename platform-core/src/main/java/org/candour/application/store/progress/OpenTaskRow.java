@@ -1,7 +1,7 @@
 package org.candour.application.store.progress;
 
-import java.time.LocalDate;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Optional;
 
 /**
@@ -21,7 +21,8 @@ public record OpenTaskRow(
     int priority,
     String name,
     Optional<Instant> dueAt,
-    boolean target, LocalDate waitingSince) {
+    boolean target,
+    LocalDate waitingSince) {
 
   /** What a task involves. */
   public enum Kind {

@@ -53,7 +53,8 @@ public interface ProgressRepository {
   List<OpenTaskItem> tasksOf(PartnershipId partnership, List<String> caseIds);
 
   /**
-   * Returns the tasks without a due date, oldest case first. A decision for a meeting is no one's own task.
+   * Returns the tasks without a due date, oldest case first. A decision for a meeting is no one's
+   * own task.
    *
    * @param own whether to return only the scope's own tasks. Only a scope with access to every case
    *     gets anyone else's

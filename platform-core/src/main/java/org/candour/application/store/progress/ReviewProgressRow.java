@@ -25,7 +25,8 @@ public record ReviewProgressRow(
     int returnsRequested,
     int returnsReceived,
     Optional<ClockSnapshot> clock,
-    Optional<ReviewTimeliness> timeliness, String phaseName) {
+    Optional<ReviewTimeliness> timeliness,
+    String phaseName) {
 
   /**
    * The broad position of a review. The home page ranks each phase separately, so that long-overdue
@@ -50,6 +51,8 @@ public record ReviewProgressRow(
     return outcome.isEmpty() ? "In progress" : "Decided";
   }
 
-/** Returns what a list calls the review: its phase, or else the name of its type. */
-public String nameOr(String typeName) { return phaseName.isEmpty() ? typeName : phaseName; }
+  /** Returns what a list calls the review: its phase, or else the name of its type. */
+  public String nameOr(String typeName) {
+    return phaseName.isEmpty() ? typeName : phaseName;
+  }
 }

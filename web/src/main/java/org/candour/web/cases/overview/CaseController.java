@@ -1,6 +1,5 @@
 package org.candour.web.cases.overview;
 
-import org.candour.application.matters.MatterView;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
+import org.candour.application.matters.MatterView;
 import org.candour.application.overview.CaseOverviewService;
 import org.candour.application.request.Caller;
 import org.candour.application.returns.ReturnView;
@@ -74,17 +74,32 @@ public class CaseController {
                 other ->
                     casework.lists().cases(caller.who(), other, 1).rows().stream()
                         .anyMatch(row -> row.reference().equals(other)));
-    CasePage page = new CaseOverviewBuilder(view, head)
+    CasePage page =
+        new CaseOverviewBuilder(view, head)
             .page(
                 overview.intact(),
                 review,
                 new ReturnsPageBuilder(
                     view, overview.respondents(), Map.of(), returnsTab.sendsEmail(caller)));
-return matterPage(view).map(matter -> pages.show("matters/matter.vm", CaseHeader.subpage(view, view.title()).withBanner(frame.banner()), matter.with(page, view)))
-.orElseGet(() -> pages.show("cases/case.vm", frame, page)); }
+    return matterPage(view)
+        .map(
+            matter ->
+                pages.show(
+                    "matters/matter.vm",
+                    CaseHeader.subpage(view, view.title()).withBanner(frame.banner()),
+                    matter.with(page, view)))
+        .orElseGet(() -> pages.show("cases/case.vm", frame, page));
+  }
 
-private Optional<MatterPage> matterPage(CaseView view) {
-return MatterView.of(view).map(matter -> MatterPage.of(matter, view.caller(), casework.matters().openableCases(view.caller().who(), matter))); }
+  private Optional<MatterPage> matterPage(CaseView view) {
+    return MatterView.of(view)
+        .map(
+            matter ->
+                MatterPage.of(
+                    matter,
+                    view.caller(),
+                    casework.matters().openableCases(view.caller().who(), matter)));
+  }
 
   /** An agency contact whose only request this is gets no menu. */
   private Response showLimited(CaseView view, @Nullable String done) {
@@ -103,8 +118,13 @@ return MatterView.of(view).map(matter -> MatterPage.of(matter, view.caller(), ca
         frame.agencyContact()
             && casework.home().soleRequest(caller.who()).equals(Optional.of(view.reference()));
     Page layout = only ? frame.withoutNavigation() : frame;
-LimitedCasePage page = LimitedCasePage.of(view, requests, casework.home().contact(caller.who(), view.reference()));
-return matterPage(view).map(matter -> pages.show("matters/request.vm", layout, new MatterPage.Limited(matter, page))).orElseGet(() -> pages.show("cases/limited.vm", layout, page));
+    LimitedCasePage page =
+        LimitedCasePage.of(view, requests, casework.home().contact(caller.who(), view.reference()));
+    return matterPage(view)
+        .map(
+            matter ->
+                pages.show("matters/request.vm", layout, new MatterPage.Limited(matter, page)))
+        .orElseGet(() -> pages.show("cases/limited.vm", layout, page));
   }
 
   /** Shows every step of the case's reviews. */

@@ -1,29 +1,31 @@
 package org.candour.web.cases.overview;
 
-import org.candour.web.form.AnswerLine;
 import java.util.ArrayList;
-import org.candour.application.request.Caller;
-import org.candour.web.cases.CaseHeader;
-import org.candour.domain.form.CaseReferences;
+import java.util.List;
+import java.util.Set;
 import org.candour.application.cases.CaseView;
+import org.candour.application.matters.MatterView;
+import org.candour.application.request.Caller;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.CaseReferences;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
-import org.candour.web.common.Link;
-import java.util.List;
+import org.candour.domain.pathway.MatterType;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.MatterAnswers;
-import org.candour.domain.pathway.MatterType;
-import org.candour.application.matters.MatterView;
-import java.util.Set;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
-import org.candour.domain.criteria.Value;
+import org.candour.web.form.AnswerLine;
+
 /**
  * View model of a matter's own page.
  *
  * @param register the register that lists it
  * @param scores its scores, newest first
  */
-public record MatterPage(Link register, List<Detail> details, List<String> factors, List<Score> scores) {
+public record MatterPage(
+    Link register, List<Detail> details, List<String> factors, List<Score> scores) {
   /** The page of a reader who sees the whole matter. */
   public record Full(MatterPage matter, CasePage overview, List<Link> actions) {}
 
@@ -42,28 +44,55 @@ public record MatterPage(Link register, List<Detail> details, List<String> facto
 
   static MatterPage of(MatterView matter, Caller caller, Set<String> openableCases) {
     MatterType type = matter.type().matter().orElseThrow();
-    List<Field> factors = type.score().stream().flatMap(id -> matter.type().questions().filter(field -> field.id().equals(id)).limit(1)).toList();
+    List<Field> factors =
+        type.score().stream()
+            .flatMap(
+                id -> matter.type().questions().filter(field -> field.id().equals(id)).limit(1))
+            .toList();
     List<Score> scores = new ArrayList<>();
     for (int index = matter.scores().size() - 1; index >= 0; index--) {
       MatterAnswers.Score score = matter.scores().get(index);
-      scores.add(new Score(score.value(), matter.directionAt(index).map(MatterView.Direction::label).orElse("First score"),
-          LondonTime.format(score.when().day()),
-          AnswerLine.of(factors, score.answers()).stream().map(AnswerLine::answer).toList()));
+      scores.add(
+          new Score(
+              score.value(),
+              matter.directionAt(index).map(MatterView.Direction::label).orElse("First score"),
+              LondonTime.format(score.when().day()),
+              AnswerLine.of(factors, score.answers()).stream().map(AnswerLine::answer).toList()));
     }
     return new MatterPage(
-        Link.to(type.register(), Urls.of("p", caller.who().partnership().value(), "business", matter.type().id())),
-        matter.answers().stream().filter(answer -> !type.score().contains(answer.field().id())).map(answer -> detail(answer, caller, openableCases)).toList(),
-        factors.stream().map(Field::label).toList(), scores);
+        Link.to(
+            type.register(),
+            Urls.of("p", caller.who().partnership().value(), "business", matter.type().id())),
+        matter.answers().stream()
+            .filter(answer -> !type.score().contains(answer.field().id()))
+            .map(answer -> detail(answer, caller, openableCases))
+            .toList(),
+        factors.stream().map(Field::label).toList(),
+        scores);
   }
 
   private static Detail detail(MatterView.Answer answer, Caller caller, Set<String> openable) {
-    boolean lists = answer.field().kind() == FieldKind.CASES && answer.value() instanceof Value.Text;
-    return new Detail(answer.field().label(), answer.text(),
-        (lists ? CaseReferences.in(answer.text()) : List.<String>of()).stream()
-            .map(reference -> Link.to(reference, openable.contains(reference) ? CaseHeader.url(caller, reference) : "")).toList());
+    boolean lists =
+        answer.field().kind() == FieldKind.CASES && answer.value() instanceof Value.Text;
+    return new Detail(
+        answer.field().label(),
+        answer.text(),
+        (lists ? CaseReferences.in(answer.text()) : List.<String>of())
+            .stream()
+                .map(
+                    reference ->
+                        Link.to(
+                            reference,
+                            openable.contains(reference) ? CaseHeader.url(caller, reference) : ""))
+                .toList());
   }
 
   Full with(CasePage overview, CaseView view) {
-    return new Full(this, overview, view.assessment().plan().actions().stream().map(action -> LimitedCasePage.link(action, overview.head().base())).toList());
+    return new Full(
+        this,
+        overview,
+        view.assessment().plan().actions().stream()
+            .map(action -> LimitedCasePage.link(action, overview.head().base()))
+            .toList());
   }
 }

@@ -33,7 +33,9 @@ public record DutyPanel(
     List<OccurrenceView> rounds,
     List<OccurrenceView> missed,
     List<Line> done,
-    List<Line> notCounted, String href, String register) {
+    List<Line> notCounted,
+    String href,
+    String register) {
   /**
    * One completion of the duty.
    *
@@ -60,7 +62,10 @@ public record DutyPanel(
             duty,
             view,
             caller),
-        view.mine().contains(duty.id()) ? here : "", duty.opens().map(type -> Urls.of("p", caller.who().partnership().value(), "business", type)).orElse(""));
+        view.mine().contains(duty.id()) ? here : "",
+        duty.opens()
+            .map(type -> Urls.of("p", caller.who().partnership().value(), "business", type))
+            .orElse(""));
   }
 
   private static List<Line> lines(
