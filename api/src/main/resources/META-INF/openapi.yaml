@@ -2917,6 +2917,101 @@ paths:
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/publication:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getPublication
+      tags: [cases]
+      summary: Get what a case publishes, with its checklist and the search for personal details
+      description: For full readers of a review that has reached the stage before publication.
+      responses:
+        "200":
+          description: The releases of the case.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Publication" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/publication/entries:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    post:
+      operationId: recordOnPublication
+      tags: [cases]
+      summary: Prepare, confirm, publish or withdraw a release
+      description: >
+        `do` selects the operation. A release is prepared, sent to a second person, confirmed by them and then published,
+        which completes its step. The response omits `search`. Maximum body size: 256 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/PublicationEntry" }
+            example: { do: withdraw-release, review: review-1, step: publication, urgent: true, reason: A page names a school. }
+      responses:
+        "200":
+          description: The releases of the case.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Publication" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/public-page:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getPublicPage
+      tags: [partnerships]
+      summary: Get whether the public page is on, and every release
+      description: Business unit only. The page itself is at `/public/{partnership}`, outside this API, with an Atom feed at `/feed`.
+      responses:
+        "200":
+          description: The setting and the releases.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PublicPage" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+    post:
+      operationId: turnPublicPage
+      tags: [partnerships]
+      summary: Turn the public page on or off
+      description: Business unit only. A sandbox cannot turn it on.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/PublicPageEntry" }
+            example: { turn: "on" }
+      responses:
+        "200":
+          description: The setting and the releases.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PublicPage" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/letterhead:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -9698,6 +9793,13 @@ components:
             - reviewer-asked
             - reviewer-replied
             - report-section-saved
+            - release-prepared
+            - release-submitted
+            - release-confirmed
+            - release-returned
+            - release-published
+            - release-withdrawn
+            - release-kept
             - report-submitted
             - report-signed-off
             - draft-circulated
@@ -10205,8 +10307,252 @@ components:
         reference: { type: string }
         review: { type: string }
         name: { type: string }
-        kind: { type: string, enum: [sign-off, make-changes] }
+        kind: { type: string, enum: [sign-off, make-changes, confirm-publication, change-publication, publish] }
         dueDate: { type: string, format: date, description: The last day for sending the report. }
+    PublicationEntry:
+      oneOf:
+        - $ref: "#/components/schemas/PrepareRelease"
+        - $ref: "#/components/schemas/SubmitRelease"
+        - $ref: "#/components/schemas/ConfirmRelease"
+        - $ref: "#/components/schemas/ReturnRelease"
+        - $ref: "#/components/schemas/PublishRelease"
+        - $ref: "#/components/schemas/WithdrawRelease"
+        - $ref: "#/components/schemas/KeepRelease"
+      discriminator:
+        propertyName: do
+        mapping:
+          prepare-release: "#/components/schemas/PrepareRelease"
+          submit-release: "#/components/schemas/SubmitRelease"
+          confirm-release: "#/components/schemas/ConfirmRelease"
+          return-release: "#/components/schemas/ReturnRelease"
+          publish-release: "#/components/schemas/PublishRelease"
+          withdraw-release: "#/components/schemas/WithdrawRelease"
+          keep-release: "#/components/schemas/KeepRelease"
+    PrepareRelease:
+      type: object
+      description: Chooses the content of the next edition. It replaces any draft and its confirmation.
+      required: [do, review, step, title, summary]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [prepare-release] }
+        review: { type: string, maxLength: 200 }
+        step: { type: string, maxLength: 200 }
+        answer: { type: string, maxLength: 200, description: "The step's own answer, if it has a list of them." }
+        files: { type: array, items: { $ref: "#/components/schemas/ChosenReleaseFile" } }
+        title: { type: string, maxLength: 200 }
+        summary: { type: string, maxLength: 20000 }
+        reviewer: { type: string, maxLength: 200 }
+        editionNote: { type: string, maxLength: 200, description: "What has changed. Required for a corrected edition, and shown to the public." }
+    SubmitRelease:
+      type: object
+      description: Searches the draft and sends it to a second person.
+      required: [do, review, step, draft, checker]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [submit-release] }
+        review: { type: string, maxLength: 200 }
+        step: { type: string, maxLength: 200 }
+        draft: { type: integer, format: int64, minimum: 1, description: "The `number` of the draft that was read." }
+        checker: { type: string, maxLength: 80, description: "One of `checkers`." }
+        reason: { type: string, maxLength: 20000, description: "Why it can be published. Required if the search finds anything." }
+        lookedAtUnchecked: { type: boolean, description: "Must be true if anything could not be searched." }
+    ConfirmRelease:
+      type: object
+      description: Confirms the draft, as the person it was sent to.
+      required: [do, review, step, draft]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [confirm-release] }
+        review: { type: string, maxLength: 200 }
+        step: { type: string, maxLength: 200 }
+        draft: { type: integer, format: int64, minimum: 1, description: "The `number` of the draft that was read." }
+    ReturnRelease:
+      type: object
+      description: Asks for changes to the draft.
+      required: [do, review, step, draft, reason]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [return-release] }
+        review: { type: string, maxLength: 200 }
+        step: { type: string, maxLength: 200 }
+        draft: { type: integer, format: int64, minimum: 1, description: "The `number` of the draft that was read." }
+        reason: { type: string, maxLength: 20000 }
+    PublishRelease:
+      type: object
+      description: Publishes the confirmed draft and completes its step.
+      required: [do, review, step, draft]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [publish-release] }
+        review: { type: string, maxLength: 200 }
+        step: { type: string, maxLength: 200 }
+        draft: { type: integer, format: int64, minimum: 1, description: "The `number` of the draft that was read." }
+        hosted: { type: boolean, description: "Whether the files go on the public page. Otherwise `address` is required." }
+        address: { type: string, maxLength: 500, description: "Its https address on another website." }
+        answers: { $ref: "#/components/schemas/AnswerMap" }
+        basis: { $ref: "#/components/schemas/Basis" }
+        happened: { $ref: "#/components/schemas/GivenWhen" }
+        why: { type: string, maxLength: 20000 }
+    WithdrawRelease:
+      type: object
+      description: Takes the release down. Its address then answers 410.
+      required: [do, review, step, reason]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [withdraw-release] }
+        review: { type: string, maxLength: 200 }
+        step: { type: string, maxLength: 200 }
+        urgent: { type: boolean, description: "Whether to ignore how long it must stay public." }
+        reason: { type: string, maxLength: 20000 }
+        why: { type: string, maxLength: 20000 }
+    KeepRelease:
+      type: object
+      description: Lets the release stay public when its case is erased.
+      required: [do, review, step]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [keep-release] }
+        review: { type: string, maxLength: 200 }
+        step: { type: string, maxLength: 200 }
+    ChosenReleaseFile:
+      type: object
+      description: One of the release's `files`.
+      required: [place]
+      additionalProperties: false
+      properties:
+        place: { type: integer, format: int64, minimum: 1 }
+    PublicPageEntry:
+      type: object
+      description: Turns the public page on or off.
+      required: [turn]
+      additionalProperties: false
+      properties:
+        turn: { type: string, enum: ["on", "off"] }
+    Publication:
+      type: object
+      description: What a case publishes.
+      required: [publicPage, familyDates, releases]
+      additionalProperties: false
+      properties:
+        publicPage: { type: boolean, description: "Whether the public page is on." }
+        familyDates: { type: array, items: { $ref: "#/components/schemas/FamilyDateToAvoid" } }
+        releases: { type: array, items: { $ref: "#/components/schemas/Release" } }
+    FamilyDateToAvoid:
+      type: object
+      description: A birthday or anniversary in the past week or the next 60 days.
+      required: [day, description, nearToday]
+      additionalProperties: false
+      properties:
+        day: { type: string, format: date }
+        description: { type: string }
+        nearToday: { type: boolean, description: "Whether it is within a week of today." }
+    Release:
+      type: object
+      description: What one step publishes.
+      required: [review, step, stage, ruledOut, checklist, files, problems, checkers, keptAfterErasure]
+      additionalProperties: false
+      properties:
+        review: { type: string }
+        step: { type: string }
+        stage: { type: string, enum: [no-draft, prepared, awaiting-confirmation, changes-requested, confirmed], description: "How far the next edition has come." }
+        ruledOut: { type: boolean, description: "Whether the policy or a decision rules publication out." }
+        checklist: { type: array, items: { $ref: "#/components/schemas/ReleaseRequirement" } }
+        files: { type: array, items: { $ref: "#/components/schemas/ReleasableFile" } }
+        draft: { $ref: "#/components/schemas/ReleaseContent" }
+        problems: { type: array, items: { type: string } }
+        search: { type: array, items: { $ref: "#/components/schemas/ReleaseSearchPart" } }
+        checkers: { type: array, items: { $ref: "#/components/schemas/ReleaseChecker" } }
+        awaiting: { type: string, description: "The person who has to act next." }
+        published: { $ref: "#/components/schemas/PublicRelease" }
+        earliestRemoval: { type: string, format: date }
+        keptAfterErasure: { type: boolean }
+    ReleaseRequirement:
+      type: object
+      description: One thing that the policy requires before publication.
+      required: [name, state, detail, rule]
+      additionalProperties: false
+      properties:
+        name: { type: string }
+        state: { type: string, enum: [done, missing, also-owed] }
+        detail: { type: string }
+        step: { type: string }
+        rule: { type: string }
+    ReleasableFile:
+      type: object
+      description: A file that may be published.
+      required: [place, name, label]
+      additionalProperties: false
+      properties:
+        place: { type: integer, format: int64 }
+        name: { type: string }
+        label: { type: string, description: "What the public page calls it." }
+        version: { type: integer }
+    ReleaseContent:
+      type: object
+      description: The content of the next edition.
+      required: [number, files, title, summary, reviewer, editionNote]
+      additionalProperties: false
+      properties:
+        number: { type: integer, format: int64 }
+        answer: { type: string }
+        files: { type: array, items: { type: integer, format: int64 } }
+        title: { type: string }
+        summary: { type: string }
+        reviewer: { type: string }
+        editionNote: { type: string }
+    ReleaseSearchPart:
+      type: object
+      description: What the search found in one file or in the public page's text. At most 100 matches are listed.
+      required: [name, total, matches, unchecked]
+      additionalProperties: false
+      properties:
+        name: { type: string }
+        total: { type: integer }
+        matches: { type: array, items: { $ref: "#/components/schemas/ReleaseMatch" } }
+        unchecked: { type: array, items: { type: string } }
+    ReleaseMatch:
+      type: object
+      description: A detail of the case that was found.
+      required: [kind, location, before, found, after]
+      additionalProperties: false
+      properties:
+        kind: { type: string, enum: [name, similar-name, birth-date, death-date, address, school, reference] }
+        location: { type: string, enum: [title, summary, release-details, body, header, footer, footnote, comment, tracked-change, hidden-text, text-box, alt-text, link, bookmark, annotation, form-field, earlier-version, properties, hidden-data] }
+        page: { type: integer }
+        before: { type: string }
+        found: { type: string }
+        after: { type: string }
+    ReleaseChecker:
+      type: object
+      description: A person who can be asked to confirm.
+      required: [person, name]
+      additionalProperties: false
+      properties:
+        person: { type: string }
+        name: { type: string }
+    PublicRelease:
+      type: object
+      description: The public copy of a release, at `/public/{partnership}/releases/{id}`.
+      required: [id, kind, title, date, edition, updated, withdrawn]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        kind: { type: string, enum: [review, bulletin, annual-report, guidance, meeting] }
+        title: { type: string, description: "Empty once withdrawn." }
+        date: { type: string, format: date }
+        edition: { type: integer }
+        updated: { type: string, format: date-time }
+        withdrawn: { type: boolean }
+        address: { type: string }
+        reference: { type: string, description: "Its case, if the caller can open it." }
+    PublicPage:
+      type: object
+      description: The public page and its releases.
+      required: ["on", releases]
+      additionalProperties: false
+      properties:
+        "on": { type: boolean }
+        releases: { type: array, items: { $ref: "#/components/schemas/PublicRelease" } }
     Letterhead:
       type: object
       required: [address, telephone, email]

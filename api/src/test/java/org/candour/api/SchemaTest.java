@@ -85,6 +85,10 @@ import org.candour.api.policy.VersionsResource;
 import org.candour.api.problem.Problem;
 import org.candour.api.problem.ReasonResponse;
 import org.candour.api.problem.RuleResponse;
+import org.candour.api.publication.PublicPageResponse;
+import org.candour.api.publication.PublicReleaseResponse;
+import org.candour.api.publication.PublicationCommandParser;
+import org.candour.api.publication.PublicationResponse;
 import org.candour.api.reports.LetterheadResponse;
 import org.candour.api.reports.ReportCommandParser;
 import org.candour.api.reports.ReportResponse;
@@ -113,12 +117,14 @@ import org.candour.application.home.BusinessUnitContact;
 import org.candour.application.home.HomeView;
 import org.candour.application.meetings.MemberAttendanceRow;
 import org.candour.application.minutes.MinutesView;
+import org.candour.application.publication.IdentifierKind;
 import org.candour.application.request.PolicyTextService;
 import org.candour.application.search.SearchResults;
 import org.candour.application.store.ReadKind;
 import org.candour.application.store.policy.ChangedSentence;
 import org.candour.application.subjectaccess.BundlePreview;
 import org.candour.application.subjectaccess.SubjectAccessResults;
+import org.candour.document.inspect.TextLocation;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
@@ -131,6 +137,7 @@ import org.candour.domain.journal.ChangeKind;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.domain.quorum.vote.Ballot;
@@ -143,6 +150,8 @@ import org.candour.engine.calendar.Closure;
 import org.candour.engine.calendar.MovedDate;
 import org.candour.engine.documents.CommentTask;
 import org.candour.engine.people.Vacancy;
+import org.candour.engine.publication.PublicationChecklist;
+import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.ReportTask;
 import org.junit.jupiter.api.DisplayName;
@@ -334,6 +343,17 @@ class SchemaTest {
           Map.entry("CommentTask", CommentTasksResponse.TaskResponse.class),
           Map.entry("DocumentTemplates", DocumentTemplatesResponse.class),
           Map.entry("DocumentTemplate", DocumentTemplatesResponse.TemplateResponse.class),
+          Map.entry("Publication", PublicationResponse.class),
+          Map.entry("FamilyDateToAvoid", PublicationResponse.FamilyDateResponse.class),
+          Map.entry("Release", PublicationResponse.ReleaseResponse.class),
+          Map.entry("ReleaseRequirement", PublicationResponse.ChecklistResponse.class),
+          Map.entry("ReleasableFile", PublicationResponse.FileResponse.class),
+          Map.entry("ReleaseContent", PublicationResponse.ContentResponse.class),
+          Map.entry("ReleaseSearchPart", PublicationResponse.SearchResponse.class),
+          Map.entry("ReleaseMatch", PublicationResponse.MatchResponse.class),
+          Map.entry("ReleaseChecker", PublicationResponse.CheckerResponse.class),
+          Map.entry("PublicRelease", PublicReleaseResponse.class),
+          Map.entry("PublicPage", PublicPageResponse.class),
           Map.entry("ReportTasks", ReportTasksResponse.class),
           Map.entry("ReportTask", ReportTasksResponse.TaskResponse.class),
           Map.entry("Import", ImportResponse.class),
@@ -450,6 +470,11 @@ class SchemaTest {
     assertCodes("/ReviewReport/properties/state", codes(ReportStatus.State.class));
     assertCodes("/CommentTask/properties/kind", codes(CommentTask.Kind.class));
     assertCodes("/DocumentVersion/properties/status", codes(DocumentView.Status.class));
+    assertCodes("/Release/properties/stage", codes(ReleaseStatus.Stage.class));
+    assertCodes("/ReleaseRequirement/properties/state", codes(PublicationChecklist.State.class));
+    assertCodes("/ReleaseMatch/properties/kind", codes(IdentifierKind.class));
+    assertCodes("/ReleaseMatch/properties/location", codes(TextLocation.class));
+    assertCodes("/PublicRelease/properties/kind", codes(ReleaseKind.class));
     assertCodes("/ReportTask/properties/kind", codes(ReportTask.Kind.class));
     assertCodes("/AttachedFile/properties/state", codes(FileView.State.class));
     assertCodes("/Closure/properties/state", codes(Closure.State.class));
@@ -502,6 +527,16 @@ class SchemaTest {
     Set<String> described = new TreeSet<>();
     SCHEMAS.at("/MinutesEntry/discriminator/mapping").fieldNames().forEachRemaining(described::add);
     assertEquals(MinutesCommandParser.names(), described);
+  }
+
+  @Test
+  void describes_every_publication_command_and_no_other() {
+    Set<String> described = new TreeSet<>();
+    SCHEMAS
+        .at("/PublicationEntry/discriminator/mapping")
+        .fieldNames()
+        .forEachRemaining(described::add);
+    assertEquals(PublicationCommandParser.names(), described);
   }
 
   @Test

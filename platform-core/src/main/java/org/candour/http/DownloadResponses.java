@@ -7,6 +7,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import org.candour.application.files.OpenedFile;
 import org.candour.application.packs.PackService.OpenedPack;
+import org.candour.application.store.publication.ReleaseRow;
 import org.candour.application.subjectaccess.Bundle;
 import org.candour.document.drawing.Drawing;
 import org.candour.document.pdf.DocxWriter;
@@ -33,6 +34,14 @@ public final class DownloadResponses {
   public static Response file(OpenedFile file) {
     return download(file.view().name(), file.view().file().type(), file::writeTo)
         .header(HttpHeaders.CONTENT_LENGTH, file.view().file().length())
+        .build();
+  }
+
+  /** Sends a published file under its public title. */
+  public static Response published(
+      String title, ReleaseRow.PublicFile file, StreamingOutput content) {
+    return download(fileName(title, "." + file.extension()), file.mediaType(), content)
+        .header(HttpHeaders.CONTENT_LENGTH, file.length())
         .build();
   }
 

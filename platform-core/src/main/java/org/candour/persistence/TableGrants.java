@@ -86,6 +86,9 @@ final class TableGrants {
     rights.put("minutes_turn", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("comment_task", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("report_task", Set.of("SELECT", "INSERT", "DELETE"));
+    rights.put("public_release", Set.of("SELECT", "INSERT", "DELETE"));
+    rights.put("release_file", Set.of("SELECT", "INSERT", "DELETE"));
+    rights.put("public_page", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("letterhead", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("case_action", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("kept_form", Set.of("SELECT", "INSERT", "DELETE"));

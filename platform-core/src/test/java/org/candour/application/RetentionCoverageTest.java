@@ -37,6 +37,7 @@ class RetentionCoverageTest {
       FamilyMemberChanged RelativeAdded CaseNoteAdded ReportSectionSaved ReportReturned
       DraftCirculated DraftCommented CommentAnswered
       CandidateRecorded ReviewerAppointed ReviewerRemoved CostRecorded ReviewerAsked ReviewerReplied
+      ReleasePrepared ReleaseSubmitted ReleaseReturned ReleasePublished ReleaseWithdrawn
       RecordAnswered ReviewOpened ScrutinyNoted SittingPlanned StepDone""";
 
   /** These go with the record that they, or the entry they refer to, belong to. */
@@ -56,7 +57,7 @@ class RetentionCoverageTest {
       business standing
       action actions agencies agency answer appointment body callback caseId concept declarations
       drawn duty field hash instead item kinds meeting member option organisation outcome
-      populationHash reading recommendation reference restore review reviews role rule seat section server step
+      populationHash reading recommendation reference release restore review reviews role rule seat section server step
       text to type""";
 
   /** Typed text that is hashed into the journal. Each form tells the user to name no one. */

@@ -59,6 +59,11 @@ class ErasedCopiesTest {
           Map.entry(
               "letterhead.address", "the partnership's office; the business unit can clear it"),
           Map.entry("letterhead.email", "a team mailbox; the business unit can clear it"),
+          Map.entry("public_release.title", "published text; withdrawing empties it"),
+          Map.entry("public_release.reviewer", "published text; withdrawing empties it"),
+          Map.entry("public_release.edition_note", "published text; withdrawing empties it"),
+          Map.entry("public_release.address", "published text; withdrawing empties it"),
+          Map.entry("release_file.label", "text from the framework"),
           Map.entry("open_task.name", "text from the framework"),
           Map.entry("review_progress.stage", "text from the framework"),
           Map.entry("review_progress.outcome_name", "text from the framework"),

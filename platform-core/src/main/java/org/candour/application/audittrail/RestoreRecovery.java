@@ -20,6 +20,7 @@ import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.Store;
 import org.candour.application.store.admin.RestoreRepository;
 import org.candour.application.store.admin.RestoreRepository.Restore;
+import org.candour.application.store.publication.ReleaseRepository;
 import org.candour.domain.journal.RestoreEvent.DatabaseRestored;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ExternalHeadStore;
@@ -119,6 +120,8 @@ public class RestoreRecovery {
           new RestoreEntryWriter(partnership, tx, data, now).recordRestore(restored, lost);
           tx.repository(OutboxRepository.class).hold(partnership, MailFailure.RESTORED.code(), now);
           tx.changes().restart(partnership, restore.id());
+          // A release that was withdrawn since the backup must not reappear unnoticed.
+          tx.repository(ReleaseRepository.class).setPage(partnership, Optional.empty());
           return true;
         });
     erased.forEach(

@@ -1,12 +1,20 @@
 package org.candour.application.cases;
 
+import java.util.List;
 import java.util.Map;
+import org.candour.application.command.Outcome;
 import org.candour.application.command.ProgressCommand;
 import org.candour.application.request.CommandContext;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.RollbackException;
 import org.candour.application.store.CaseRow;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.pathway.PublicationRules;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.publication.ReleaseStatus;
 
 /** Maps commands that schedule, extend or complete a step to events. */
 record ProgressEventMapper(CommandContext context, CaseRow row) {
@@ -15,6 +23,7 @@ record ProgressEventMapper(CommandContext context, CaseRow row) {
       return new NoticeEventMapper(context, row).of(sendNotice);
     }
     if (command instanceof ProgressCommand.DoStep doStep) {
+      refuseTickForRelease(doStep);
       return new ProgressEvent.StepDone(
           doStep.review(), doStep.step(), doStep.agency(), doStep.answer(), doStep.answers());
     }
@@ -30,5 +39,34 @@ record ProgressEventMapper(CommandContext context, CaseRow row) {
           Map.of("reason", new Value.Text(extend.reason())));
     }
     throw new IllegalArgumentException("No events for " + command.getClass());
+  }
+
+  /**
+   * A step that publishes is completed by its release. An older client, or a report of the past,
+   * can still record it alone, and the engine flags that.
+   */
+  private void refuseTickForRelease(ProgressCommand.DoStep command) {
+    if (context.terms().allowsGaps() || context.terms().basis() == EntryBasis.REPORT) {
+      return;
+    }
+    PartnershipData.Loaded loaded = context.data().caseFile(row, context.now());
+    boolean publishes =
+        loaded
+            .assessment()
+            .review(command.review())
+            .flatMap(review -> review.type().step(command.step()))
+            .flatMap(PublicationRules::of)
+            .isPresent();
+    if (publishes
+        && ReleaseStatus.of(command.review(), command.step(), loaded.journal().entries())
+            .editions()
+            .isEmpty()) {
+      throw new RollbackException(
+          new Outcome.Refused<>(
+              List.of(
+                  Reason.integrity("step", "This task is completed by publishing.")
+                      .withRemedy(
+                          "Prepare the publication and have a second person confirm it."))));
+    }
   }
 }

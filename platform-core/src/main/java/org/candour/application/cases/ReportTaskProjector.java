@@ -3,7 +3,9 @@ package org.candour.application.cases;
 import org.candour.application.request.CommandContext;
 import org.candour.application.store.reports.ReportTaskRepository;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.reports.ReportStatus;
 
 /** Keeps the projection of who has to act next on each report up to date. */
@@ -12,6 +14,17 @@ final class ReportTaskProjector implements CaseListener {
   @Override
   public void onAppend(CommandContext context, CaseUpdate update) {
     for (JournalEntry entry : update.appended()) {
+      if (entry.what() instanceof PublicationEvent event) {
+        context
+            .tx()
+            .repository(ReportTaskRepository.class)
+            .assign(
+                context.partnership(),
+                update.caseId(),
+                // A release has a row of its own, beside that of the review’s report.
+                event.review() + "/" + Integer.toHexString(event.step().hashCode()),
+                ReleaseStatus.of(event.review(), event.step(), update.journal()).assignee());
+      }
       if (entry.what() instanceof ReportEvent event) {
         context
             .tx()

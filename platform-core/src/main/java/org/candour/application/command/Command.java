@@ -34,6 +34,7 @@ public sealed interface Command
         PeopleCommand,
         PolicyDraftCommand,
         PolicyVersionCommand,
+        PublicationCommand,
         ReferralCommand,
         ReportCommand,
         RetentionCommand,

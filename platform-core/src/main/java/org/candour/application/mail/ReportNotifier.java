@@ -5,7 +5,9 @@ import java.util.Optional;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.ReportTask;
 
@@ -13,6 +15,8 @@ import org.candour.engine.reports.ReportTask;
 public final class ReportNotifier {
 
   private static final String KEY_PREFIX = "report#";
+
+  private static final String RELEASE_PREFIX = KEY_PREFIX + "release#";
 
   private ReportNotifier() {}
 
@@ -23,6 +27,22 @@ public final class ReportNotifier {
       List<JournalEntry> appended,
       List<JournalEntry> journal) {
     for (JournalEntry entry : appended) {
+      if (entry.what() instanceof PublicationEvent event) {
+        MailEnqueuer.of(context.request())
+            .enqueue(
+                ReleaseStatus.of(event.review(), event.step(), journal)
+                    .assignee()
+                    .filter(
+                        person ->
+                            !person.equals(context.person())
+                                && !(event instanceof PublicationEvent.ReleaseKept))
+                    .stream()
+                    .toList(),
+                MailKind.YOURS,
+                caseId,
+                RELEASE_PREFIX + event.review(),
+                Long.toString(entry.place()));
+      }
       if (entry.what() instanceof ReportEvent event
           && !(event instanceof ReportEvent.ReportSectionSaved)) {
         MailEnqueuer.of(context.request())
@@ -46,10 +66,35 @@ public final class ReportNotifier {
 
   /** Returns empty if the report no longer awaits the recipient. */
   static Optional<MailItem> render(OutboxRow row, String reference, PartnershipData.Loaded loaded) {
+    if (row.about().startsWith(RELEASE_PREFIX)) {
+      return ReportTask.ofReleases(
+              reference,
+              loaded.assessment(),
+              loaded.journal().entries(),
+              row.about().substring(RELEASE_PREFIX.length()),
+              row.person())
+          .stream()
+          .findFirst()
+          .map(ReportNotifier::releaseItem);
+    }
     String review = row.about().substring(KEY_PREFIX.length());
     return ReportTask.of(
             reference, loaded.assessment(), loaded.journal().entries(), review, row.person())
         .map(ReportNotifier::item);
+  }
+
+  private static MailItem releaseItem(ReportTask task) {
+    return MailItem.of(
+        MailKind.YOURS,
+        "Action needed: " + task.name() + " (" + task.reference() + ")",
+        "The publication for case "
+            + task.reference()
+            + switch (task.kind()) {
+              case PUBLISH -> " has been confirmed by a second person.";
+              case CHANGE_PUBLICATION -> " has been returned to you for changes.";
+              default -> " needs a second person to check it before it is released.";
+            },
+        MailItem.Link.to("Open the publication", "cases", task.reference(), "publication"));
   }
 
   private static MailItem item(ReportTask task) {

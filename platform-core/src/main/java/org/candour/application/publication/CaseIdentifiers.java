@@ -14,6 +14,7 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.family.FamilyFields;
@@ -73,6 +74,9 @@ record CaseIdentifiers(
     CaseIdentifiers found = none();
     found.references.add(reference);
     for (JournalEntry entry : journal) {
+      if (entry.what() instanceof PublicationEvent) {
+        continue;
+      }
       entry.what().answers().forEach((id, value) -> found.add(id, value.open(), true));
       agenciesIn(entry.what())
           .flatMap(id -> Stream.ofNullable(agencies.get(id)))

@@ -125,8 +125,19 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
             .tx()
             .repository(ReportTaskRepository.class)
             .assignedTo(request.partnership(), request.person())) {
-      if (request.reads(key.caseId(), key.review())) {
+      String review = key.review().split("/", 2)[0];
+      if (request.reads(key.caseId(), review)) {
         PartnershipData.Loaded loaded = request.data().caseFile(key.caseId(), request.now());
+        if (!review.equals(key.review())) {
+          tasks.addAll(
+              ReportTask.ofReleases(
+                  loaded.assessment().reference().orElseThrow(),
+                  loaded.assessment(),
+                  loaded.journal().entries(),
+                  review,
+                  request.person()));
+          continue;
+        }
         ReportTask.of(
                 loaded.assessment().reference().orElseThrow(),
                 loaded.assessment(),
@@ -136,6 +147,6 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
             .ifPresent(tasks::add);
       }
     }
-    return tasks;
+    return tasks.stream().distinct().toList();
   }
 }

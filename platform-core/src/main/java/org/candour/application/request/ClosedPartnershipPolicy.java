@@ -8,6 +8,7 @@ import org.candour.application.command.Command;
 import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.InvitationCommand;
 import org.candour.application.command.PolicyDraftCommand;
+import org.candour.application.command.PublicationCommand;
 import org.candour.application.command.RetentionCommand;
 import org.candour.application.command.ScrutinyCommand;
 import org.candour.application.command.WebhookCommand;
@@ -38,6 +39,7 @@ final class ClosedPartnershipPolicy {
           ErasureCommand.Erase.class,
           ErasureCommand.EraseItems.class,
           RetentionCommand.EraseRecord.class,
+          PublicationCommand.WithdrawRelease.class,
           PolicyDraftCommand.ThrowAwayDrafts.class);
 
   /**
@@ -47,6 +49,7 @@ final class ClosedPartnershipPolicy {
       Set.of(
           RetentionCommand.PlaceHold.class,
           RetentionCommand.LiftHold.class,
+          PublicationCommand.KeepRelease.class,
           ScrutinyCommand.AnswerChallenge.class);
 
   private ClosedPartnershipPolicy() {}

@@ -18,7 +18,7 @@ import org.apache.xmlbeans.XmlException;
  * Reads a Word, Excel, PowerPoint or OpenDocument file. It walks every part of the package, because
  * a document model exposes only the parts that it understands.
  */
-record OfficePackageReader(DocumentText text) {
+record OfficePackageReader(InspectedText text) {
   private static final int MAX_PART_BYTES = 32 * 1024 * 1024;
   private static final long MAX_TOTAL_BYTES = 200L * 1024 * 1024;
 

@@ -47,13 +47,13 @@ final class PdfTextReader {
   private static final Set<String> NOT_WORDS =
       Set.of("FontFamily", "CharSet", "CIDSystemInfo", "Panose", "DA", "DS", "ID", "Encrypt");
 
-  private final DocumentText text;
+  private final InspectedText text;
   private final Set<String> seen = new HashSet<>();
 
   /** An object that is still to be read. */
   private record Pending(@Nullable COSBase object, TextLocation location) {}
 
-  PdfTextReader(DocumentText text) {
+  PdfTextReader(InspectedText text) {
     this.text = text;
   }
 

@@ -37,6 +37,7 @@ public sealed interface JournalEvent
         NoteEvent,
         PersonEvent,
         PolicyEvent,
+        PublicationEvent,
         ReportEvent,
         RestoreEvent,
         RetentionEvent,

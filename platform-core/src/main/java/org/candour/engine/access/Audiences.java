@@ -30,6 +30,7 @@ import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RestoreEvent;
 import org.candour.domain.journal.RetentionEvent;
@@ -57,6 +58,13 @@ public final class Audiences {
                   CommentEvent.CommentAnswered.class,
                   CommissionEvent.ReviewerAsked.class,
                   CommissionEvent.ReviewerReplied.class,
+                  PublicationEvent.ReleasePrepared.class,
+                  PublicationEvent.ReleaseSubmitted.class,
+                  PublicationEvent.ReleaseConfirmed.class,
+                  PublicationEvent.ReleaseReturned.class,
+                  PublicationEvent.ReleasePublished.class,
+                  PublicationEvent.ReleaseWithdrawn.class,
+                  PublicationEvent.ReleaseKept.class,
                   ReportEvent.ReportSectionSaved.class,
                   ReportEvent.ReportSubmitted.class,
                   ReportEvent.ReportSignedOff.class,

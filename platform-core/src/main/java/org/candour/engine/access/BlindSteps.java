@@ -18,6 +18,7 @@ import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.NoteEvent;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.ScrutinyEvent.ChallengeAnswered;
@@ -174,6 +175,7 @@ record BlindSteps(CaseReader reader, Assessment whole) {
               || event instanceof CommissionEvent.ReviewerReplied
               || event instanceof ReportEvent
               || event instanceof CommentEvent
+              || event instanceof PublicationEvent
               || (event instanceof Recommended recommended && recommended.step().isEmpty())
               || (event instanceof ActionAgreed agreed && agreed.step().isEmpty())
               || (event instanceof FileAttached file && file.of().isEmpty());

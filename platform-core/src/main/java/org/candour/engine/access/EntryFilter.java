@@ -26,6 +26,7 @@ import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
@@ -170,6 +171,9 @@ final class EntryFilter {
     }
     if (event instanceof CommentEvent comment) {
       return comment.review();
+    }
+    if (event instanceof PublicationEvent publication) {
+      return publication.review();
     }
     if (event instanceof ReportEvent report) {
       return report.review();

@@ -25,6 +25,7 @@ import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProgressEvent.NoticeSent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.RetentionEvent.RetentionEnded;
@@ -83,6 +84,7 @@ public final class CaseEventValidator {
         .ifPresent(key -> CommissionValidator.checkOwnReview(key, context, caseFile, result));
     AnsweredDeadlineValidator.validate(event, context, result);
     dispatch(event, context, caseFile, readership, result);
+    new PublicationValidator(context, caseFile, readership, result).validateEffectOf(event);
   }
 
   private static void dispatch(
@@ -109,6 +111,8 @@ public final class CaseEventValidator {
       FamilyValidator.validate(familyEvent, context, caseFile, result);
     } else if (event instanceof ContactEvent contactEvent) {
       ContactValidator.validate(contactEvent, context, caseFile, result);
+    } else if (event instanceof PublicationEvent publicationEvent) {
+      new PublicationValidator(context, caseFile, readership, result).validate(publicationEvent);
     } else if (event instanceof ReportEvent reportEvent) {
       new ReportValidator(context, caseFile, readership, result).validate(reportEvent);
     } else if (event instanceof CommentEvent commentEvent) {

@@ -17,6 +17,7 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
@@ -136,6 +137,12 @@ final class CorrectionValidator {
       result.addViolation(
           Reason.integrity("field", "The answers in this entry cannot be changed.")
               .withRemedy("Withdraw the entry and record it again."));
+      return;
+    }
+    if (event instanceof PublicationEvent) {
+      result.addViolation(
+          Reason.integrity("place", "The history of a publication cannot be corrected.")
+              .withRemedy("Publish a corrected edition, or withdraw the publication."));
       return;
     }
     if (event instanceof ReportEvent) {

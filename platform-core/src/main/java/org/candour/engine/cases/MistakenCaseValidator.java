@@ -8,6 +8,7 @@ import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent.CaseSetAside;
 import org.candour.domain.journal.ScrutinyEvent.ChallengeAnswered;
@@ -52,6 +53,8 @@ final class MistakenCaseValidator {
     return event instanceof Corrected
         || event instanceof ValuesErased
         || event instanceof RetentionEvent
+        || event instanceof PublicationEvent.ReleaseWithdrawn
+        || event instanceof PublicationEvent.ReleaseKept
         || event instanceof AttendanceCorrected
         || event instanceof ScrutinyNoted
         || event instanceof ChallengeAnswered

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.Assessment;
@@ -19,6 +20,10 @@ import org.candour.engine.validation.KnownEntry;
  * entry is permanent, but a gap closes once the answer, document or step has been supplied.
  */
 public final class Gaps {
+  /** Describes a step that publishes and was recorded without a release. */
+  public static final String WITHOUT_RELEASE =
+      "Recorded without the search for personal details or a second person’s confirmation.";
+
   private Gaps() {}
 
   /**
@@ -54,10 +59,22 @@ public final class Gaps {
                     .filter(
                         flag -> supplied(known, assessment, entries).noneMatch(flag.says()::equals))
                     .filter(flag -> !isNamedSince(flag, known, entries))
+                    .filter(
+                        flag -> !flag.says().equals(WITHOUT_RELEASE) || !isReleased(known, entries))
                     .map(
                         flag ->
                             new Gap(known.entry(), ReviewStepKey.from(known.what()), flag.says())))
         .toList();
+  }
+
+  private static boolean isReleased(KnownEntry known, List<KnownEntry> entries) {
+    return entries.stream()
+        .anyMatch(
+            other ->
+                other.what() instanceof PublicationEvent.ReleasePublished published
+                    && ReviewStepKey.from(known.what())
+                        .equals(
+                            Optional.of(new ReviewStepKey(published.review(), published.step()))));
   }
 
   /** Returns the descriptions of the gaps that the entry can no longer have. */

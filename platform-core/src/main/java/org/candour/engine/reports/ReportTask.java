@@ -11,10 +11,12 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.retention.RetentionStatus;
 
 /**
- * A report that the caller has to sign off or change.
+ * A report or publication that the caller has to approve, change or release.
  *
  * @param report the report's name, as used in a sentence
  * @param dueDate the last day for sending it to its recipient, if the framework sets one
@@ -25,12 +27,57 @@ public record ReportTask(
   /** What the caller has to do. */
   public enum Kind {
     SIGN_OFF,
-    MAKE_CHANGES
+    MAKE_CHANGES,
+    CONFIRM_PUBLICATION,
+    CHANGE_PUBLICATION,
+    PUBLISH
   }
 
   /** Returns the task's name, such as "Sign off the report". */
   public String name() {
-    return (kind == Kind.SIGN_OFF ? "Sign off the " : "Make the chair’s changes to the ") + report;
+    return switch (kind) {
+      case SIGN_OFF -> "Sign off the " + report;
+      case MAKE_CHANGES -> "Make the chair’s changes to the " + report;
+      case CONFIRM_PUBLICATION -> "Check and confirm the " + report;
+      case CHANGE_PUBLICATION -> "Make the requested changes to the " + report;
+      case PUBLISH -> "Release the confirmed " + report;
+    };
+  }
+
+  /** Whether the task is about publishing, rather than the report to an outside body. */
+  public boolean isPublication() {
+    return kind != Kind.SIGN_OFF && kind != Kind.MAKE_CHANGES;
+  }
+
+  /** Returns a person's tasks on the releases of a review. Does not check access. */
+  public static List<ReportTask> ofReleases(
+      String reference,
+      Assessment assessment,
+      List<JournalEntry> journal,
+      String reviewId,
+      PersonId person) {
+    return ReleaseStatus.all(journal).stream()
+        .filter(
+            status ->
+                status.key().review().equals(reviewId)
+                    && status.assignee().equals(Optional.of(person)))
+        .filter(
+            status ->
+                assessment
+                    .review(reviewId)
+                    .flatMap(review -> review.step(status.key().step()))
+                    .filter(step -> step.state() != StepStatus.State.NOT_ASKED)
+                    .isPresent())
+        .filter(status -> RetentionStatus.ended(journal).isEmpty())
+        .map(
+            status ->
+                switch (status.stage()) {
+                  case CONFIRMED -> Kind.PUBLISH;
+                  case CHANGES_REQUESTED -> Kind.CHANGE_PUBLICATION;
+                  default -> Kind.CONFIRM_PUBLICATION;
+                })
+        .map(kind -> new ReportTask(reference, reviewId, "publication", kind, Optional.empty()))
+        .toList();
   }
 
   /** Returns the task that a person has on a review's report, if any. Does not check access. */

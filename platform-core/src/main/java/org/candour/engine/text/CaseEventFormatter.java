@@ -13,6 +13,7 @@ import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent;
@@ -40,6 +41,9 @@ final class CaseEventFormatter {
     }
     if (event instanceof ScrutinyEvent scrutinyEvent) {
       return ScrutinyEntryFormatter.text(scrutinyEvent);
+    }
+    if (event instanceof PublicationEvent publicationEvent) {
+      return new PublicationEntryFormatter(names).text(publicationEvent);
     }
     if (event instanceof ReportEvent reportEvent) {
       return new ReportEntryFormatter(names).text(reportEvent);

@@ -17,6 +17,7 @@ import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.NoteEvent;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.rule.Sentence;
 
@@ -61,6 +62,12 @@ public final class FrameworkNames {
       case CommissionEvent.DESCRIPTION -> "What it is for";
       case CommissionEvent.MESSAGE -> "Message";
       case ReportEvent.ReportSectionSaved.TEXT -> "Text";
+      case PublicationEvent.TITLE -> "Public title";
+      case PublicationEvent.SUMMARY -> "Public summary";
+      case PublicationEvent.REVIEWER -> "Reviewer’s name";
+      case PublicationEvent.EDITION_NOTE -> "What has changed";
+      case PublicationEvent.MATCH_REASON -> "Why the details found can be published";
+      case PublicationEvent.ADDRESS -> "Web address";
       case AttachedFile.NAME -> "File";
       case AttachedFile.HASH -> "SHA-256 of the file";
       default -> id;

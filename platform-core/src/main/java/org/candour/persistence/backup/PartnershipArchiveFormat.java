@@ -41,6 +41,7 @@ final class PartnershipArchiveFormat {
                            own_note: what people noted for themselves
                            comment_task: who has a draft to comment on, or comments to answer
                            report_task, letterhead: who has to act on a report; the letterhead
+                           public_release, release_file, public_page: what is published, and whether the page is on
       manifest.txt       every other file with its hash, as sha256sum writes it
 
       To take it into another installation:  java -jar candour.jar import FILE

@@ -64,6 +64,9 @@ public record ErasureTargets(Sql sql) {
           Map.entry("pack", "entries and page numbers; files made of it go with any erasure"),
           Map.entry("head_key", "public keys"),
           Map.entry("letterhead", "the partnership's own address and logo"),
+          Map.entry(
+              "public_release",
+              "published text, emptied on withdrawal, which an erasure requires or is told to skip"),
           Map.entry("signed_head", "hashes and counts"),
           Map.entry("trial", "a policy, steps and days: no answer of a case"),
           Map.entry("move_case", "why a case stays on its version, by steps alone"),

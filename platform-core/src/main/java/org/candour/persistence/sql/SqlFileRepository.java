@@ -142,7 +142,9 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
     return sql.query(
         ROWS
             + " and ((e.place is null and f.begun_at < ? and not exists (select 1 from pack_copy c"
-            + " where c.partnership = f.partnership and c.file = f.id))"
+            + " where c.partnership = f.partnership and c.file = f.id)"
+            + " and not exists (select 1 from release_file r"
+            + " where r.partnership = f.partnership and r.file = f.id))"
             + " or (e.place is null and f.sealed_key is null and f.pieces > 0)"
             + " or (e.place is not null and f.sealed_key is null)) order by f.id limit ?",
         SqlFileRepository::row,

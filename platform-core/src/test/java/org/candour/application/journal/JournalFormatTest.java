@@ -117,6 +117,7 @@ import org.candour.domain.journal.ProgressEvent.Extended;
 import org.candour.domain.journal.ProgressEvent.SittingCalledOff;
 import org.candour.domain.journal.ProgressEvent.SittingPlanned;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RestoreEvent.DatabaseRestored;
 import org.candour.domain.journal.RetentionEvent;
@@ -214,6 +215,14 @@ class JournalFormatTest {
         new CommentEvent.DraftCommented(
             "review-1", "report", 2, Optional.of("police"), false, ANSWERS),
         new CommentEvent.CommentAnswered("review-1", "report", 7, true, ANSWERS),
+        new PublicationEvent.ReleasePrepared(
+            "review-1", "publish", Optional.of("in-full"), List.of(5L), ANSWERS),
+        new PublicationEvent.ReleaseSubmitted("review-1", "publish", 7, MO, 2, 1, ANSWERS),
+        new PublicationEvent.ReleaseConfirmed("review-1", "publish", 7),
+        new PublicationEvent.ReleaseReturned("review-1", "publish", 7, ANSWERS),
+        new PublicationEvent.ReleasePublished("review-1", "publish", 7, "r1", true, ANSWERS),
+        new PublicationEvent.ReleaseWithdrawn("review-1", "publish", true, ANSWERS),
+        new PublicationEvent.ReleaseKept("review-1", "publish"),
         new ReportEvent.ReportSectionSaved("review-1", "analysis", ANSWERS),
         new ReportEvent.ReportSubmitted("review-1", MO),
         new ReportEvent.ReportSignedOff("review-1", 7),

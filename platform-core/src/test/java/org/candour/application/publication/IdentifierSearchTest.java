@@ -15,7 +15,7 @@ import org.apache.pdfbox.pdmodel.PDPageContentStream;
 import org.apache.pdfbox.pdmodel.graphics.image.LosslessFactory;
 import org.apache.poi.ss.usermodel.Cell;
 import org.apache.poi.ss.usermodel.CellStyle;
-import org.candour.document.inspect.DocumentText;
+import org.candour.document.inspect.InspectedText;
 import org.candour.document.inspect.TextBlock;
 import org.candour.document.inspect.TextLocation;
 import org.candour.document.inspect.UncheckedKind;
@@ -52,7 +52,7 @@ class IdentifierSearchTest {
           "Millbrook Primary", IdentifierKind.SCHOOL);
 
   private static List<IdentifierMatch> search(String type, byte[] file) {
-    return DocumentText.of(type, file).blocks().stream()
+    return InspectedText.of(type, file).blocks().stream()
         .flatMap(block -> SEARCH.in(block).stream())
         .toList();
   }
@@ -230,6 +230,6 @@ class IdentifierSearchTest {
   }
 
   private static Set<UncheckedKind> unchecked(String type, byte[] file) {
-    return DocumentText.of(type, file).unchecked().keySet();
+    return InspectedText.of(type, file).unchecked().keySet();
   }
 }

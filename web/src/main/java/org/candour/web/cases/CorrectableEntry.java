@@ -10,6 +10,7 @@ import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent;
@@ -27,6 +28,13 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
           ReportEvent.ReportSubmitted.class,
           ReportEvent.ReportSignedOff.class,
           ReportEvent.ReportReturned.class,
+          PublicationEvent.ReleasePrepared.class,
+          PublicationEvent.ReleaseSubmitted.class,
+          PublicationEvent.ReleaseConfirmed.class,
+          PublicationEvent.ReleaseReturned.class,
+          PublicationEvent.ReleasePublished.class,
+          PublicationEvent.ReleaseWithdrawn.class,
+          PublicationEvent.ReleaseKept.class,
           ErasureEvent.ValuesErased.class,
           RetentionEvent.HoldPlaced.class,
           RetentionEvent.HoldLifted.class,

@@ -17,6 +17,7 @@ public final class PartnershipLinks {
           List.of(
               Link.to("Scrutiny", base + "/scrutiny"),
               Link.to("Subject access", base + "/subject-access"),
+              Link.to("Publications", base + "/publications"),
               Link.to("Retention and legal holds", base + "/retention"),
               Link.to("Recurring tasks", base + "/duties"),
               calendar,

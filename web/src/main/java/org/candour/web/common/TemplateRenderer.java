@@ -30,6 +30,11 @@ public class TemplateRenderer {
     demo = signIns.isResolvable() && signIns.get().demonstration();
   }
 
+  /** Whether the service shows fictional data. */
+  public boolean isDemo() {
+    return demo;
+  }
+
   /** Renders a template to a string. Strict mode makes an unresolved reference an error. */
   public String render(String template, Map<String, ?> model) {
     StringWriter out = new StringWriter();
@@ -76,6 +81,7 @@ public class TemplateRenderer {
             ROOT + "policy/parts/fields.vm",
             ROOT + "policy/drafts/parts.vm",
             ROOT + "packs/blocks.vm",
+            ROOT + "publication/parts.vm",
             ROOT + "casemigration/trial.vm"));
     set.setProperty("parser.space_gobbling", "structured");
     set.setProperty("introspector.uberspect.class", SecureUberspector.class.getName());

@@ -1,6 +1,7 @@
 package org.candour.web.retention;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.candour.application.erasure.ErasureScope;
 import org.candour.application.request.Caller;
@@ -8,6 +9,7 @@ import org.candour.application.retention.RetainedRecordId;
 import org.candour.application.retention.RetentionView;
 import org.candour.web.common.Link;
 import org.candour.web.common.ReasonView;
+import org.candour.web.common.Urls;
 import org.candour.web.erasure.ImpactSummary;
 import org.candour.web.erasure.StoredDataForm;
 import org.candour.web.form.ErrorSummary;
@@ -21,6 +23,7 @@ import org.candour.web.form.FieldError;
  * @param holdBy who placed the hold; empty if there is none
  * @param erasedData what an erasure removes, as text
  * @param storedData where single items are erased
+ * @param publicationHref where to decide about a publication that stops the erasure; may be empty
  * @param hidden links to erase the entries that the caller cannot read
  * @param refusals why it cannot be erased today
  * @param reason the reason as typed
@@ -34,6 +37,7 @@ public record RetentionPage(
     String erasedData,
     ImpactSummary impact,
     String storedData,
+    String publicationHref,
     List<Link> hidden,
     List<ReasonView> refusals,
     String reason,
@@ -54,6 +58,14 @@ public record RetentionPage(
                 : " and " + counted(view.files(), "file")),
         view.impact().map(ImpactSummary::of).orElse(ImpactSummary.NONE),
         StoredDataForm.url(caller, scope(view.row().of())),
+        view.against().stream().anyMatch(refusal -> refusal.field().equals(Optional.of("releases")))
+            ? Urls.of(
+                "p",
+                caller.who().partnership().value(),
+                "cases",
+                view.row().of().subject(),
+                "publication")
+            : "",
         hidden,
         ReasonView.of(view.against()),
         reason,

@@ -66,7 +66,9 @@ public class AttentionLinks {
                         + task.reference()
                         + task.dueDate().map(day -> ", due " + LondonTime.format(day)).orElse(""),
                     CaseHeader.url(caller, task.reference())
-                        + Urls.of("reviews", task.review(), "report")))
+                        + (task.isPublication()
+                            ? Urls.of("publication")
+                            : Urls.of("reviews", task.review(), "report"))))
         .toList();
   }
 

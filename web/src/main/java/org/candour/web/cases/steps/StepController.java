@@ -22,10 +22,13 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.ProgressCommand;
 import org.candour.application.commission.CommissionView;
+import org.candour.application.publication.PublicationView;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.StepItems;
 import org.candour.engine.commission.Commission;
+import org.candour.engine.publication.ReleaseStatus;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
@@ -85,6 +88,9 @@ public class StepController {
       @QueryParam("manual") boolean manual,
       @Context SecurityContext security) {
     CaseView view = open(security);
+    if (act.equals(DO) && !manual && isPublishedByRelease(view)) {
+      return PageResponses.redirectTo(CaseHeader.url(view.caller(), reference) + "/publication");
+    }
     Optional<String> elsewhere =
         act.equals(DO) && !manual
             ? MeetingTaskLinks.url(view, review, step).or(() -> listUrl(view))
@@ -130,6 +136,16 @@ public class StepController {
             items ->
                 CaseHeader.url(view.caller(), reference)
                     + (items.concernsContacts() ? "/contacts" : "/actions"));
+  }
+
+  private boolean isPublishedByRelease(CaseView view) {
+    return PublicationView.isAvailable(view)
+        && ReleaseStatus.of(review, step, view.history()).editions().isEmpty()
+        && view.assessment()
+            .review(review)
+            .flatMap(found -> found.type().step(step))
+            .flatMap(PublicationRules::of)
+            .isPresent();
   }
 
   /** Returns the questions that the signed-off report answers, if this step sends one. */

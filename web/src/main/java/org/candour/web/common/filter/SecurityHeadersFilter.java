@@ -47,6 +47,11 @@ public class SecurityHeadersFilter implements Filter {
       throws IOException, ServletException {
     if (response instanceof HttpServletResponse http) {
       HEADERS.forEach(http::setHeader);
+      if (request instanceof HttpServletRequest sent
+          && sent.getRequestURI().startsWith("/public/")) {
+        // Publications may be indexed, but no copy should outlive a withdrawal.
+        http.setHeader("X-Robots-Tag", "noarchive");
+      }
       if (encrypted) {
         http.setHeader("Strict-Transport-Security", "max-age=31536000; includeSubDomains");
       }

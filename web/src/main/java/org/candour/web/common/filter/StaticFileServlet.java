@@ -48,6 +48,7 @@ public class StaticFileServlet extends HttpServlet {
           "report",
           "commission",
           "meetings",
+          "publication",
           "policy");
 
   private final transient Map<String, byte[]> cache = new ConcurrentHashMap<>();

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Everything that could be read from a file, and a count of what could not. */
-public final class DocumentText {
+public final class InspectedText {
   /** The largest file that is read, in bytes. */
   public static final int MAX_BYTES = 50 * 1024 * 1024;
 
@@ -23,11 +23,11 @@ public final class DocumentText {
   private final Map<UncheckedKind, Integer> unchecked = new EnumMap<>(UncheckedKind.class);
   private long characters;
 
-  private DocumentText() {}
+  private InspectedText() {}
 
   /** Reads a file of this media type. A failure is reported as unchecked, never thrown. */
-  public static DocumentText of(String mediaType, byte[] content) {
-    DocumentText text = new DocumentText();
+  public static InspectedText of(String mediaType, byte[] content) {
+    InspectedText text = new InspectedText();
     try {
       if (mediaType.equals("application/pdf")) {
         new PdfTextReader(text).read(content);
@@ -48,8 +48,8 @@ public final class DocumentText {
   }
 
   /** Returns the result for a file that cannot be opened at all. */
-  public static DocumentText unreadable() {
-    DocumentText text = new DocumentText();
+  public static InspectedText unreadable() {
+    InspectedText text = new InspectedText();
     text.addUnchecked(UncheckedKind.UNREADABLE_FILE);
     return text;
   }

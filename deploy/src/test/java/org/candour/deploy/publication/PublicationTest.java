@@ -1,0 +1,354 @@
+package org.candour.deploy.publication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.candour.deploy.publication.PublishingCase.REVIEW;
+import static org.candour.deploy.publication.PublishingCase.STEP;
+import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.publication.PublishingCase.refusal;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.PublicationCommand;
+import org.candour.application.command.RetentionCommand;
+import org.candour.application.command.ReviewCommand;
+import org.candour.application.publication.IdentifierMatch;
+import org.candour.application.retention.RetainedRecordId;
+import org.candour.application.store.publication.ReleaseRow;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.document.inspect.TextLocation;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.documents.Gaps;
+import org.candour.engine.publication.PublicationChecklist;
+import org.candour.engine.reports.ReportTask;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+class PublicationTest {
+  private static final Map<String, Value> UNTIL =
+      Map.of("until", new Value.Moment(new OnDate(LocalDate.of(2027, 7, 1))));
+
+  private static InstallationFixture installation;
+
+  private final PublishingCase review = new PublishingCase(installation);
+
+  @BeforeAll
+  static void start() throws Exception {
+    installation = InstallationFixture.start();
+  }
+
+  @AfterAll
+  static void stop() {
+    installation.close();
+  }
+
+  @Test
+  void publishing_completes_the_step_and_shows_nothing_else_of_the_case() throws IOException {
+    review.published();
+    review.waitDays(3);
+    review.cleanUpFiles();
+
+    ReleaseRow row = review.publicRow();
+    assertThat(review.release().step().state()).isEqualTo(StepStatus.State.MET);
+    assertThat(review.download(row.files().get(0))).isEqualTo("Child A was seven.");
+    assertThat(row.toString())
+        .contains("Ruth Vale", "Review report")
+        .doesNotContain("Nia", review.reference);
+    assertThat(review.release().earliestRemoval()).contains(LocalDate.of(2027, 6, 8));
+  }
+
+  @Test
+  void the_checklist_says_what_is_missing_and_the_waiting_period_is_enforced() {
+    assertThat(missing()).contains("Review report signed off");
+    review.confirmed("Child A", review.signedOff("Child A", "whole"));
+
+    assertThat(missing()).containsExactly("Waiting period");
+    assertThat(refusal(review.publish(false, "https://www.example.org/a"))).contains("too early");
+    assertThat(review.release().status().editions()).isEmpty();
+    review.waitDays(7);
+    assertThat(missing()).isEmpty();
+  }
+
+  private List<String> missing() {
+    return review.release().checklist().stream()
+        .filter(item -> item.state() == PublicationChecklist.State.MISSING)
+        .map(PublicationChecklist.Item::name)
+        .toList();
+  }
+
+  @Test
+  void only_the_signed_off_version_can_be_released() {
+    long signed = review.signedOff("Version one", "whole");
+    long later = review.attachReport("Version two");
+    long loose =
+        review.attach(
+            STEP, Optional.empty(), "Other.txt", "Version three".getBytes(StandardCharsets.UTF_8));
+
+    assertThat(refusal(review.prepare("Child A", later))).contains("not a signed-off version");
+    assertThat(refusal(review.prepare("Child A", signed, loose)))
+        .contains("not a signed-off version");
+    assertThat(refusal(review.prepare("Child A")))
+        .contains("Version 1 of “Review report” is the signed-off one");
+    review.confirmed("Child A", signed);
+    review.signOff("whole");
+    assertThat(refusal(review.publish(false, "https://www.example.org/a"))).contains("Version 2");
+  }
+
+  @Test
+  void a_decision_for_a_summary_keeps_the_report_and_any_copy_of_it_back() {
+    long report = review.signedOff("The whole report", "summary");
+    long copy =
+        review.attach(
+            STEP,
+            Optional.empty(),
+            "Copy.txt",
+            "The whole report".getBytes(StandardCharsets.UTF_8));
+    long summary =
+        review.attach(
+            STEP, Optional.empty(), "Summary.txt", "A summary".getBytes(StandardCharsets.UTF_8));
+
+    assertThat(refusal(review.prepare("Child A", report)))
+        .contains("not to publish the whole document");
+    assertThat(refusal(review.prepare("Child A", copy)))
+        .contains("not to publish the whole document");
+    done(review.prepare("Child A", summary));
+  }
+
+  @Test
+  void a_match_in_the_title_or_a_file_needs_a_reason() {
+    done(review.prepare("Nia", review.signedOff("Born 10/06/19, she went to Millbrook.", "whole")));
+
+    assertThat(
+            review.release().search().orElseThrow().parts().stream()
+                .flatMap(part -> part.matches().stream()))
+        .extracting(IdentifierMatch::found, IdentifierMatch::location)
+        .containsExactly(
+            tuple("Nia", TextLocation.TITLE),
+            tuple("10/06/19", TextLocation.BODY),
+            tuple("Millbrook", TextLocation.BODY));
+    assertThat(refusal(review.submit("sam", " "))).contains("enter why they can be published");
+    done(review.submit("sam", "Her family asked for it."));
+  }
+
+  @Test
+  void a_name_that_reaches_the_case_after_confirmation_stops_publication() {
+    review.confirmed("Child A", review.signedOff("Her aunt Odette helped.", "whole"));
+    review.waitDays(7);
+    done(
+        review.record(
+            "mo",
+            new ReviewCommand.RecordFacts(Map.of("child-name", new Value.Text("Odette Alder"))),
+            CommandOptions.now()));
+
+    assertThat(refusal(review.publish(false, "https://www.example.org/a")))
+        .contains("now finds more");
+  }
+
+  @Test
+  void what_cannot_be_searched_must_be_looked_at() {
+    review.signedOff("The whole report", "summary");
+    done(
+        review.prepare(
+            "Child A",
+            review.attach(
+                STEP,
+                Optional.empty(),
+                "Poster.gif",
+                "GIF89a....".getBytes(StandardCharsets.UTF_8))));
+
+    assertThat(review.release().search().orElseThrow().parts().get(1).unchecked())
+        .containsExactly("1 picture");
+    assertThat(refusal(review.submit("sam", ""))).contains("could not be searched");
+  }
+
+  @Test
+  void refuses_a_file_awaiting_its_virus_scan_and_a_release_without_the_reviewer() {
+    long report = review.signedOff("Child A", "whole");
+    assertThat(
+            refusal(
+                review.execute(
+                    "mo",
+                    new PublicationCommand.PrepareRelease(
+                        REVIEW, STEP, Optional.empty(), List.of(report), "A", "B", "", ""))))
+        .contains("name of the reviewer");
+    review.markAwaitingScan(report);
+    assertThat(refusal(review.prepare("Child A", report))).contains("virus scan");
+  }
+
+  @Test
+  void a_second_person_confirms_and_any_change_undoes_it() {
+    long report = review.signedOff("Child A", "whole");
+    review.waitDays(7);
+    done(review.prepare("Child A", report));
+    assertThat(review.release().checkers())
+        .extracting(PersonId::value)
+        .containsExactlyInAnyOrder("sam", "dee");
+    assertThat(refusal(review.submit("mo", ""))).contains("second person");
+    done(review.submit("dee", ""));
+
+    assertThat(review.casework.reports().tasks(review.who("dee")))
+        .extracting(ReportTask::name)
+        .containsExactly("Check and confirm the publication");
+    assertThat(refusal(review.confirm("mo"))).contains("Only the person it was sent to");
+    assertThat(refusal(review.publish(false, "https://www.example.org/a")))
+        .contains("second person must confirm");
+    done(review.confirm("dee"));
+    done(review.prepare("Child B", report));
+    assertThat(refusal(review.publish(false, "https://www.example.org/a")))
+        .contains("second person must confirm");
+    assertThat(review.publications.view(review.who("kit"), review.reference)).isEmpty();
+  }
+
+  @Test
+  void without_a_public_page_it_is_published_by_address() {
+    review.confirmed("Child A", review.signedOff("Child A", "whole"));
+    review.waitDays(7);
+
+    assertThat(refusal(review.publish(true, ""))).contains("turned off");
+    assertThat(refusal(review.publish(false, "http://www.example.org/a"))).contains("https://");
+    done(review.publish(false, "https://www.example.org/a"));
+    assertThat(review.publicPage.site(review.partnership)).isEmpty();
+    done(review.publicPage.turn(review.who("mo"), true));
+    assertThat(review.publicRow().address()).isEqualTo("https://www.example.org/a");
+    assertThat(review.publicRow().files()).isEmpty();
+  }
+
+  @Test
+  void a_corrected_edition_keeps_the_address_and_destroys_the_old_copy() throws IOException {
+    review.published();
+    ReleaseRow first = review.publicRow();
+    review.waitDays(30);
+    long corrected = review.attachReport("Child A was six.");
+    review.signOff("whole");
+    review.confirmed("Child A", corrected);
+    assertThat(review.publicRow()).isEqualTo(first);
+    done(review.publish(true, ""));
+
+    ReleaseRow second = review.publicRow();
+    assertThat(second)
+        .extracting(ReleaseRow::id, ReleaseRow::date, ReleaseRow::edition, ReleaseRow::editionNote)
+        .containsExactly(first.id(), first.date(), 2, "A date was wrong.");
+    assertThat(review.download(second.files().get(0))).isEqualTo("Child A was six.");
+    assertThatIOException().isThrownBy(() -> review.download(first.files().get(0)));
+  }
+
+  @Test
+  void it_stays_for_a_year() {
+    review.published();
+    review.waitDays(364);
+    assertThat(refusal(review.withdraw(false))).isEqualTo("It must stay public until 8 June 2027.");
+    review.waitDays(1);
+    done(review.withdraw(false));
+  }
+
+  @Test
+  void an_urgent_withdrawal_works_at_once_and_is_marked() {
+    review.published();
+    ReleaseRow.PublicFile file = review.publicRow().files().get(0);
+    done(review.withdraw(true));
+
+    assertThat(review.publicRow())
+        .extracting(ReleaseRow::withdrawn, ReleaseRow::title, ReleaseRow::summary)
+        .containsExactly(true, "", "");
+    assertThat(review.publicPage.site(review.partnership).orElseThrow().releases()).isEmpty();
+    assertThatIOException().isThrownBy(() -> review.download(file));
+    assertThat(review.release().status().withdrawal().orElseThrow().verdict().marks())
+        .extracting(EntryFlag::says)
+        .containsExactly("Withdrawn urgently. It was to stay public until 8 June 2027.");
+  }
+
+  @Test
+  void a_review_that_is_not_to_be_published_cannot_be() {
+    long report = review.signedOff("Child A", "never");
+
+    assertThat(review.release().isRuledOut()).isTrue();
+    assertThat(refusal(review.prepare("Child A", report))).contains("not to be published");
+  }
+
+  @Test
+  void erasing_the_case_asks_about_its_release_which_can_still_be_withdrawn() throws IOException {
+    long report = review.published();
+    assertThat(refusal(review.eraseFile(report))).contains("still public");
+    review.waitDays(800);
+    assertThat(refusal(eraseCase())).contains("still public");
+    done(review.execute("mo", new PublicationCommand.KeepRelease(REVIEW, STEP)));
+    done(eraseCase());
+    review.cleanUpFiles();
+
+    assertThat(review.publicRow().title()).isEqualTo("Child A");
+    assertThat(review.download(review.publicRow().files().get(0))).isEqualTo("Child A was seven.");
+    done(review.withdraw(true));
+    assertThat(review.publicRow().withdrawn()).isTrue();
+  }
+
+  private Outcome<?> eraseCase() {
+    return review
+        .casework
+        .retention()
+        .execute(
+            review.who("mo"),
+            new RetainedRecordId.Case(review.reference),
+            new RetentionCommand.EraseRecord(),
+            CommandOptions.now());
+  }
+
+  @Test
+  void only_an_older_client_can_tick_the_step_and_the_gap_shows_until_it_is_released() {
+    long report = review.signedOff("Child A", "whole");
+    review.waitDays(7);
+    assertThat(refusal(review.record("mo", PublishingCase.step(STEP, UNTIL), CommandOptions.now())))
+        .contains("completed by publishing");
+    done(
+        review.record(
+            "mo", PublishingCase.step(STEP, UNTIL), CommandOptions.now().allowingGaps(true)));
+    assertThat(gaps()).containsExactly(Gaps.WITHOUT_RELEASE);
+
+    review.confirmed("Child A", report);
+    done(review.publish(false, "https://www.example.org/a"));
+    assertThat(gaps()).isEmpty();
+  }
+
+  private List<String> gaps() {
+    CaseView view = review.view("mo").caseView();
+    return Gaps.in(view.assessment(), view.history()).stream().map(Gaps.Gap::description).toList();
+  }
+
+  @Test
+  void only_the_business_unit_has_the_switch_and_a_sandbox_has_no_page() {
+    assertThat(refusal(review.publicPage.turn(review.who("dee"), true)))
+        .contains("Only the business unit");
+    PublishingCase sandbox = new PublishingCase(installation, "-sandbox");
+    assertThat(refusal(sandbox.publicPage.turn(sandbox.who("mo"), true))).contains("practice area");
+    assertThat(sandbox.publicPage.site(sandbox.partnership)).isEmpty();
+  }
+
+  @Test
+  void a_release_is_not_found_under_another_partnership() {
+    review.published();
+    PublishingCase other = new PublishingCase(installation);
+    done(other.publicPage.turn(other.who("mo"), true));
+
+    assertThat(
+            other
+                .publicPage
+                .release(other.partnership, review.publicRow().id())
+                .orElseThrow()
+                .releases())
+        .isEmpty();
+  }
+}

@@ -1,0 +1,348 @@
+package org.candour.deploy.publication;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.Casework;
+import org.candour.application.admin.TenantProvisioner;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.AppointmentCommand;
+import org.candour.application.command.CaseCommand;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.DecisionCommand;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.PeopleCommand;
+import org.candour.application.command.PersonCommand;
+import org.candour.application.command.ProgressCommand;
+import org.candour.application.command.PublicationCommand;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.TenantUser;
+import org.candour.application.files.AttachmentService;
+import org.candour.application.files.AttachmentTarget;
+import org.candour.application.files.FileKeys;
+import org.candour.application.files.FileMaintenanceService;
+import org.candour.application.files.FileStorageConfig;
+import org.candour.application.files.IncomingFile;
+import org.candour.application.people.InitialAppointmentService;
+import org.candour.application.publication.PublicPageService;
+import org.candour.application.publication.PublicationService;
+import org.candour.application.publication.PublicationView;
+import org.candour.application.publication.ReleaseView;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.Store;
+import org.candour.application.store.files.FileRepository;
+import org.candour.application.store.files.FileRow;
+import org.candour.application.store.publication.ReleaseRow;
+import org.candour.deploy.admin.InitialAppointment;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.WorksFor;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.OnDate;
+import org.candour.proof.ByteString;
+
+/**
+ * Test fixture: a case in a partnership of its own. Mo and Sam are the business unit, Dee is the
+ * director who signs reports off, and Kit works for the council.
+ */
+public final class PublishingCase {
+  public static final String REVIEW = "review-1";
+  public static final String STEP = "publish";
+
+  private static final AtomicInteger PARTNERSHIPS = new AtomicInteger();
+
+  public final PartnershipId partnership;
+  public final String reference;
+  public final Casework casework;
+  public final PublicationService publications;
+  public final PublicPageService publicPage;
+
+  private final Store store;
+  private final AttachmentService attachments;
+  private final FileMaintenanceService maintenance;
+  private Instant now = Instant.parse("2026-06-01T09:00:00Z");
+
+  public PublishingCase(InstallationFixture installation) {
+    this(installation, "");
+  }
+
+  /** Opens the case, in a partnership whose id ends as given. */
+  public PublishingCase(InstallationFixture installation, String suffix) {
+    partnership = new PartnershipId("north-" + PARTNERSHIPS.incrementAndGet() + suffix);
+    store = installation.store();
+    InstantSource clock = () -> now;
+    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
+    FileStorageConfig storage =
+        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
+    casework = new Casework(store, cache, clock);
+    attachments = new AttachmentService(store, cache, clock, storage);
+    publications = new PublicationService(store, cache, clock, storage);
+    publicPage = new PublicPageService(store, cache, clock, storage);
+    maintenance = new FileMaintenanceService(store, storage, clock);
+    ByteString text = policy();
+    store.inTransactionWithRetry(
+        tx -> {
+          TenantProvisioner.open(
+              tx, partnership, InstallationFixture.TEXTS.framework(text), text, now);
+          return true;
+        });
+    LocalDate from = LocalDate.of(2026, 1, 1);
+    new InitialAppointmentService(store, cache, clock)
+        .appoint(
+            partnership,
+            Stream.of("mo", "sam")
+                .map(
+                    id ->
+                        InitialAppointment.ofPost(
+                                new PersonId(id), Sentence.capitalise(id), "council", "manager")
+                            .firstFrom(from))
+                .toList());
+    appoint("dee", new HoldsPost("director"), from);
+    appoint("kit", new WorksFor("council"), from);
+    Map<String, Value> facts =
+        Map.of(
+            "child-name",
+            new Value.Text("Nia Alder"),
+            "born",
+            new Value.Moment(new OnDate(LocalDate.of(2019, 6, 10))));
+    reference =
+        done(casework
+                .cases()
+                .refer(
+                    who("mo"),
+                    new ReferralCommand.Refer(
+                        "appraisal",
+                        "council",
+                        facts,
+                        Map.of(
+                            "what-happened",
+                            new Value.Text("She did not arrive at Millbrook Primary School."))),
+                    CommandOptions.now()))
+            .reference();
+  }
+
+  private ByteString policy() {
+    try (InputStream in = PublishingCase.class.getResourceAsStream("/publication/framework.yaml")) {
+      return ByteString.utf8(
+          new String(in.readAllBytes(), StandardCharsets.UTF_8)
+              .replace("partnership: northshire", "partnership: " + partnership.value()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void appoint(String id, Holding holding, LocalDate from) {
+    PersonId person = new PersonId(id);
+    for (PeopleCommand command :
+        List.of(
+            new PersonCommand.NamePerson(person, Sentence.capitalise(id)),
+            new AppointmentCommand.Appoint(
+                person, "council", holding, from, Optional.empty(), Map.of()))) {
+      done(casework.people().execute(who("mo"), command, CommandOptions.now()));
+    }
+  }
+
+  public TenantUser who(String person) {
+    return new TenantUser(partnership, new PersonId(person));
+  }
+
+  public void waitDays(int days) {
+    now = now.plus(Duration.ofDays(days));
+  }
+
+  /** Attaches the next version of the report, and returns its entry. */
+  public long attachReport(String text) {
+    return attach(
+        "write",
+        Optional.of("report"),
+        "Nia Alder final.txt",
+        text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  public long attach(String step, Optional<String> document, String name, byte[] content) {
+    try {
+      return done(attachments.attach(
+              who("mo"),
+              new AttachmentTarget.InCase(
+                  reference,
+                  Optional.of(new ReviewStepKey(REVIEW, step)),
+                  Optional.empty(),
+                  document),
+              new IncomingFile(name, new ByteArrayInputStream(content)),
+              CommandOptions.now()))
+          .place();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  public Outcome<?> eraseFile(long place) {
+    return attachments.erase(
+        who("mo"),
+        new AttachmentTarget.InCase(reference),
+        place,
+        "It is wrong.",
+        CommandOptions.now());
+  }
+
+  public void markAwaitingScan(long place) {
+    String id =
+        attachments
+            .list(who("mo"), new AttachmentTarget.InCase(reference))
+            .orElseThrow()
+            .at(place)
+            .orElseThrow()
+            .id();
+    store.inTransactionWithRetry(
+        tx -> tx.repository(FileRepository.class).recordScan(partnership, id, FileRow.Scan.WAITS));
+  }
+
+  /** Runs the clean-up that removes unattached files. */
+  public void cleanUpFiles() {
+    maintenance.run("node", Duration.ofMinutes(1));
+  }
+
+  public Outcome<CaseView> record(String person, CaseCommand command, CommandOptions options) {
+    String tag = casework.cases().view(who(person), reference).orElseThrow().tag();
+    return casework.cases().execute(who(person), reference, command, options.withVersionTag(tag));
+  }
+
+  public static CaseCommand step(String id, Map<String, Value> answers) {
+    return new ProgressCommand.DoStep(REVIEW, id, Optional.empty(), Optional.empty(), answers);
+  }
+
+  public void signOff(String option) {
+    done(
+        record(
+            "dee",
+            new DecisionCommand.Decide(REVIEW, "sign", option, Map.of()),
+            CommandOptions.now()));
+  }
+
+  /** Writes the report, signs it off and sends the notice. Returns the report's entry. */
+  public long signedOff(String text, String option) {
+    long report = attachReport(text);
+    done(record("mo", step("write", Map.of()), CommandOptions.now()));
+    signOff(option);
+    done(record("mo", step("notice", Map.of()), CommandOptions.now()));
+    return report;
+  }
+
+  public Outcome<PublicationView> execute(String person, PublicationCommand command) {
+    return publications.execute(who(person), reference, command, CommandOptions.now());
+  }
+
+  public PublicationView view(String person) {
+    return publications.view(who(person), reference).orElseThrow();
+  }
+
+  public ReleaseView release() {
+    return view("mo").release(REVIEW, STEP).orElseThrow();
+  }
+
+  public long draft() {
+    return release().status().draft().orElseThrow().number();
+  }
+
+  public Outcome<PublicationView> prepare(String title, Long... files) {
+    return execute(
+        "mo",
+        new PublicationCommand.PrepareRelease(
+            REVIEW,
+            STEP,
+            Optional.empty(),
+            List.of(files),
+            title,
+            "Agencies <b>did not</b> share concerns.",
+            "Ruth Vale",
+            "A date was wrong."));
+  }
+
+  public Outcome<PublicationView> submit(String checker, String reason) {
+    return execute(
+        "mo",
+        new PublicationCommand.SubmitRelease(
+            REVIEW, STEP, draft(), Optional.of(new PersonId(checker)), reason, false));
+  }
+
+  public Outcome<PublicationView> confirm(String person) {
+    return execute(person, new PublicationCommand.ConfirmRelease(REVIEW, STEP, draft()));
+  }
+
+  public Outcome<PublicationView> publish(boolean hosted, String address) {
+    return execute(
+        "mo",
+        new PublicationCommand.PublishRelease(REVIEW, STEP, draft(), hosted, address, Map.of()));
+  }
+
+  public Outcome<PublicationView> withdraw(boolean urgent) {
+    return execute(
+        "mo",
+        new PublicationCommand.WithdrawRelease(REVIEW, STEP, urgent, "A page names a school."));
+  }
+
+  public void confirmed(String title, Long... files) {
+    done(prepare(title, files));
+    done(submit("sam", ""));
+    done(confirm("sam"));
+  }
+
+  /** Publishes a report on the public page, on 8 June 2026. Returns the report's entry. */
+  public long published() {
+    long report = signedOff("Child A was seven.", "whole");
+    confirmed("Child A", report);
+    waitDays(7);
+    done(publicPage.turn(who("mo"), true));
+    done(publish(true, ""));
+    return report;
+  }
+
+  /** Returns the release as the public gets it. */
+  public ReleaseRow publicRow() {
+    return publicPage
+        .release(partnership, release().status().id().orElseThrow())
+        .orElseThrow()
+        .releases()
+        .get(0);
+  }
+
+  public String download(ReleaseRow.PublicFile file) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    publicPage.writeTo(publicPage.site(partnership).orElseThrow(), file, out);
+    return out.toString(StandardCharsets.UTF_8);
+  }
+
+  public static <T> T done(Outcome<T> outcome) {
+    if (outcome instanceof Outcome.Done<T> done) {
+      return done.result();
+    }
+    throw new AssertionError(outcome);
+  }
+
+  /** Returns why a command was refused, as one text. */
+  public static String refusal(Outcome<?> outcome) {
+    if (outcome instanceof Outcome.Refused<?> refused) {
+      return refused.reasons().stream().map(Reason::says).collect(Collectors.joining(" "));
+    }
+    throw new AssertionError("Not refused: " + outcome.getClass().getSimpleName());
+  }
+}

@@ -1,0 +1,187 @@
+package org.candour.application.publication;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.PublicationCommand;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.Ids;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.TextInput;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.StepStatus;
+
+/**
+ * Maps a command to events, and refuses what only the search or the stored files can show.
+ *
+ * @param release the release before the command, with its search if the command needs one
+ */
+record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandContext context) {
+
+  List<JournalEvent> eventsFor(PublicationCommand command) {
+    String review = command.review();
+    String step = command.step();
+    if (command instanceof PublicationCommand.PrepareRelease prepare) {
+      return List.of(prepare(prepare));
+    }
+    if (command instanceof PublicationCommand.SubmitRelease submit) {
+      return List.of(submit(submit));
+    }
+    if (command instanceof PublicationCommand.ConfirmRelease confirm) {
+      requireSearched();
+      return List.of(new PublicationEvent.ReleaseConfirmed(review, step, confirm.draft()));
+    }
+    if (command instanceof PublicationCommand.ReturnRelease changes) {
+      return List.of(
+          new PublicationEvent.ReleaseReturned(
+              review,
+              step,
+              changes.draft(),
+              texts(Map.of(PublicationEvent.REASON, changes.reason()))));
+    }
+    if (command instanceof PublicationCommand.PublishRelease publish) {
+      return publish(publish);
+    }
+    return List.of(
+        command instanceof PublicationCommand.WithdrawRelease withdraw
+            ? new PublicationEvent.ReleaseWithdrawn(
+                review,
+                step,
+                withdraw.urgent(),
+                texts(Map.of(PublicationEvent.REASON, withdraw.reason())))
+            : new PublicationEvent.ReleaseKept(review, step));
+  }
+
+  private JournalEvent prepare(PublicationCommand.PrepareRelease command) {
+    refuse(
+        release.offered().stream()
+            .map(ReleaseView.OfferedFile::file)
+            .filter(file -> command.files().contains(file.place()))
+            .flatMap(file -> PublicationViewBuilder.unopenable(file).stream())
+            .distinct()
+            .toList());
+    return new PublicationEvent.ReleasePrepared(
+        command.review(),
+        command.step(),
+        command.answer(),
+        command.files(),
+        texts(
+            Map.of(
+                PublicationEvent.TITLE, TextInput.singleLine(command.title()),
+                PublicationEvent.SUMMARY, command.summary(),
+                PublicationEvent.REVIEWER, TextInput.singleLine(command.reviewer()),
+                PublicationEvent.EDITION_NOTE,
+                    release.status().editions().isEmpty()
+                        ? ""
+                        : TextInput.singleLine(command.editionNote()))));
+  }
+
+  private JournalEvent submit(PublicationCommand.SubmitRelease command) {
+    ReleaseSearch search = search();
+    List<Reason> reasons = new ArrayList<>();
+    if (command.checker().filter(release.checkers()::contains).isEmpty()) {
+      reasons.add(Reason.input("checker", "Select a second person to confirm the publication."));
+    }
+    if (search.unchecked() > 0 && !command.lookedAtUnchecked()) {
+      reasons.add(
+          Reason.input(
+              "looked", "Confirm that you have looked at everything that could not be searched."));
+    }
+    refuse(reasons);
+    return new PublicationEvent.ReleaseSubmitted(
+        command.review(),
+        command.step(),
+        command.draft(),
+        command.checker().orElseThrow(),
+        search.matches(),
+        search.unchecked(),
+        texts(Map.of(PublicationEvent.MATCH_REASON, command.reason())));
+  }
+
+  private List<JournalEvent> publish(PublicationCommand.PublishRelease command) {
+    requireSearched();
+    if (command.hosted() && !view.publicPage()) {
+      refuse(
+          List.of(
+              Reason.input("hosted", "Your partnership’s public page is turned off.")
+                  .withRemedy(
+                      "Ask the business unit to turn it on, or publish on another website and enter the address.")));
+    }
+    JournalEvent published =
+        new PublicationEvent.ReleasePublished(
+            command.review(),
+            command.step(),
+            command.draft(),
+            release.status().id().orElseGet(() -> Ids.next(context.now())),
+            command.hosted(),
+            texts(Map.of(PublicationEvent.ADDRESS, command.address())));
+    if (release.step().state() == StepStatus.State.MET) {
+      return List.of(published);
+    }
+    Map<String, Value> answers = new HashMap<>(command.answers());
+    answers.putAll(release.recordedAnswers(view.caseView().assessment().facts()));
+    return List.of(
+        published,
+        new ProgressEvent.StepDone(
+            command.review(),
+            command.step(),
+            Optional.empty(),
+            release.status().draft().flatMap(draft -> draft.event().answer()),
+            answers));
+  }
+
+  private ReleaseSearch search() {
+    if (release.status().draft().isEmpty()) {
+      refuse(List.of(Reason.integrity("draft", "No publication is being prepared.")));
+    }
+    refuse(release.problems());
+    return release
+        .search()
+        .orElseThrow(
+            () ->
+                refusal(
+                    List.of(
+                        Reason.authority(
+                            "Only those who prepare or confirm this publication can do this."))));
+  }
+
+  private void requireSearched() {
+    search();
+    if (release.hasNewMatches()) {
+      refuse(
+          List.of(
+              Reason.integrity(
+                      "draft",
+                      "Details have been added to the case, and the search now finds more of them.")
+                  .withRemedy("The publication must be checked and sent for confirmation again.")));
+    }
+  }
+
+  private static Map<String, Value> texts(Map<String, String> typed) {
+    Map<String, Value> answers = new HashMap<>();
+    typed.forEach(
+        (key, text) -> {
+          if (!text.isBlank()) {
+            answers.put(key, new Value.Text(TextInput.multiline(text).strip()));
+          }
+        });
+    return answers;
+  }
+
+  private static void refuse(List<Reason> reasons) {
+    if (!reasons.isEmpty()) {
+      throw refusal(reasons);
+    }
+  }
+
+  static RollbackException refusal(List<Reason> reasons) {
+    return new RollbackException(new Outcome.Refused<>(reasons));
+  }
+}

@@ -1,0 +1,138 @@
+package org.candour.domain.journal;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.storage.Stored;
+import org.candour.domain.tenancy.PersonId;
+
+/**
+ * A stage in publishing what one step of a review publishes. Where an event has a {@code draft},
+ * that is the sequence number of the {@link ReleasePrepared} entry that it is about.
+ */
+public sealed interface PublicationEvent extends JournalEvent {
+  String TITLE = "public-title";
+  String SUMMARY = "public-summary";
+  String REVIEWER = "public-reviewer";
+  String EDITION_NOTE = "edition-note";
+  String MATCH_REASON = "match-reason";
+  String ADDRESS = "web-address";
+  String REASON = "reason";
+
+  String review();
+
+  String step();
+
+  /**
+   * The content of the next edition was chosen. It replaces any earlier draft and its confirmation.
+   *
+   * @param answer the step's own answer, if it has a list of them
+   * @param files the sequence numbers of the entries that attached its files
+   */
+  @Stored("release-prepared")
+  record ReleasePrepared(
+      String review,
+      String step,
+      Optional<String> answer,
+      List<Long> files,
+      Map<String, Value> answers)
+      implements PublicationEvent {
+    public ReleasePrepared {
+      files = List.copyOf(files);
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new ReleasePrepared(review, step, answer, files, other);
+    }
+  }
+
+  /**
+   * A draft was searched and sent to a second person.
+   *
+   * @param matches how many of the case's details the search found
+   * @param unchecked how many pictures and other parts it could not read
+   */
+  @Stored("release-submitted")
+  record ReleaseSubmitted(
+      String review,
+      String step,
+      long draft,
+      PersonId checker,
+      int matches,
+      int unchecked,
+      Map<String, Value> answers)
+      implements PublicationEvent {
+    public ReleaseSubmitted {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new ReleaseSubmitted(review, step, draft, checker, matches, unchecked, other);
+    }
+  }
+
+  /** The second person confirmed that a draft can be published. */
+  @Stored("release-confirmed")
+  record ReleaseConfirmed(String review, String step, long draft) implements PublicationEvent {}
+
+  /** The second person asked for changes. */
+  @Stored("release-returned")
+  record ReleaseReturned(String review, String step, long draft, Map<String, Value> answers)
+      implements PublicationEvent {
+    public ReleaseReturned {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new ReleaseReturned(review, step, draft, other);
+    }
+  }
+
+  /**
+   * A confirmed draft was published.
+   *
+   * @param release the random id in its public address, the same for every edition
+   * @param hosted whether its files are on the public page, rather than only on another website
+   */
+  @Stored("release-published")
+  record ReleasePublished(
+      String review,
+      String step,
+      long draft,
+      String release,
+      boolean hosted,
+      Map<String, Value> answers)
+      implements PublicationEvent {
+    public ReleasePublished {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new ReleasePublished(review, step, draft, release, hosted, other);
+    }
+  }
+
+  /** The release was taken down. An urgent withdrawal ignores how long it should have stayed. */
+  @Stored("release-withdrawn")
+  record ReleaseWithdrawn(String review, String step, boolean urgent, Map<String, Value> answers)
+      implements PublicationEvent {
+    public ReleaseWithdrawn {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new ReleaseWithdrawn(review, step, urgent, other);
+    }
+  }
+
+  /** The business unit decided that the current edition stays public when the case is erased. */
+  @Stored("release-kept")
+  record ReleaseKept(String review, String step) implements PublicationEvent {}
+}

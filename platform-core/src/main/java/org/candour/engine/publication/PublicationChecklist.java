@@ -1,0 +1,127 @@
+package org.candour.engine.publication;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.pathway.PublicationRules;
+import org.candour.domain.pathway.ReviewDocument;
+import org.candour.domain.pathway.StepLabels;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.documents.DocumentVersion;
+
+/** Lists what the policy requires before a step publishes. */
+public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDate today) {
+
+  /** How far one requirement has come. */
+  public enum State {
+    DONE,
+    /** It stops publication. */
+    MISSING,
+    /** It is owed, but does not stop publication. */
+    ALSO_OWED
+  }
+
+  /**
+   * One requirement.
+   *
+   * @param step the step that meets it; empty for a document or a waiting period
+   */
+  public record Item(String name, State state, String detail, Optional<String> step, Rule rule) {}
+
+  public List<Item> items(ReleasableFiles files, Optional<String> answer) {
+    return Stream.of(
+            files.required(answer).stream().map(document -> document(document, files)),
+            review.steps().stream().filter(this::isListed).map(this::item),
+            step.due().stream().flatMap(this::waitingPeriods))
+        .flatMap(items -> items)
+        .toList();
+  }
+
+  private Item document(ReviewDocument document, ReleasableFiles files) {
+    Optional<DocumentVersion> version = files.approved(document);
+    return new Item(
+        document.name() + (document.signOffs().isEmpty() ? " completed" : " signed off"),
+        version.isPresent() ? State.DONE : State.MISSING,
+        version.map(found -> "Version " + found.number()).orElse(""),
+        Optional.empty(),
+        document.question().rule().orElse(document.step().rule()));
+  }
+
+  /** The step's own prerequisites, anything earlier that can be done now, and its stage's steps. */
+  private boolean isListed(StepStatus other) {
+    String id = other.step().id();
+    return other.state() != StepStatus.State.NOT_ASKED
+        && !id.equals(step.step().id())
+        && !review.type().precedes(step.step().id(), id)
+        && PublicationRules.of(other.step()).isEmpty()
+        && (step.step().guard().prerequisites().anyMatch(after -> after.step().equals(id))
+            || (comesFirst(other) && !other.isDone() && other.state() != StepStatus.State.WAITS)
+            || (other.step().labels().stage().isPresent()
+                && other.step().labels().stage().equals(step.step().labels().stage())));
+  }
+
+  private boolean comesFirst(StepStatus other) {
+    return review.type().precedes(other.step().id(), step.step().id());
+  }
+
+  private Item item(StepStatus other) {
+    return new Item(
+        other.isDone() ? other.step().doneName() : other.step().taskName(),
+        other.isDone() ? State.DONE : comesFirst(other) ? State.MISSING : State.ALSO_OWED,
+        other.isDone()
+            ? Stream.concat(
+                    other.outcomeLabel().filter(label -> !label.isEmpty()).stream(),
+                    other.met().map(when -> LondonTime.format(when.day())).stream())
+                .collect(Collectors.joining(", "))
+            : "For " + other.step().owner().said(),
+        Optional.of(other.step().id()),
+        other.step().rule());
+  }
+
+  private Stream<Item> waitingPeriods(StepDeadline due) {
+    return Stream.concat(
+        due.opens().stream()
+            .map(
+                opens ->
+                    new Item(
+                        "Waiting period",
+                        opens.tooEarly(new OnDate(today)) ? State.MISSING : State.DONE,
+                        "Not before " + opens.words(),
+                        Optional.empty(),
+                        due.rule())),
+        due.barred().filter(days -> days.holds(today)).stream()
+            .map(
+                days ->
+                    new Item(
+                        "Days without publication",
+                        State.MISSING,
+                        "Not " + days.words(),
+                        Optional.empty(),
+                        due.rule())));
+  }
+
+  /** Whether a review has come far enough for its publication to be of interest. */
+  public static boolean isInSight(ReviewStatus review, StepStatus step) {
+    int stage = step.step().labels().stage().map(StepLabels.Stage::position).orElse(0);
+    return PublicationRules.of(step.step()).isPresent()
+        && review.steps().stream()
+            .filter(
+                other ->
+                    other.equals(step)
+                        || review.type().precedes(other.step().id(), step.step().id()))
+            .filter(
+                other ->
+                    other.state() == StepStatus.State.OPEN || other.state() == StepStatus.State.MET)
+            .anyMatch(
+                other ->
+                    other.step().labels().stage().map(StepLabels.Stage::position).orElse(0)
+                        >= stage - 1);
+  }
+}

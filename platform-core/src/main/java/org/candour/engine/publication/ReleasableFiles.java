@@ -1,0 +1,161 @@
+package org.candour.engine.publication;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.PublicationRules;
+import org.candour.domain.pathway.ReviewDocument;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.documents.DocumentVersion;
+import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.validation.KnownEntry;
+
+/** Decides which of a review's files a step may publish. */
+public record ReleasableFiles(
+    ReviewStatus review, String step, PublicationRules rules, List<KnownEntry> entries) {
+
+  /**
+   * A file that may be published.
+   *
+   * @param place the sequence number of the entry that attached it
+   * @param label what the public page calls it, which is never the file's own name
+   * @param version its number, if it is a version of one of the review's documents
+   */
+  public record Releasable(long place, String label, Optional<Integer> version) {}
+
+  public static ReleasableFiles of(
+      ReviewStatus review, String step, PublicationRules rules, List<JournalEntry> journal) {
+    return new ReleasableFiles(review, step, rules, KnownEntry.upTo(Instant.MAX, journal));
+  }
+
+  /** Returns the document that must be published, given the step's own answer. */
+  public Optional<ReviewDocument> required(Optional<String> answer) {
+    return document().filter(document -> !isWithheld(answer));
+  }
+
+  private Optional<ReviewDocument> document() {
+    return rules.document().flatMap(id -> ReviewDocument.find(review.type(), id));
+  }
+
+  private boolean isWithheld(Optional<String> answer) {
+    Stream<String> coded =
+        review.steps().stream()
+            .filter(other -> other.state() == StepStatus.State.MET)
+            .filter(other -> !other.step().id().equals(step))
+            .flatMap(other -> Stream.concat(other.outcome().stream(), choices(other)));
+    return Stream.concat(answer.stream(), coded).anyMatch(rules.withheldIf()::contains);
+  }
+
+  private Stream<String> choices(StepStatus other) {
+    return entries.stream()
+        .filter(known -> other.place().equals(Optional.of(known.place())))
+        .flatMap(known -> known.what().answers().values().stream())
+        .flatMap(
+            value ->
+                value.open() instanceof Value.Choice choice
+                    ? Stream.of(choice.option())
+                    : Stream.empty());
+  }
+
+  /** Returns the version of a document that is signed off, or final if it needs no sign-off. */
+  public Optional<DocumentVersion> approved(ReviewDocument document) {
+    return new ReviewDocuments(review, entries).issued(document);
+  }
+
+  /**
+   * Returns the signed-off documents. If the review's document is not what is published, it is left
+   * out, and the files attached to the step itself are offered in its place.
+   */
+  public List<Releasable> all(Optional<String> answer) {
+    ReviewDocuments documents = new ReviewDocuments(review, entries);
+    boolean withDocument = required(answer).isPresent();
+    Stream<Releasable> approved =
+        ReviewDocument.of(review.type()).stream()
+            .filter(document -> !document.isPerAgency())
+            .filter(
+                document -> isMain(document) ? withDocument : documents.needsSignOff(document.id()))
+            .sorted(Comparator.comparing(document -> !isMain(document)))
+            .flatMap(
+                document ->
+                    approved(document).stream()
+                        .map(
+                            version ->
+                                new Releasable(
+                                    version.place(),
+                                    document.name(),
+                                    Optional.of(version.number()))));
+    return Stream.concat(approved, withDocument ? Stream.empty() : attachedToStep(documents))
+        .toList();
+  }
+
+  private boolean isMain(ReviewDocument document) {
+    return rules.document().equals(Optional.of(document.id()));
+  }
+
+  /** A copy of a document is not offered, so that attaching it again cannot bypass its sign-off. */
+  private Stream<Releasable> attachedToStep(ReviewDocuments documents) {
+    Set<String> hashes =
+        documents.versions().stream().map(DocumentVersion::sha256).collect(Collectors.toSet());
+    List<KnownEntry> attached =
+        entries.stream()
+            .filter(KnownEntry::isActive)
+            .filter(
+                known ->
+                    known.what() instanceof FileEvent.FileAttached file
+                        && file.of().equals(Optional.of(new ReviewStepKey(review.review(), step))))
+            .toList();
+    Set<Long> replaced =
+        attached.stream()
+            .flatMap(known -> known.what().attachedFile().flatMap(AttachedFile::replaces).stream())
+            .collect(Collectors.toSet());
+    return attached.stream()
+        .filter(known -> !replaced.contains(known.place()))
+        .filter(known -> !hashOf(known).isEmpty() && !hashes.contains(hashOf(known)))
+        .map(known -> new Releasable(known.place(), "Document", Optional.empty()));
+  }
+
+  private static String hashOf(KnownEntry known) {
+    return ReleaseDraft.text(known.what(), AttachedFile.HASH);
+  }
+
+  /** Returns why a draft's files cannot be published now; empty if they can. */
+  public List<Reason> problemsWith(PublicationEvent.ReleasePrepared draft) {
+    List<Reason> problems = new ArrayList<>();
+    Optional<ReviewDocument> document = required(draft.answer());
+    Optional<DocumentVersion> version = document.flatMap(this::approved);
+    if (document.isPresent() && version.isEmpty()) {
+      problems.add(
+          Reason.input("files", "“" + document.get().name() + "” has not been signed off."));
+    } else if (document.isPresent() && !draft.files().contains(version.orElseThrow().place())) {
+      problems.add(
+          Reason.input(
+                  "files",
+                  "Version %d of “%s” is the signed-off one, and must be included."
+                      .formatted(version.orElseThrow().number(), document.get().name()))
+              .withRemedy("Select it."));
+    }
+    if (!all(draft.answer()).stream().map(Releasable::place).toList().containsAll(draft.files())) {
+      problems.add(
+          Reason.input(
+                  "files",
+                  document.isEmpty() && rules.document().isPresent()
+                      ? "A selected file cannot be published, because the decision is not to publish the whole document or the file has been replaced."
+                      : "A selected file is not a signed-off version, so it cannot be published.")
+              .withRemedy("Select only the files that are offered."));
+    }
+    return problems;
+  }
+}

@@ -1,0 +1,44 @@
+package org.candour.engine.publication;
+
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.tenancy.PersonId;
+
+/** The content of one edition, as it was prepared. An erased text reads as empty. */
+public record ReleaseDraft(JournalEntry entry) {
+  public long number() {
+    return entry.place();
+  }
+
+  public PublicationEvent.ReleasePrepared event() {
+    return (PublicationEvent.ReleasePrepared) entry.what();
+  }
+
+  public PersonId author() {
+    return entry.metadata().by().person();
+  }
+
+  public String title() {
+    return text(entry.what(), PublicationEvent.TITLE);
+  }
+
+  public String summary() {
+    return text(entry.what(), PublicationEvent.SUMMARY);
+  }
+
+  public String reviewer() {
+    return text(entry.what(), PublicationEvent.REVIEWER);
+  }
+
+  public String editionNote() {
+    return text(entry.what(), PublicationEvent.EDITION_NOTE);
+  }
+
+  /** Returns one of an event's texts, or an empty string. */
+  public static String text(JournalEvent event, String key) {
+    Value value = event.answers().get(key);
+    return value != null && value.open() instanceof Value.Text text ? text.text() : "";
+  }
+}

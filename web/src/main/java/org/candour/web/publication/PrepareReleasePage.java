@@ -1,0 +1,153 @@
+package org.candour.web.publication;
+
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.MultivaluedMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.PublicationCommand;
+import org.candour.application.publication.ReleaseView;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.publication.ReleaseDraft;
+import org.candour.engine.publication.ReleaseStatus;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.Question;
+
+/**
+ * View model of the form that chooses an edition's content.
+ *
+ * @param answers the step's own answers, such as in full or in part
+ * @param attachHref where to attach a file that is published in place of a document; may be empty
+ */
+public record PrepareReleasePage(
+    CaseHeader head,
+    String heading,
+    String action,
+    String back,
+    List<Question.Pick> answers,
+    List<Question.Pick> files,
+    String attachHref,
+    List<Question> questions,
+    String key,
+    ErrorSummary errors) {
+
+  private static final Field TITLE =
+      field(
+          PublicationEvent.TITLE,
+          "Public title",
+          "Use the agreed pseudonym, never a real name or initials",
+          FieldKind.TEXT);
+  private static final Field SUMMARY =
+      field(
+          PublicationEvent.SUMMARY,
+          "Summary",
+          "What the review was about and what was learnt",
+          FieldKind.NARRATIVE);
+  private static final Field REVIEWER =
+      field(PublicationEvent.REVIEWER, "Reviewer’s name", "", FieldKind.TEXT);
+  private static final Field EDITION_NOTE =
+      field(
+          PublicationEvent.EDITION_NOTE,
+          "What has changed",
+          "The public will see this beside the date of the correction",
+          FieldKind.TEXT);
+
+  private static Field field(String id, String label, String hint, FieldKind kind) {
+    return new Field(id, label, Optional.of(hint), kind, List.of(), true);
+  }
+
+  /** Returns the form as it first appears: the current draft, or else the latest edition. */
+  static FormData initial(ReleaseView release) {
+    MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
+    Optional<ReleaseDraft> source =
+        release
+            .status()
+            .draft()
+            .or(() -> release.status().latest().map(ReleaseStatus.Edition::content));
+    source.ifPresent(
+        draft -> {
+          fields.putSingle(PublicationEvent.TITLE, draft.title());
+          fields.putSingle(PublicationEvent.SUMMARY, draft.summary());
+          fields.putSingle(PublicationEvent.REVIEWER, draft.reviewer());
+          draft.event().answer().ifPresent(answer -> fields.putSingle("answer", answer));
+          draft.event().files().forEach(place -> fields.add("files", Long.toString(place)));
+        });
+    release
+        .status()
+        .draft()
+        .ifPresent(draft -> fields.putSingle(PublicationEvent.EDITION_NOTE, draft.editionNote()));
+    if (release.draftFiles().isEmpty()) {
+      release.offered().stream()
+          .limit(1)
+          .forEach(file -> fields.add("files", Long.toString(file.file().place())));
+    }
+    return new FormData(fields);
+  }
+
+  static PublicationCommand command(String review, String step, FormData form) {
+    return new PublicationCommand.PrepareRelease(
+        review,
+        step,
+        Optional.of(form.text("answer")).filter(answer -> !answer.isEmpty()),
+        form.all("files").stream()
+            .filter(place -> place.matches("[0-9]{1,9}"))
+            .map(Long::valueOf)
+            .toList(),
+        form.text(PublicationEvent.TITLE),
+        form.text(PublicationEvent.SUMMARY),
+        form.text(PublicationEvent.REVIEWER),
+        form.text(PublicationEvent.EDITION_NOTE));
+  }
+
+  static PrepareReleasePage of(
+      CaseView view, ReleaseView release, FormData form, List<FieldError> errors) {
+    boolean corrects = !release.status().editions().isEmpty();
+    List<Question> questions = new ArrayList<>();
+    for (Field field :
+        corrects
+            ? List.of(TITLE, SUMMARY, REVIEWER, EDITION_NOTE)
+            : List.of(TITLE, SUMMARY, REVIEWER)) {
+      Question question = Question.of(field.id(), field, Optional.empty(), false, form, errors);
+      questions.add(
+          field.equals(REVIEWER) && !release.rules().namesReviewer()
+              ? question
+              : question.asRequired());
+    }
+    return new PrepareReleasePage(
+        CaseHeader.of(view, "/publication"),
+        corrects ? "Prepare a corrected edition" : "Prepare the publication",
+        PublicationUrls.release(view, release),
+        PublicationUrls.tab(view),
+        ((Step.Obligation) release.step().step())
+            .answers().stream()
+                .map(
+                    answer ->
+                        new Question.Pick(
+                            answer.id(), answer.label(), form.is("answer", answer.id())))
+                .toList(),
+        release.offered().stream().map(file -> pick(file, form)).toList(),
+        release.rules().document().isEmpty() || !release.rules().withheldIf().isEmpty()
+            ? PublicationUrls.attach(view, release)
+            : "",
+        questions,
+        UUID.randomUUID().toString(),
+        ErrorSummary.of(errors));
+  }
+
+  private static Question.Pick pick(ReleaseView.OfferedFile offered, FormData form) {
+    String place = Long.toString(offered.file().place());
+    return new Question.Pick(
+        place,
+        offered.version().map(number -> offered.label() + ", version " + number + ": ").orElse("")
+            + offered.file().name(),
+        form.all("files").contains(place));
+  }
+}
