@@ -629,8 +629,9 @@ examples:
     rules: [DU-R-02]
     from: commissioned
     given: [{ candidate: ann, amount: 6000 }, { choose: ann }, { do: first-meeting }]
-    when: { do: interviews, by: ann }
-    then: { steps: { interviews: met } }
+    rows:
+      - { when: { do: interviews, by: ann }, then: { steps: { interviews: met } } }
+      - { name: Another reviewer cannot, when: { do: interviews, by: sar-reviewer }, then: { refused: [DU-H-14], opens for: [ann], closed to: [sar-reviewer] } }
 
   reviewers-in-place:
     name: The first meeting is four weeks from the day on which reviewers were really commissioned

@@ -87,8 +87,8 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
       case NUMBER -> node.isIntegralNumber() ? field.kind().read(node.asText()) : Optional.empty();
       case MONEY ->
           node.isNumber() || node.isTextual() ? field.kind().read(node.asText()) : Optional.empty();
-      case PERSON ->
-          text(node).flatMap(field.kind()::read).filter(v -> field.validate(v).isEmpty());
+      // Any line of text is accepted, because a question may have taken short text before.
+case PERSON -> text(node).filter(t -> !t.isBlank()).map(t -> field.kind().read(t).orElseGet(() -> new Value.Text(t))).filter(v -> field.validate(v).isEmpty());
       case DAY ->
           text(node)
               .flatMap(text -> JsonTimes.day(text).map(OnDate::new).<Value>map(Value.Moment::new))

@@ -247,7 +247,7 @@ public record PeopleResponse(
 
   private static AppointmentResponse appointment(PeopleView view, AppointmentStatus status) {
     Appointment appointment = status.appointment();
-    boolean post = appointment.holding() instanceof HoldsPost;
+    boolean post = kind(appointment) == Kind.POST;
     Optional<String> what = AppointmentRowMapper.postOrSeat(appointment.holding());
     return new AppointmentResponse(
         status.id(),
@@ -256,7 +256,7 @@ public record PeopleResponse(
         appointment.agency(),
         what.filter(w -> post),
         AppointmentRowMapper.body(appointment.holding())
-            .filter(body -> kind(appointment) != Kind.POST),
+            .filter(body -> !post),
         what.filter(w -> !post),
         FrameworkNames.holding(view.framework(), appointment.holding()),
         appointment.from(),

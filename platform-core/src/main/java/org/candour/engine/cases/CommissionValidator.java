@@ -64,16 +64,13 @@ record CommissionValidator(
     Optional<ReviewStatus> review = context.assessment().review(key.review());
     review
         .flatMap(found -> found.type().step(key.step()))
-        .map(Step::owner)
-        .filter(owner -> !context.isBusinessUnit() && context.holds(owner))
-        .filter(
-            owner ->
-                !new ReviewRoles(caseFile, review.orElseThrow())
-                    .admits(owner, context.proposal().by().person(), context.authority()))
+        .filter(step -> !context.isBusinessUnit() && context.holds(step.owner()))
+        .filter(step -> !new ReviewRoles(caseFile, review.orElseThrow()).admits(step.owner(), context.proposal().by().person(), context.authority()))
         .ifPresent(
-            owner ->
+            step ->
                 result.addViolation(
                     Reason.authority("You have not been appointed to this review.")
+                        .withRule(step.rule())
                         .withRemedy("Ask the business unit if you think this is wrong.")));
   }
 

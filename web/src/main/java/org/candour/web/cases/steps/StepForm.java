@@ -1,5 +1,6 @@
 package org.candour.web.cases.steps;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -106,7 +107,7 @@ final class StepForm {
         stepStatus.step().owner().name(),
         ReasonView.of(stepStatus.step().rule()),
         ReasonView.of(offer.refused()),
-        byMembers().explanation(),
+        Stream.concat(StepCosts.of(view, place.review(), stepStatus.step()).stream(), byMembers().explanation().stream()).toList(),
         OutstandingReturnsWarning.of(view, place.review(), offer.act()),
         EarlierDecision.answeredBy(
             view, view.assessment().review(place.review()).orElseThrow(), place.step()),
