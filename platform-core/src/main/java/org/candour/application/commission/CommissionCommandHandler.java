@@ -81,9 +81,13 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
   }
 
   private static JournalEvent candidate(CommissionCommand.RecordCandidate command, Step step) {
+    Optional<String> address = command.address().map(WorkEmailAddress::extract).filter(typed -> !typed.isEmpty());
+    if (address.filter(typed -> !WorkEmailAddress.isValid(typed)).isPresent()) {
+      throw refusal(Reason.input(CommissionEvent.ADDRESS, WorkEmailAddress.WRONG));
+    }
     Map<String, Value> answers = new HashMap<>(command.answers());
     answers.putAll(text(CommissionEvent.NAME, Optional.of(command.name())));
-    answers.putAll(text(CommissionEvent.ADDRESS, command.address().map(WorkEmailAddress::extract)));
+    answers.putAll(text(CommissionEvent.ADDRESS, address));
     answers.putAll(text(CommissionEvent.NOTES, command.notes()));
     return new CommissionEvent.CandidateRecorded(
         command.review(), step.id(), command.answer(), command.pence(), answers);

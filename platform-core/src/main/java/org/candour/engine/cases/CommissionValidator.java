@@ -123,10 +123,7 @@ record CommissionValidator(
     requireLiveReview();
     Map<String, Value> answers = new HashMap<>(candidate.answers());
     requireLine(answers, CommissionEvent.NAME, "Name", "Enter the candidate’s name.");
-    if (answers.get(CommissionEvent.ADDRESS) instanceof Value.Text address
-        && !WorkEmailAddress.isValid(address.text())) {
-      result.addViolation(Reason.input(CommissionEvent.ADDRESS, WorkEmailAddress.WRONG));
-    }
+    
     result.addViolation(NarrativeCheck.optional(answers, CommissionEvent.NOTES));
     requireAmount(candidate.pence(), true);
     ObligationValidator.validateAnswer(candidate.answer(), step, result);

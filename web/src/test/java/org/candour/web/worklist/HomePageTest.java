@@ -1,5 +1,6 @@
 package org.candour.web.worklist;
 
+import org.candour.application.commission.AssignedReview;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -96,8 +97,16 @@ class HomePageTest {
 
   private static String render(HomeView view) {
     HomePage page = HomePage.of(view, List.of());
+    AssignedReview review = new AssignedReview("NS-1", "review-1", "Practice review", false, 1, Optional.of(TODAY), 3);
     return TestPageRenderer.page(
-        page.template(), Page.of(view.caller(), MenuSection.WORK, page.title()), page);
+        page.template(), Page.of(view.caller(), MenuSection.WORK, page.title()),
+        page.role() == PrimaryRole.REVIEWER ? ReviewerHomePage.of(page, view, List.of(review)) : page);
+  }
+
+  @Test
+  void shows_a_reviewer_what_is_waiting_in_each_review() {
+    assertThat(render(view(PrimaryRole.REVIEWER, LiveReviews.NONE)))
+        .containsSubsequence("NS-1", "Due today", "1 written request to answer", "3 comments on your drafts", "/cases/NS-1/reviewer");
   }
 
   private static LiveReviews.Review waitingForHospital(Instant returnDue) {
