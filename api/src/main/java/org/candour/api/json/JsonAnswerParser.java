@@ -88,7 +88,11 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
       case MONEY ->
           node.isNumber() || node.isTextual() ? field.kind().read(node.asText()) : Optional.empty();
       // Any line of text is accepted, because a question may have taken short text before.
-case PERSON -> text(node).filter(t -> !t.isBlank()).map(t -> field.kind().read(t).orElseGet(() -> new Value.Text(t))).filter(v -> field.validate(v).isEmpty());
+      case PERSON ->
+          text(node)
+              .filter(t -> !t.isBlank())
+              .map(t -> field.kind().read(t).orElseGet(() -> new Value.Text(t)))
+              .filter(v -> field.validate(v).isEmpty());
       case DAY ->
           text(node)
               .flatMap(text -> JsonTimes.day(text).map(OnDate::new).<Value>map(Value.Moment::new))

@@ -15,7 +15,6 @@ import org.candour.application.people.PeopleView;
 import org.candour.application.request.ListRows;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.CoverPeriod;
-import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -255,8 +254,7 @@ public record PeopleResponse(
         kind(appointment),
         appointment.agency(),
         what.filter(w -> post),
-        AppointmentRowMapper.body(appointment.holding())
-            .filter(body -> !post),
+        AppointmentRowMapper.body(appointment.holding()).filter(body -> !post),
         what.filter(w -> !post),
         FrameworkNames.holding(view.framework(), appointment.holding()),
         appointment.from(),

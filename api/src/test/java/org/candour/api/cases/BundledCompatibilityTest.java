@@ -238,7 +238,7 @@ class BundledCompatibilityTest {
     // Both kinds are sent as a list of rows.
     FieldKind kind = field.kind() == FieldKind.CHRONOLOGY ? FieldKind.GROUP : field.kind();
     // A person is sent as any line of text.
-ids.add(path + " takes " + (kind == FieldKind.PERSON ? FieldKind.TEXT : kind));
+    ids.add(path + " takes " + (kind == FieldKind.PERSON ? FieldKind.TEXT : kind));
     field.none().ifPresent(none -> ids.add(path + "=none"));
     field.options().forEach(option -> ids.add(path + "=" + option.id()));
     field.parts().forEach(part -> addField(path, part.field(), ids));

@@ -17,12 +17,13 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.documents.Comments;
 import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.validation.Authority;
 
 /**
  * A review on its reviewer's home page. It names no one, so listing it is not logged as access.
  *
- * @param type the name of the type of review
+ * @param type the review's phase, or else the name of its type
  * @param mustDeclare whether declarations come first, in which case nothing else is shown
  * @param requests how many written requests await a reply
  * @param replyBy the earliest day by which one of them is due
@@ -68,7 +69,10 @@ public record AssignedReview(
     return new AssignedReview(
         view.reference(),
         review.review(),
-        review.type().name(),
+        ReviewProgress.of(review, view.assessment().about())
+            .phase()
+            .filter(phase -> view.toDeclare().isEmpty())
+            .orElse(review.type().name()),
         !view.toDeclare().isEmpty(),
         requests.size(),
         requests.stream().flatMap(request -> request.by().stream()).min(Comparator.naturalOrder()),

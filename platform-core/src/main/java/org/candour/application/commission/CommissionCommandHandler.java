@@ -81,7 +81,8 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
   }
 
   private static JournalEvent candidate(CommissionCommand.RecordCandidate command, Step step) {
-    Optional<String> address = command.address().map(WorkEmailAddress::extract).filter(typed -> !typed.isEmpty());
+    Optional<String> address =
+        command.address().map(WorkEmailAddress::extract).filter(typed -> !typed.isEmpty());
     if (address.filter(typed -> !WorkEmailAddress.isValid(typed)).isPresent()) {
       throw refusal(Reason.input(CommissionEvent.ADDRESS, WorkEmailAddress.WRONG));
     }

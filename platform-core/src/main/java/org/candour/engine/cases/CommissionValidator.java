@@ -29,7 +29,6 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Candidate;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.commission.Costs;
-import org.candour.engine.people.WorkEmailAddress;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates the candidates, appointment, costs and written requests of a review's reviewer. */
@@ -65,7 +64,10 @@ record CommissionValidator(
     review
         .flatMap(found -> found.type().step(key.step()))
         .filter(step -> !context.isBusinessUnit() && context.holds(step.owner()))
-        .filter(step -> !new ReviewRoles(caseFile, review.orElseThrow()).admits(step.owner(), context.proposal().by().person(), context.authority()))
+        .filter(
+            step ->
+                !new ReviewRoles(caseFile, review.orElseThrow())
+                    .admits(step.owner(), context.proposal().by().person(), context.authority()))
         .ifPresent(
             step ->
                 result.addViolation(
@@ -123,7 +125,7 @@ record CommissionValidator(
     requireLiveReview();
     Map<String, Value> answers = new HashMap<>(candidate.answers());
     requireLine(answers, CommissionEvent.NAME, "Name", "Enter the candidate’s name.");
-    
+
     result.addViolation(NarrativeCheck.optional(answers, CommissionEvent.NOTES));
     requireAmount(candidate.pence(), true);
     ObligationValidator.validateAnswer(candidate.answer(), step, result);

@@ -1,12 +1,13 @@
 package org.candour.config.lint;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.candour.config.FrameworkReader;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.candour.config.FrameworkReadResult;
-import org.junit.jupiter.api.Test;
+
 import java.nio.charset.StandardCharsets;
+import org.candour.config.FrameworkReadResult;
+import org.candour.config.FrameworkReader;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AppointingStepCheckTest {
   private static final String TEXT =

@@ -1,6 +1,5 @@
 package org.candour.web.worklist;
 
-import org.candour.application.commission.AssignedReview;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.candour.application.commission.AssignedReview;
 import org.candour.application.home.BusinessUnitContact;
 import org.candour.application.home.HomeView;
 import org.candour.application.home.LiveReviews;
@@ -97,16 +97,25 @@ class HomePageTest {
 
   private static String render(HomeView view) {
     HomePage page = HomePage.of(view, List.of());
-    AssignedReview review = new AssignedReview("NS-1", "review-1", "Practice review", false, 1, Optional.of(TODAY), 3);
+    AssignedReview review =
+        new AssignedReview("NS-1", "review-1", "Practice review", false, 1, Optional.of(TODAY), 3);
     return TestPageRenderer.page(
-        page.template(), Page.of(view.caller(), MenuSection.WORK, page.title()),
-        page.role() == PrimaryRole.REVIEWER ? ReviewerHomePage.of(page, view, List.of(review)) : page);
+        page.template(),
+        Page.of(view.caller(), MenuSection.WORK, page.title()),
+        page.role() == PrimaryRole.REVIEWER
+            ? ReviewerHomePage.of(page, view, List.of(review))
+            : page);
   }
 
   @Test
   void shows_a_reviewer_what_is_waiting_in_each_review() {
     assertThat(render(view(PrimaryRole.REVIEWER, LiveReviews.NONE)))
-        .containsSubsequence("NS-1", "Due today", "1 written request to answer", "3 comments on your drafts", "/cases/NS-1/reviewer");
+        .containsSubsequence(
+            "NS-1",
+            "Due today",
+            "1 written request to answer",
+            "3 comments on your drafts",
+            "/cases/NS-1/reviewer");
   }
 
   private static LiveReviews.Review waitingForHospital(Instant returnDue) {

@@ -1,12 +1,12 @@
 package org.candour.web.cases.steps;
 
-import org.candour.domain.criteria.Value;
-import org.candour.engine.commission.Costs;
-import org.candour.engine.commission.Commission;
-import org.candour.domain.criteria.RecordFigure;
-import org.candour.domain.pathway.Step;
-import org.candour.application.cases.CaseView;
 import java.util.List;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.criteria.RecordFigure;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.commission.Commission;
+import org.candour.engine.commission.Costs;
 
 /** The quotes or the overspend that a step was opened by, for its form. */
 final class StepCosts {
@@ -26,7 +26,8 @@ final class StepCosts {
     Costs costs = commission.costs();
     String total = "The total cost is " + new Value.Money(costs.total()).words();
     if (costs.overspend() > 0) {
-      return List.of(total + ", which is " + new Value.Money(costs.overspend()).words() + " over budget.");
+      return List.of(
+          total + ", which is " + new Value.Money(costs.overspend()).words() + " over budget.");
     }
     return costs.lines().isEmpty() ? List.of() : List.of(total + ".");
   }

@@ -1,6 +1,5 @@
 package org.candour.web.cases.steps;
 
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.DecisionCommand;
@@ -107,7 +107,10 @@ final class StepForm {
         stepStatus.step().owner().name(),
         ReasonView.of(stepStatus.step().rule()),
         ReasonView.of(offer.refused()),
-        Stream.concat(StepCosts.of(view, place.review(), stepStatus.step()).stream(), byMembers().explanation().stream()).toList(),
+        Stream.concat(
+                StepCosts.of(view, place.review(), stepStatus.step()).stream(),
+                byMembers().explanation().stream())
+            .toList(),
         OutstandingReturnsWarning.of(view, place.review(), offer.act()),
         EarlierDecision.answeredBy(
             view, view.assessment().review(place.review()).orElseThrow(), place.step()),

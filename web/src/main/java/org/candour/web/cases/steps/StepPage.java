@@ -15,7 +15,8 @@ import org.candour.web.reports.ReportSummary;
 /**
  * View model of the form for one action on a step.
  *
- * @param together the quotes or costs behind the step, how a body agrees, and which members have agreed to what
+ * @param together the quotes or costs behind the step, how a body agrees, and which members have
+ *     agreed to what
  * @param notAnswered for a decision, the agencies with outstanding returns
  * @param earlier the decisions that this step responds to
  * @param choosing whether this page only chooses the option, with the questions to follow
