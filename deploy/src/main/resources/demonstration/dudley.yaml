@@ -216,20 +216,20 @@
     - { by: angela-dunn, do: do-step, review: review-1, step: referrer-told, basis: report, happened: T-65 10:00 }
     - { by: angela-dunn, attach: Terms of reference.docx, review: review-1, step: terms-of-reference, document: review-terms, says: ["The review covers the last 18 months.", "It asks how agencies assessed mental capacity, and who was co-ordinating."] }
     - { by: angela-dunn, do: do-step, review: review-1, step: terms-of-reference, basis: report, happened: T-62 10:00 }
-    - { by: angela-dunn, do: record-candidate, review: review-1, name: Edwin Marsh, address: edwin-marsh@example.org, quote: "6000", basis: report, happened: T-60 10:00 }
-    - { by: angela-dunn, do: appoint-reviewer, review: review-1, candidate: Edwin Marsh, reason: He is independent and has led similar reviews., basis: report, happened: T-60 10:00 }
+    - { by: angela-dunn, do: record-candidate, review: review-1, name: Celia Norris, address: celia-norris@example.org, quote: "6000", basis: report, happened: T-60 10:00 }
+    - { by: angela-dunn, do: appoint-reviewer, review: review-1, candidate: Celia Norris, reason: She is independent and has led similar reviews., basis: report, happened: T-60 10:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: first-meeting, basis: report, happened: T-55 10:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: imrs-asked, basis: report, happened: T-54 10:00 }
     - { by: angela-dunn, attach: Adult social care management review.docx, review: review-1, step: imrs-returned, agency: dudley-council, document: management-review, says: ["We reviewed our records and interviewed the staff involved."] }
     - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: dudley-council, answers: { author-independent: true, format-kept: true }, basis: report, happened: T-30 10:00 }
     - { by: angela-dunn, attach: Health management review.docx, review: review-1, step: imrs-returned, agency: icb, document: management-review, says: ["We reviewed our records and interviewed the staff involved."] }
     - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: icb, answers: { author-independent: true, format-kept: true }, basis: report, happened: T-30 10:00 }
-    - { by: edwin-marsh, attach: Overview report Adult D.docx, review: review-1, step: draft-report, document: review-report, says: ["4.2 District nurses were turned away four times.", "6.1 No agency assessed capacity."] }
-    - { by: edwin-marsh, do: circulate-draft, review: review-1, document: review-report, version: 1, bodies: [sar-panel], closes: T+7, message: "Please check the facts about your own agency, and whether the findings are fair." }
+    - { by: celia-norris, attach: Overview report Adult D.docx, review: review-1, step: draft-report, document: review-report, says: ["4.2 District nurses were turned away four times.", "6.1 No agency assessed capacity."] }
+    - { by: celia-norris, do: circulate-draft, review: review-1, document: review-report, version: 1, bodies: [sar-panel], closes: T+7, message: "Please check the facts about your own agency, and whether the findings are fair." }
     - { by: farah-aziz, do: comment-on-draft, review: review-1, document: review-report, version: 1, where: Paragraph 4.2, text: "Our records show five visits, not four. The fifth was on a Sunday." }
     - { by: farah-aziz, do: comment-on-draft, review: review-1, document: review-report, version: 1, where: Page 14, text: "The finding on capacity should mention that the GP was never told." }
     - { by: denise-harper, do: comment-on-draft, review: review-1, document: review-report, version: 1, where: Recommendation 3, text: "This does not say who must act, or by when." }
-    - { by: edwin-marsh, do: answer-comment, review: review-1, document: review-report, comment: 1, accepted: true, reply: I will correct this in the next version. }
+    - { by: celia-norris, do: answer-comment, review: review-1, document: review-report, comment: 1, accepted: true, reply: I will correct this in the next version. }
 
 - what: an adult review whose final draft is waiting for sign-off
   lines:
@@ -271,24 +271,24 @@
     - { by: angela-dunn, do: do-step, review: review-1, step: referrer-told, basis: report, happened: T-90 10:00 }
     - { by: angela-dunn, attach: Terms of reference.docx, review: review-1, step: terms-of-reference, document: review-terms, says: ["The review covers the last 18 months.", "It asks how agencies assessed mental capacity, and who was co-ordinating."] }
     - { by: angela-dunn, do: do-step, review: review-1, step: terms-of-reference, basis: report, happened: T-87 10:00 }
-    - { by: angela-dunn, do: record-candidate, review: review-1, name: Edwin Marsh, address: edwin-marsh@example.org, quote: "6000", basis: report, happened: T-85 10:00 }
-    - { by: angela-dunn, do: appoint-reviewer, review: review-1, candidate: Edwin Marsh, reason: He is independent and has led similar reviews., basis: report, happened: T-85 10:00 }
+    - { by: angela-dunn, do: record-candidate, review: review-1, name: Celia Norris, address: celia-norris@example.org, quote: "6000", basis: report, happened: T-85 10:00 }
+    - { by: angela-dunn, do: appoint-reviewer, review: review-1, candidate: Celia Norris, reason: She is independent and has led similar reviews., basis: report, happened: T-85 10:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: first-meeting, basis: report, happened: T-80 10:00 }
     - { by: angela-dunn, do: do-step, review: review-1, step: imrs-asked, basis: report, happened: T-79 10:00 }
     - { by: angela-dunn, attach: Adult social care management review.docx, review: review-1, step: imrs-returned, agency: dudley-council, document: management-review, says: ["We reviewed our records and interviewed the staff involved."] }
     - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: dudley-council, answers: { author-independent: true, format-kept: true }, basis: report, happened: T-55 10:00 }
     - { by: angela-dunn, attach: Health management review.docx, review: review-1, step: imrs-returned, agency: icb, document: management-review, says: ["We reviewed our records and interviewed the staff involved."] }
     - { by: angela-dunn, do: do-step, review: review-1, step: imrs-returned, agency: icb, answers: { author-independent: true, format-kept: true }, basis: report, happened: T-55 10:00 }
-    - { by: edwin-marsh, attach: Overview report Adult K.docx, review: review-1, step: draft-report, document: review-report, says: ["3.4 The hoarding was reported twice."] }
-    - { by: edwin-marsh, do: circulate-draft, review: review-1, document: review-report, version: 1, bodies: [sar-panel], closes: T+2 }
+    - { by: celia-norris, attach: Overview report Adult K.docx, review: review-1, step: draft-report, document: review-report, says: ["3.4 The hoarding was reported twice."] }
+    - { by: celia-norris, do: circulate-draft, review: review-1, document: review-report, version: 1, bodies: [sar-panel], closes: T+2 }
     - { by: denise-harper, do: comment-on-draft, review: review-1, document: review-report, version: 1, where: Paragraph 3.4, text: It was reported three times. }
     - { by: farah-aziz, do: no-comments, review: review-1, document: review-report, version: 1 }
     - { by: jo-stanton, do: no-comments, review: review-1, document: review-report, version: 1 }
     - { by: neil-carver, do: no-comments, review: review-1, document: review-report, version: 1 }
-    - { by: edwin-marsh, do: answer-comment, review: review-1, document: review-report, comment: 1, accepted: true, reply: Corrected in version 2. }
-    - { by: edwin-marsh, attach: Overview report Adult K (revised).docx, review: review-1, step: draft-report, document: review-report, says: ["3.4 The hoarding was reported three times."] }
-    - { by: edwin-marsh, attach: Summary report Adult K.docx, review: review-1, step: draft-report, document: review-summary, says: ["Fire risk should always be shared with the fire service."] }
-    - { by: edwin-marsh, do: do-step, review: review-1, step: draft-report, answers: { overview-report: true, draft-summary: true } }
+    - { by: celia-norris, do: answer-comment, review: review-1, document: review-report, comment: 1, accepted: true, reply: Corrected in version 2. }
+    - { by: celia-norris, attach: Overview report Adult K (revised).docx, review: review-1, step: draft-report, document: review-report, says: ["3.4 The hoarding was reported three times."] }
+    - { by: celia-norris, attach: Summary report Adult K.docx, review: review-1, step: draft-report, document: review-summary, says: ["Fire risk should always be shared with the fire service."] }
+    - { by: celia-norris, do: do-step, review: review-1, step: draft-report, answers: { overview-report: true, draft-summary: true } }
     - { by: angela-dunn, call: sar-panel, as: final, startsAt: T+4 10:00, mode: in-room }
     - { by: angela-dunn, at: final, do: list-item, reference: $case, review: review-1, step: final-draft }
 

@@ -55,6 +55,7 @@
     - { id: graham-vale, name: Graham Vale, agency: icb, seats: [sar-committee/members, adults-board/members, dspp-executive/members] }
     - { id: yasmin-holt, name: Yasmin Holt, agency: west-midlands-police, seats: [sar-committee/members, adults-board/members, dspp-executive/members] }
     - { id: edwin-marsh, name: Edwin Marsh, agency: voluntary-sector, posts: [sar-reviewer] }
+    - { id: celia-norris, name: Celia Norris }
 
 - partnership: stockport
   address: "Safeguarding Children Unit\n3 Example Square\nStockport"

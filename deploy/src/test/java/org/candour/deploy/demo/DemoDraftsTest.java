@@ -52,7 +52,7 @@ class DemoDraftsTest {
   private static final String REPORT = "review-report";
   private static final LocalDate CLOSES = LocalDate.of(2026, 6, 30);
   private static final TenantUser MANAGER = who("angela-dunn");
-  private static final TenantUser REVIEWER = who("edwin-marsh");
+  private static final TenantUser REVIEWER = who("celia-norris");
   private static final TenantUser MEMBER = who("jo-stanton");
 
   private static InstallationFixture installation;
