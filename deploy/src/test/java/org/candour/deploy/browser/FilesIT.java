@@ -68,7 +68,7 @@ class FilesIT extends BrowserTest {
     v.assertNotFound(aCase + "/files");
   }
 
-  /** Makes a pack of the case with its referral and its files, none of which can be printed. */
+  /** Makes a pack of the case with its referral and its files, one of which is damaged. */
   private void assertPacked(Page page, BrowserUser v, String aCase) throws IOException {
     page.navigate(aCase + "/papers");
     page.getByText("Pack for reading").first().click();
