@@ -441,7 +441,8 @@ class PackServiceTest {
     List<String> titles = pack.parts().stream().map(Part::title).toList();
     assertEquals("Agenda", titles.get(0));
     assertThat(frontSheet(pack).stream().map(line -> line.split(":", -1)[0]))
-        .containsSubsequence("Partnership", "Group", "Date and time", "Chair", "Reference", "Decision required");
+        .containsSubsequence(
+            "Partnership", "Group", "Date and time", "Chair", "Reference", "Decision required");
     assertTrue(titles.contains("Northshire Police: The referral"), titles::toString);
     assertTrue(ground.text("nurse", 1, 1, 99).contains("A fall."));
     assertEquals(List.of(), PdfChecker.findings(ground.file("nurse", 1)));
