@@ -2237,6 +2237,14 @@ examples:
       - { when: { add: improved result }, then: { steps: { impact-checked: met, recommendation-reconsidered: not asked } } }
       - { when: { add: unchanged result }, then: { steps: { impact-checked: met, recommendation-reconsidered: open } } }
 
+  partners-respond-to-scrutiny:
+    name: The partners owe a response once the scrutineer's recommendations are listed
+    rules: [MK-O-09]
+    review: scrutiny-learning
+    given: [{ refer: scrutiny-learning }]
+    when: { do: recommendations-listed }
+    then: { steps: { partners-respond: open, progress-reported: waits } }
+
   exercise-plan-followed:
     name: The plan after an exercise is reported on too, and none where none was needed
     rules: [MK-N-04, MK-I-12]

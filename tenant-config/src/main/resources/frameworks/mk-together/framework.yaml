@@ -2694,6 +2694,27 @@ reviews:
             level: refuse
             newly required: yes
 
+  scrutiny-learning:
+    name: Learning from a scrutiny exercise
+    concept: learning exercise
+    rule: MK-O-09
+    says: The Safeguarding Partners take forward the learning from the scrutineer's exercises.
+    cites: Handbook, Independent scrutiny
+    level: remind
+    assumed: The MK Together Team lists the recommendations, and the partnership responds to each. Progress is reported every three months, and the impact of an action is checked six months after it is done.
+    matter: yes
+    reference prefix: SCRUT
+    register: Learning from scrutiny
+    referral:
+      rule: MK-O-09
+      by: mk-together-team
+    steps:
+      recommendations-listed: { duty: Scrutineer's recommendations listed, task: List the scrutineer's recommendations, done: Scrutineer's recommendations listed, who: mk-together-team, rule: MK-O-09, makes: recommendations }
+      partners-respond: { decision: Partners' response to the recommendations, task: Respond to the scrutineer's recommendations, done: Partners' response to the recommendations, who: mktsp, after: [recommendations-listed], rule: MK-O-09, makes: actions, options: { agreed: Agreed }, if they disagree: not set }
+      progress-reported: { duty: Progress on actions reported, task: Report progress on the actions, done: Progress on actions reported, who: mk-together-team, after: [partners-respond], rule: MK-O-09, reports on actions: yes, tells: mktsp, limits: [{ every: 3 months, of: partners-respond }] }
+      impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: mk-together-team, rule: MK-O-09, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
+      recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: mktsp, rule: MK-O-09, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: MK-O-09 } } }
+
   financial-risk:
     name: Financial risk
     concept: risk
