@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.candour.application.business.BusinessView;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.MeetingView;
@@ -34,6 +35,7 @@ import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AttendanceEvent;
+import org.candour.domain.journal.BusinessEvent.ItemRaised;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -55,6 +57,8 @@ import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.BusinessAgenda;
+import org.candour.engine.meetings.BusinessSitting;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
@@ -438,5 +442,61 @@ public final class CasePageFixture {
         Map.of(
             "case",
             new BodyFile.CaseSummary(assessment.facts(), Map.of("review-1", framework.version()))));
+  }
+
+  /** Returns a meeting of the body that has begun, with every member present and one added item. */
+  public BusinessView business(String body) {
+    bodies.remove(body);
+    List<JournalEvent> what =
+        List.of(
+            new MeetingEvent.MeetingCalled("m1", new AtInstant(NOW), MeetingMode.IN_ROOM),
+            new ItemRaised(
+                Optional.of("m1"),
+                "i1",
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(
+                    "title",
+                    new Value.Text("Budget <2027>"),
+                    "exemption",
+                    new Value.Text("Tenders."))));
+    bodies.put(
+        body,
+        new ArrayList<>(
+            ((Ruling.Admitted) Engine.validate(bodyFile(body), proposal(NOW, what))).entries()));
+    framework.body(body).orElseThrow().seats().forEach(seat -> arrive(body, seat));
+    BodyFile bodyFile = bodyFile(body);
+    MeetingStatus status = Engine.assess(bodyFile, "m1", NOW).orElseThrow();
+    List<BusinessView.Item> items =
+        BusinessAgenda.of(bodyFile).at("m1").stream()
+            .map(
+                item ->
+                    new BusinessView.Item(
+                        item,
+                        Optional.empty(),
+                        "",
+                        "",
+                        BusinessSitting.of(bodyFile, status, item, NOW),
+                        List.of(),
+                        Optional.empty(),
+                        List.of()))
+            .toList();
+    return new BusinessView(
+        caller(),
+        status,
+        BusinessSitting.rules(bodyFile, status),
+        items,
+        0,
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        true,
+        true,
+        Map.of(),
+        NOW,
+        "tag");
   }
 }

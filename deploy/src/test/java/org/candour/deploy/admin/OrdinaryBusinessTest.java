@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,16 +18,21 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
+import org.candour.application.admin.TenantProvisioner;
 import org.candour.application.business.BusinessView;
 import org.candour.application.business.UpcomingBusiness;
 import org.candour.application.command.AccessCommand;
 import org.candour.application.command.ActionCommand;
+import org.candour.application.command.ActionReportCommand;
 import org.candour.application.command.AttendanceCommand;
 import org.candour.application.command.BusinessCommand;
+import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.MeetingCommand;
+import org.candour.application.command.MinutesCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.PersonCommand;
+import org.candour.application.command.ProgressCommand;
 import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.ScheduleCommand;
 import org.candour.application.command.TenantUser;
@@ -37,13 +43,16 @@ import org.candour.application.files.FileStorageConfig;
 import org.candour.application.files.FileView;
 import org.candour.application.files.IncomingFile;
 import org.candour.application.minutes.MinutesPaper;
+import org.candour.application.minutes.MinutesView;
+import org.candour.application.publication.PublicPageService;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.search.SearchResults;
+import org.candour.application.store.publication.ReleaseRow;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.rule.Reason;
@@ -51,6 +60,8 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OnDate;
+import org.candour.proof.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,6 +84,7 @@ class OrdinaryBusinessTest {
   private static InstallationFixture installation;
   private static Casework casework;
   private static AttachmentService files;
+  private static PublicPageService publicPage;
   private static int year = 2027;
   private static Instant now = Instant.parse("2027-01-04T09:00:00Z");
 
@@ -84,11 +96,34 @@ class OrdinaryBusinessTest {
     InstantSource clock = () -> now;
     PartnershipProvisioner provisioner =
         new PartnershipProvisioner(installation.store(), InstallationFixture.TEXTS, clock);
-    provisioner.open(MK);
+    // An early step stands in for the final report, which takes a whole review to reach.
+    ByteString policy =
+        ByteString.utf8(
+            InstallationFixture.TEXTS
+                .bundled()
+                .get(MK.value())
+                .utf8()
+                .replace(
+                    "review: domestic-homicide-rapid-review, step: final-report }",
+                    "review: child-rapid-review, step: referral-form }"));
+    installation
+        .store()
+        .inTransactionWithRetry(
+            tx -> {
+              TenantProvisioner.open(
+                  tx, MK, InstallationFixture.TEXTS.framework(policy), policy, now);
+              return true;
+            });
     provisioner.appoint(MK, List.of(post("clerk", "mkcc", "mk-together-team")));
     casework = new Casework(installation.store(), CACHE, clock);
     files =
         new AttachmentService(
+            installation.store(),
+            CACHE,
+            clock,
+            FileStorageConfig.of(FileKeys.read(installation.filesKey())));
+    publicPage =
+        new PublicPageService(
             installation.store(),
             CACHE,
             clock,
@@ -429,21 +464,175 @@ class OrdinaryBusinessTest {
     assertThat(minutes()).contains("Write a plan.");
   }
 
+  @Test
+  void the_public_see_only_public_items_as_they_were_when_published() throws IOException {
+    String open = add("Wardens", Optional.empty());
+    String secret = add("Operation", Optional.empty());
+    done(attach("clerk", open, "Budget.txt"));
+    done(attach("clerk", secret, "Targets.txt"));
+    done(
+        by(
+            "clerk",
+            new BusinessCommand.ChangeItem(
+                secret, "Operation", "", Optional.empty(), false, "Crime.")));
+    done(by("clerk", new BusinessCommand.RecordQuestion("Pat Orr", "Why wardens?")));
+    String id =
+        casework.business().preview(who("clerk"), CSP, meeting).orElseThrow().release().id();
+    done(publicPage.turn(who("clerk"), true));
+    assertThat(publicPage.release(MK, id).orElseThrow().releases()).isEmpty();
+    assertThat(refused(by("chair", new BusinessCommand.PublishMeeting(true))))
+        .contains("Only the business unit");
+
+    done(by("clerk", new BusinessCommand.PublishMeeting(true)));
+    add("Late item", Optional.empty());
+    assertThat(published(id).toString())
+        .contains("Wardens", "Why wardens?", "exempt items")
+        .doesNotContain("Operation", "Crime", "homicide", "Pat Orr", "Budget", "Late item");
+    assertThat(published(id).files())
+        .extracting(ReleaseRow.PublicFile::label)
+        .containsExactly("Wardens");
+    assertThat(publicPage.site(MK).orElseThrow().releases())
+        .extracting(ReleaseRow::id)
+        .contains(id);
+
+    hold(VOTERS);
+    done(move(open, AYE, AYE, AYE, NO, NO));
+    for (String item : List.of(open, secret, "other-business")) {
+      String tag =
+          casework
+              .minutes()
+              .view(who("clerk"), CSP, meeting, Optional.empty())
+              .orElseThrow()
+              .part(item)
+              .orElseThrow()
+              .versionTag();
+      minute(
+          "clerk",
+          new MinutesCommand.WriteMinutes(
+              item, item.equals(open) ? "A lively debate." : "Private words.", tag));
+    }
+    long sent =
+        minute("clerk", new MinutesCommand.SendMinutes(Optional.empty()))
+            .sent()
+            .orElseThrow()
+            .place();
+    done(by("clerk", new BusinessCommand.PublishMeeting(true)));
+    assertThat(published(id).summary()).doesNotContain("lively", "Motion");
+    minute("chair", new MinutesCommand.AnswerMinutes(sent, true, ""));
+    done(by("clerk", new BusinessCommand.PublishMeeting(true)));
+    assertThat(published(id).summary())
+        .contains("A lively debate.", "Motion carried", "Against: Fire and rescue; Probation")
+        .doesNotContain("Private words");
+
+    done(
+        by(
+            "clerk",
+            new BusinessCommand.ChangeItem(
+                open, "Wardens", "", Optional.empty(), false, "A mistake.")));
+    assertThat(published(id).toString()).doesNotContain("Wardens", "lively");
+    done(by("clerk", new BusinessCommand.PublishMeeting(false)));
+    assertThat(published(id).withdrawn()).isTrue();
+  }
+
+  @Test
+  void a_listed_step_puts_its_case_on_the_next_agenda() {
+    String reference = refer();
+    onCase(
+        reference,
+        new ProgressCommand.DoStep(
+            "review-1", "referral-form", Optional.empty(), Optional.empty(), Map.of()));
+
+    assertThat(view().agenda())
+        .filteredOn(
+            item -> item.about().filter(link -> link.reference().equals(reference)).isPresent())
+        .singleElement()
+        .matches(item -> !item.item().details().inPublic())
+        .extracting(BusinessView.Item::title)
+        .isEqualTo("Domestic homicide review to be reported: " + reference);
+  }
+
+  @Test
+  void unchanged_practice_returns_to_the_body_that_reconsiders_it() {
+    String reference = refer();
+    LocalDate today = LondonTime.dayOf(now);
+    onCase(
+        reference,
+        new ActionCommand.AgreeActions(
+            "review-1",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of("Share sooner."),
+            List.of(
+                new ActionCommand.AgreeActions.Agreed(
+                    "Ring.", "tvp", Optional.empty(), today, Optional.of("Calls made.")))));
+    done(
+        casework
+            .actions()
+            .report(
+                who("clerk"),
+                reference,
+                new ActionReportCommand.ReportAction(
+                    "action-1", ActionPlanEvent.ActionReported.Progress.DONE, "Done."),
+                CommandOptions.now()));
+    onCase(reference, new ActionCommand.AnswerAction("action-1", true, Optional.empty()));
+    onCase(
+        reference,
+        new ActionCommand.RecordImpact(
+            "action-1",
+            ActionPlanEvent.ImpactChecked.Result.UNCHANGED,
+            "No calls.",
+            Optional.empty()));
+
+    assertThat(upcoming("clerk", "assurance"))
+        .extracting(UpcomingBusiness.Line::title)
+        .containsExactly("Practice unchanged after recommendation 1");
+  }
+
+  private static void onCase(String reference, CaseCommand command) {
+    done(casework.cases().execute(who("clerk"), reference, command, CommandOptions.now()));
+  }
+
+  private MinutesView minute(String person, MinutesCommand command) {
+    return done(
+        casework.minutes().execute(who(person), CSP, meeting, command, CommandOptions.now()));
+  }
+
+  private static ReleaseRow published(String id) {
+    return publicPage.release(MK, id).orElseThrow().releases().get(0);
+  }
+
   private String refer() {
-    Map<String, Value> facts = Map.of("subject", new Value.Choice("child"));
-    CommandOptions report =
-        new CommandOptions(
-            EntryBasis.REPORT,
-            Optional.of(new AtInstant(now)),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+    Map<String, Value> facts =
+        new HashMap<>(
+            Map.of(
+                "subject",
+                new Value.Choice("child"),
+                "subject-name",
+                new Value.Text("Sam Test"),
+                "abuse",
+                new Value.Choice("suspected"),
+                "place",
+                new Value.Choice("our-area"),
+                "born",
+                new Value.Moment(new OnDate(LocalDate.of(year - 3, 1, 1)))));
+    Stream.of("incident-on", "professional-aware", "council-aware")
+        .forEach(fact -> facts.put(fact, new Value.Moment(new OnDate(LondonTime.dayOf(now)))));
+    Stream.of("seriously-harmed", "normally-resident")
+        .forEach(fact -> facts.put(fact, new Value.YesNo(true)));
+    Stream.of("died", "looked-after", "care-leaver")
+        .forEach(fact -> facts.put(fact, new Value.YesNo(false)));
+    Map<String, Value> answers =
+        Map.of(
+            "reason",
+            new Value.Text("A serious injury."),
+            "identified-through",
+            new Value.Choice("strategy-meeting"));
     return done(casework
             .cases()
             .refer(
                 who("clerk"),
-                new ReferralCommand.Refer("child-rapid-review", "mkcc", facts, Map.of()),
-                report))
+                new ReferralCommand.Refer("child-rapid-review", "mkcc", facts, answers),
+                CommandOptions.now()))
         .reference();
   }
 

@@ -16,6 +16,8 @@ import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.Ids;
 import org.candour.application.store.ReadKind;
+import org.candour.application.store.publication.ReleaseRepository;
+import org.candour.application.store.publication.ReleaseRow;
 import org.candour.domain.body.Agency;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.journal.JournalSubject;
@@ -35,6 +37,41 @@ public record BusinessService(CommandRunner runner, QueryRunner queries) {
 
   public Optional<UpcomingBusiness> upcoming(TenantUser user, String body) {
     return queries.find(user, ReadKind.MEETING, request -> UpcomingBusiness.of(request, body));
+  }
+
+  /**
+   * What publishing a meeting would show.
+   *
+   * @param changed whether that differs from what is published
+   * @param pageIsOn whether the partnership's public page is on
+   */
+  public record Preview(ReleaseRow release, boolean changed, boolean pageIsOn) {}
+
+  /** Returns the preview of a public meeting, for those who can see its business. */
+  public Optional<Preview> preview(TenantUser user, String body, String meeting) {
+    return queries.find(
+        user,
+        ReadKind.MEETING,
+        request ->
+            new BusinessViewBuilder(request)
+                .of(body, meeting)
+                .filter(BusinessView::meetsInPublic)
+                .map(view -> preview(request, body, meeting)));
+  }
+
+  private static Preview preview(RequestContext request, String body, String meeting) {
+    PublicMeetings meetings =
+        new PublicMeetings(request.partnership(), request.tx(), request.data(), request.now());
+    ReleaseRow next = meetings.preview(body, meeting);
+    return new Preview(
+        next,
+        meetings
+            .find(next.id())
+            .filter(
+                shown ->
+                    shown.summary().equals(next.summary()) && shown.files().equals(next.files()))
+            .isEmpty(),
+        request.tx().repository(ReleaseRepository.class).page(request.partnership()).isPresent());
   }
 
   /** A possible owner of an action: an agency, or a person in it. */

@@ -5,10 +5,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.candour.application.business.PublicMeetings;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
@@ -31,7 +34,8 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 
 /**
- * Serves a partnership's public page from its release rows alone, and turns the page on and off.
+ * Serves a partnership's public page from its release rows and published meetings, and turns the
+ * page on and off.
  */
 @SingletonBean
 public class PublicPageService {
@@ -87,9 +91,20 @@ public class PublicPageService {
    */
   public Optional<Site> site(PartnershipId partnership) {
     return read(
-        partnership,
-        releases ->
-            releases.list(partnership).stream().filter(release -> !release.withdrawn()).toList());
+        partnership, tx -> all(partnership, tx).filter(release -> !release.withdrawn()).toList());
+  }
+
+  private Stream<ReleaseRow> all(PartnershipId partnership, Store.Tx tx) {
+    return Stream.concat(
+            tx.repository(ReleaseRepository.class).list(partnership).stream(),
+            meetings(partnership, tx).list().stream())
+        .sorted(Comparator.comparing(ReleaseRow::date).reversed());
+  }
+
+  private PublicMeetings meetings(PartnershipId partnership, Store.Tx tx) {
+    Instant now = queries.now();
+    return new PublicMeetings(
+        partnership, tx, new PartnershipData(partnership, tx, cache, now), now);
   }
 
   /**
@@ -98,24 +113,25 @@ public class PublicPageService {
   public Optional<Site> release(PartnershipId partnership, String id) {
     return read(
         partnership,
-        releases ->
+        tx ->
             RELEASE_ID.matcher(id).matches()
-                ? releases.find(partnership, id).stream().toList()
+                ? tx
+                    .repository(ReleaseRepository.class)
+                    .find(partnership, id)
+                    .or(() -> meetings(partnership, tx).find(id))
+                    .stream()
+                    .toList()
                 : List.of());
   }
 
   private Optional<Site> read(
-      PartnershipId partnership, Function<ReleaseRepository, List<ReleaseRow>> query) {
+      PartnershipId partnership, Function<Store.Tx, List<ReleaseRow>> query) {
     return store.inIdempotentTransaction(
         tx ->
             setting(partnership, tx)
                 .map(
                     on ->
-                        new Site(
-                            partnership,
-                            name(partnership, tx),
-                            on.since(),
-                            query.apply(tx.repository(ReleaseRepository.class)))));
+                        new Site(partnership, name(partnership, tx), on.since(), query.apply(tx))));
   }
 
   private String name(PartnershipId partnership, Store.Tx tx) {
@@ -151,7 +167,15 @@ public class PublicPageService {
                         + " on "
                         + LondonTime.format(LondonTime.dayOf(on.since()))),
         !SandboxId.isSandbox(request.partnership()),
-        request.tx().repository(ReleaseRepository.class).list(request.partnership()).stream()
+        Stream.concat(
+                request
+                    .tx()
+                    .repository(ReleaseRepository.class)
+                    .list(request.partnership())
+                    .stream(),
+                new PublicMeetings(
+                        request.partnership(), request.tx(), request.data(), request.now())
+                    .list().stream())
             .map(release -> new Listed(release, reference(request, release)))
             .toList());
   }

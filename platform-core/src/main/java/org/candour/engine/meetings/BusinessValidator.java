@@ -13,6 +13,7 @@ import org.candour.domain.journal.BusinessEvent.ItemChanged;
 import org.candour.domain.journal.BusinessEvent.ItemClosed;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
 import org.candour.domain.journal.BusinessEvent.ItemRaised;
+import org.candour.domain.journal.BusinessEvent.MeetingPublished;
 import org.candour.domain.journal.BusinessEvent.MotionPut;
 import org.candour.domain.journal.BusinessEvent.PaperAttached;
 import org.candour.domain.journal.BusinessEvent.QuestionReceived;
@@ -54,6 +55,9 @@ record BusinessValidator(
       meeting(interest.meeting()).ifPresent(meeting -> validateInterest(interest, meeting));
     } else if (event instanceof ItemRaised raised && raised.meeting().isEmpty()) {
       validateForNextMeeting(raised);
+    } else if (event instanceof MeetingPublished published && !published.published()) {
+      // Even a cancelled meeting can be taken down.
+      requireBusinessUnit();
     } else {
       ((BusinessEvent) event)
           .namedMeeting()

@@ -3,7 +3,6 @@ package org.candour.engine.meetings;
 import java.util.Optional;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.BusinessEvent;
-import org.candour.domain.journal.BusinessEvent.MeetingPublished;
 import org.candour.domain.journal.BusinessEvent.QuestionAnswered;
 import org.candour.domain.journal.BusinessEvent.QuestionReceived;
 import org.candour.domain.journal.BusinessEvent.StreamLinked;
@@ -20,9 +19,7 @@ record PublicMeetingValidator(
     BodyFile bodyFile, MeetingStatus meeting, Proposal proposal, ValidationResult result) {
 
   void validate(JournalEvent event) {
-    if (event instanceof MeetingPublished published && !published.published()) {
-      return;
-    }
+
     Optional<Rule> rule = BusinessSitting.rules(bodyFile, meeting).agenda().meetsInPublic();
     if (rule.isEmpty()) {
       result.addViolation(Reason.integrity("meeting", "This group does not meet in public."));

@@ -8,6 +8,7 @@ import org.candour.application.files.FileSize;
 import org.candour.application.publication.PublicationView;
 import org.candour.application.publication.ReleaseView;
 import org.candour.application.store.publication.ReleaseRow;
+import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.publication.ReleaseDraft;
@@ -85,6 +86,17 @@ public record ReleaseArticle(
         paragraphs,
         files.stream().map(file -> Link.to(file.text(), "")).toList(),
         address);
+  }
+
+  public boolean isMeeting() {
+    return kind.equals(ReleaseKind.MEETING.label());
+  }
+
+  /** Returns the text of a paragraph that is a heading; empty for any other. */
+  public String heading(String paragraph) {
+    return isMeeting() && paragraph.startsWith(ReleaseRow.HEADING)
+        ? paragraph.substring(ReleaseRow.HEADING.length())
+        : "";
   }
 
   private static String label(String name, String extension, long length) {

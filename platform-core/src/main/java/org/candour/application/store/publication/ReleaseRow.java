@@ -30,6 +30,9 @@ public record ReleaseRow(
     boolean withdrawn,
     List<PublicFile> files) {
 
+  /** Starts a line of a meeting's summary that is a heading. */
+  public static final String HEADING = "# ";
+
   public ReleaseRow {
     files = List.copyOf(files);
   }

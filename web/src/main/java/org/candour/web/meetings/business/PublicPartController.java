@@ -14,6 +14,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.business.BusinessService;
 import org.candour.application.business.BusinessView;
 import org.candour.application.command.BusinessCommand;
 import org.candour.application.command.CommandOptions;
@@ -42,7 +43,7 @@ public class PublicPartController extends AbstractBusinessController {
     return pages.show(
         TEMPLATE,
         layout(view, TITLE).withBanner(FlashMessage.textFor(done)),
-        PublicPartPage.of(view, FormData.empty(), List.of()));
+        PublicPartPage.of(view, preview(view), FormData.empty(), List.of()));
   }
 
   @POST
@@ -66,7 +67,7 @@ public class PublicPartController extends AbstractBusinessController {
             ItemFormPage.given(form, "seen"),
             form.key());
     FlashMessage message =
-        form.is("do", "publish")
+        form.is("do", "publish") && preview(view).pageIsOn()
             ? FlashMessage.MEETING_PUBLISHED
             : form.is("do", "unpublish") ? FlashMessage.MEETING_UNPUBLISHED : FlashMessage.RECORDED;
     return execute(
@@ -99,12 +100,22 @@ public class PublicPartController extends AbstractBusinessController {
   private Response showErrors(
       int status, BusinessView view, FormData form, List<FieldError> wrong) {
     return pages.show(
-        status, TEMPLATE, layout(view, TITLE).failing(true), PublicPartPage.of(view, form, wrong));
+        status,
+        TEMPLATE,
+        layout(view, TITLE).failing(true),
+        PublicPartPage.of(view, preview(view), form, wrong));
   }
 
   private BusinessView openPublic(SecurityContext security) {
     return Optional.of(open(security))
         .filter(BusinessView::meetsInPublic)
+        .orElseThrow(NotFoundException::new);
+  }
+
+  private BusinessService.Preview preview(BusinessView view) {
+    return casework
+        .business()
+        .preview(view.caller().who(), body, meeting)
         .orElseThrow(NotFoundException::new);
   }
 }

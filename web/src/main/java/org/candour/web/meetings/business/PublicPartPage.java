@@ -2,9 +2,12 @@ package org.candour.web.meetings.business;
 
 import java.util.List;
 import java.util.UUID;
+import org.candour.application.business.BusinessService;
 import org.candour.application.business.BusinessView;
+import org.candour.application.store.publication.ReleaseRow;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.BusinessAgenda;
+import org.candour.web.common.Urls;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
@@ -23,11 +26,14 @@ public record PublicPartPage(
     String link,
     Question.Parts received,
     String published,
+    BusinessService.Preview preview,
+    String publicUrl,
     FormData form,
     String key,
     ErrorSummary errors) {
 
-  static PublicPartPage of(BusinessView view, FormData form, List<FieldError> wrong) {
+  static PublicPartPage of(
+      BusinessView view, BusinessService.Preview preview, FormData form, List<FieldError> wrong) {
     return new PublicPartPage(
         view,
         AbstractBusinessController.caption(view),
@@ -35,6 +41,12 @@ public record PublicPartPage(
         form.is("do", "stream") ? form.text("link") : view.stream().orElse(""),
         Question.Parts.of("happened", form),
         view.published().map(LondonTime::format).orElse(""),
+        preview,
+        Urls.of(
+            "public",
+            view.caller().who().partnership().value(),
+            "releases",
+            preview.release().id()),
         form,
         UUID.randomUUID().toString(),
         ErrorSummary.of(wrong));
@@ -45,5 +57,22 @@ public record PublicPartPage(
     return form.is("place", Long.toString(question.place())) && form.is("do", "respond")
         ? form.text("response")
         : question.response();
+  }
+
+  /** A paragraph or heading of the preview. */
+  public record Line(String text, boolean heading) {}
+
+  public List<Line> lines() {
+    return preview
+        .release()
+        .summary()
+        .lines()
+        .filter(line -> !line.isBlank())
+        .map(
+            line ->
+                line.startsWith(ReleaseRow.HEADING)
+                    ? new Line(line.substring(ReleaseRow.HEADING.length()), true)
+                    : new Line(line, false))
+        .toList();
   }
 }

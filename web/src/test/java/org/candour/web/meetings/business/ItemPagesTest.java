@@ -1,0 +1,51 @@
+package org.candour.web.meetings.business;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.business.BusinessView;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.common.Page;
+import org.candour.web.form.FormData;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@DisplayName("The pages of an item of ordinary business")
+class ItemPagesTest {
+
+  static Stream<CasePageFixture> oneOfEachFramework() {
+    Set<String> seen = new HashSet<>();
+    return CasePageFixture.all().filter(scenes -> seen.add(scenes.framework.name()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("oneOfEachFramework")
+  void offer_outcomes_and_ask_for_a_result_only_without_a_voting_rule(CasePageFixture scenes) {
+    for (String body : scenes.framework.bodies().keySet()) {
+      BusinessView view = scenes.business(body);
+      BusinessView.Item item = view.item("i1").orElseThrow();
+      Page layout = AbstractBusinessController.layout(view, "Agenda item");
+      MotionForm form = new MotionForm(view, item, FormData.empty());
+
+      String page =
+          TestPageRenderer.page(
+              "meetings/business/item.vm",
+              layout,
+              ItemPage.of(view, item, List.of(), FormData.empty(), List.of()));
+      String motion =
+          TestPageRenderer.page("meetings/business/motion.vm", layout, form.page(form.validate()));
+
+      assertThat(page).as(body).contains("Budget &lt;2027&gt;", "Deferred to the next meeting");
+      assertThat(page.contains("Exempt: Tenders.")).as(body).isEqualTo(view.meetsInPublic());
+      assertThat(motion).as(body).contains("Enter the wording of the motion");
+      assertThat(motion.contains("What result did the chair declare?"))
+          .as(body)
+          .isNotEqualTo(item.sitting().hasVotingRule());
+    }
+  }
+}
