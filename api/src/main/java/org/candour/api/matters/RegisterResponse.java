@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.cases.FactResponse;
+import org.candour.api.json.JsonResponse;
 import org.candour.application.matters.MatterRegister;
 import org.candour.application.matters.MatterView;
 import org.candour.domain.form.Field;
@@ -15,7 +16,8 @@ import org.candour.engine.progress.ReviewProgress;
  * @param columns the ids of the questions that the register page shows
  */
 public record RegisterResponse(
-    String type, String name, List<String> columns, List<MatterResponse> matters) {
+    String type, String name, List<String> columns, List<MatterResponse> matters)
+    implements JsonResponse {
   /** One matter, with its latest answers and every score, oldest first. */
   public record MatterResponse(
       String reference,
@@ -28,7 +30,8 @@ public record RegisterResponse(
       Optional<MatterView.Direction> direction,
       Optional<String> nextTask,
       Optional<LocalDate> nextDue,
-      long openActions) {
+      long openActions)
+      implements JsonResponse {
     static MatterResponse of(MatterView matter) {
       return new MatterResponse(
           matter.reference(),

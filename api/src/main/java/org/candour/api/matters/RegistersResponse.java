@@ -2,12 +2,13 @@ package org.candour.api.matters;
 
 import java.util.List;
 import org.candour.api.cases.QuestionResponse;
+import org.candour.api.json.JsonResponse;
 import org.candour.application.matters.MatterService;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.ReviewType;
 
 /** The registers that the caller can add to or has something to read in. */
-public record RegistersResponse(List<Summary> registers) {
+public record RegistersResponse(List<Summary> registers) implements JsonResponse {
   /**
    * One register.
    *

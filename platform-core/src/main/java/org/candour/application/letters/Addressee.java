@@ -37,7 +37,7 @@ public record Addressee(LetterKind kind, ReviewStatus review, String agency, Str
     List<ReviewStatus> reviews = view.assessment().reviews();
     return Stream.iterate(reviews.size() - 1, at -> at >= 0, at -> at - 1)
         .map(reviews::get)
-        .filter(review -> view.reads(review.review()))
+        .filter(review -> view.reads(review.review()) && !review.type().isMatter())
         .flatMap(review -> of(view, review))
         .toList();
   }

@@ -27,7 +27,10 @@ public record HistoryPage(
   /** Returns the pages of the History tab for a reader who may see the access log. */
   static List<Link> sections(CaseHeader head, boolean onAccessLog) {
     return List.of(
-        new Link("Case history", head.base() + "/history", !onAccessLog),
+        new Link(
+            head.identity().matter() ? "History" : "Case history",
+            head.base() + "/history",
+            !onAccessLog),
         new Link("Access log", head.base() + "/readings", onAccessLog));
   }
 }
