@@ -54,7 +54,7 @@ class RetentionCoverageTest {
   /** Components that hold an id, a code, a hash or text from the framework. */
   private static final String IDS =
       """
-      business standing
+      bodies business document standing
       action actions agencies agency answer appointment body callback caseId concept declarations
       drawn duty field hash instead item kinds meeting member option organisation outcome
       populationHash reading recommendation reference release restore review reviews role rule seat section server step
