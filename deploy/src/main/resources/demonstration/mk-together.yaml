@@ -537,3 +537,146 @@
       happened: T-12
       answers: { title: Funding for multi-agency training, dispute-parties: "The council, the police and the integrated care board", dispute-subject: The partners propose three different ways to share next year's training costs. }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: partners-view, answer: no-majority, basis: report, happened: T-7 }
+
+- what: a Safeguarding Adult Review that is on the public page
+  lines:
+    - by: grace-adeyemi
+      refer: adult-rapid-review
+      agency: mkcc
+      basis: report
+      happened: T-94 10:00
+      facts: { subject: adult, subject-name: Maureen Oakes, born: P81Y4M2D, incident-on: T-96, professional-aware: T-95 10:00, died: true, died-on: T-96, seriously-harmed: false, abuse: suspected, place: our-area, care-needs: true, worked-together: true, rough-sleeping: false, adult-in-area: true, adult-abuse-serious: false, threshold-disputed: false, other-threshold-disputed: false }
+      relatives:
+        - details: { name: Carl Oakes, relationship: son, household: false }
+      answers: { reason: "Maureen died after a fall at home. Her care package had ended a month earlier.", line-manager: "Team manager, adult social care", line-manager-agrees: true }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-form, basis: report, happened: T-94 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, basis: report, happened: T-93 11:00 }
+    - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkcc], basis: report, happened: T-93 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkcc, answer: return, answers: { what-is-known: "Two assessments in a year. Neither was shared with the GP." }, basis: report, happened: T-89 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: facilitate, basis: report, happened: T-88 11:00 }
+    - { by: grace-adeyemi, call: lcrp, as: recommendation, startsAt: T-83 09:00, mode: in-room, basis: report, happened: T-84 08:00 }
+    - { by: grace-adeyemi, at: recommendation, do: list-item, reference: $case, review: review-1, step: recommendation, basis: report, happened: T-84 08:05 }
+    - { by: grace-adeyemi, at: recommendation, do: arrive, person: david-oyelaran, as: member, mode: in-room, seat: council-adults, basis: report, happened: T-83 09:00 }
+    - { by: grace-adeyemi, at: recommendation, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, basis: report, happened: T-83 09:00 }
+    - { by: grace-adeyemi, at: recommendation, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, basis: report, happened: T-83 09:00 }
+    - { by: grace-adeyemi, at: recommendation, do: take-chair, person: david-oyelaran, basis: report, happened: T-83 09:00 }
+    - { by: grace-adeyemi, at: recommendation, do: decide-item, item: $item, option: sar, answers: { reasons: The criteria are met., immediate-learning: Share assessments with the GP., good-practice: The district nurse kept visiting. }, votes: [{ person: david-oyelaran, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], basis: report, happened: T-83 10:00 }
+    - { by: grace-adeyemi, do: endorse, review: review-1, step: scrutineer, outcome: agrees, basis: report, happened: T-83 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: outcome-to-review-group, basis: report, happened: T-82 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: log-copied, basis: report, happened: T-82 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: communications-and-legal, basis: report, happened: T-81 11:00 }
+    - { by: grace-adeyemi, do: name-family-contact, person: grace-adeyemi }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-told, member: relative-1, outcome: done, basis: report, happened: T-80 11:00 }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-invited, member: relative-1, outcome: done, basis: report, happened: T-80 11:00 }
+    - { by: grace-adeyemi, do: record-candidate, review: review-1, name: Judith Penrose, address: judith.penrose@example.org, quote: "4500", answers: { reviewer-independent: true, reviewer-qualified: true }, basis: report, happened: T-79 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: best-value, answers: { best-value: "Judith Penrose, whose quote is within the budget." }, basis: report, happened: T-78 11:00 }
+    - { by: grace-adeyemi, do: appoint-reviewer, review: review-1, candidate: Judith Penrose, reason: She is independent and available., basis: report, happened: T-77 11:00 }
+    - { by: grace-adeyemi, attach: Terms of reference.docx, review: review-1, step: terms-drafted, document: review-terms, says: [The review covers the last two years.] }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: terms-drafted, basis: report, happened: T-76 11:00 }
+    - { by: grace-adeyemi, call: review-group, as: terms-of-reference, startsAt: T-74 09:00, mode: in-room, basis: report, happened: T-75 08:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: list-item, reference: $case, review: review-1, step: terms-of-reference, basis: report, happened: T-75 08:05 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, basis: report, happened: T-74 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: hazel-morton, as: member, mode: in-room, seat: council-adults, basis: report, happened: T-74 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, basis: report, happened: T-74 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, basis: report, happened: T-74 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: take-chair, person: priya-nair, basis: report, happened: T-74 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: decide-item, item: $item, option: agreed, answers: { model: A systems review. }, votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], basis: report, happened: T-74 10:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-asked, basis: report, happened: T-73 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkcc, answer: nothing-further, basis: report, happened: T-64 11:00 }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-contributed, member: relative-1, outcome: done, basis: report, happened: T-54 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: review-work, basis: report, happened: T-34 11:00 }
+    - { by: grace-adeyemi, attach: Review report.pdf, review: review-1, step: draft-report, document: review-report, says: ["Fern lived alone and valued her independence.", "When her care ended, no agency checked how she was managing.", "The review recommends a visit within a week of any care ending."] }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: draft-report, basis: report, happened: T-29 11:00 }
+    - { by: grace-adeyemi, call: review-group, as: final-report, startsAt: T-24 09:00, mode: in-room, basis: report, happened: T-25 08:00 }
+    - { by: grace-adeyemi, at: final-report, do: list-item, reference: $case, review: review-1, step: final-report, basis: report, happened: T-25 08:05 }
+    - { by: grace-adeyemi, at: final-report, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, basis: report, happened: T-24 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: arrive, person: hazel-morton, as: member, mode: in-room, seat: council-adults, basis: report, happened: T-24 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, basis: report, happened: T-24 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, basis: report, happened: T-24 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: take-chair, person: priya-nair, basis: report, happened: T-24 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: decide-item, item: $item, option: signed-off, votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], basis: report, happened: T-24 10:00 }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-shown-report, member: relative-1, outcome: done, basis: report, happened: T-19 11:00 }
+    - { by: grace-adeyemi, call: mktsp, as: partnership-considers, startsAt: T-9 09:00, mode: in-room, basis: report, happened: T-10 08:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: list-item, reference: $case, review: review-1, step: partnership-considers, basis: report, happened: T-10 08:05 }
+    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: helen-marsh, as: member, mode: in-room, seat: council-children, basis: report, happened: T-9 09:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, basis: report, happened: T-9 09:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: karen-shaw, as: member, mode: in-room, seat: police, basis: report, happened: T-9 09:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, basis: report, happened: T-9 09:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: colin-west, as: member, mode: in-room, seat: mental-health, basis: report, happened: T-9 09:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: take-chair, person: helen-marsh, basis: report, happened: T-9 09:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: decide-item, item: $item, option: considered, votes: [{ person: helen-marsh, seat: council-children, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: karen-shaw, seat: police, ballot: aye }, { person: priya-nair, seat: hospital, ballot: aye }, { person: colin-west, seat: mental-health, ballot: aye }], basis: report, happened: T-9 10:00 }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-told-date, member: relative-1, outcome: done, basis: report, happened: T-7 11:00 }
+    - { by: grace-adeyemi, do: prepare-release, review: review-1, step: publication, title: "Safeguarding Adult Review: Adult Fern", summary: "This fictional review is about Fern, an older woman who died after her care at home ended. It found that no agency checked how she was managing, and recommends a visit within a week of any care ending.", reviewer: Judith Penrose }
+    - { by: grace-adeyemi, do: submit-release, review: review-1, step: publication, checker: susan-bright }
+    - { by: susan-bright, do: confirm-release, review: review-1, step: publication }
+    - { by: grace-adeyemi, do: publish-release, review: review-1, step: publication, hosted: true }
+
+- what: a Safeguarding Adult Review that is ready to publish, with one real name left in the report
+  lines:
+    - by: grace-adeyemi
+      refer: adult-rapid-review
+      agency: mkcc
+      basis: report
+      happened: T-90 10:00
+      facts: { subject: adult, subject-name: Dennis Harcourt, born: P58Y0M20D, incident-on: T-92, professional-aware: T-91 10:00, died: true, died-on: T-92, seriously-harmed: false, abuse: suspected, place: our-area, care-needs: true, worked-together: true, rough-sleeping: false, adult-in-area: true, adult-abuse-serious: false, threshold-disputed: false, other-threshold-disputed: false }
+      relatives:
+        - details: { name: Paula Whitby, relationship: sister, household: false }
+      answers: { reason: "Dennis died in hospital after he was discharged twice without a care plan.", line-manager: "Team manager, adult social care", line-manager-agrees: true }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-form, basis: report, happened: T-90 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, basis: report, happened: T-89 11:00 }
+    - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkcc], basis: report, happened: T-89 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkcc, answer: return, answers: { what-is-known: "Two assessments in a year. Neither was shared with the GP." }, basis: report, happened: T-85 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: facilitate, basis: report, happened: T-84 11:00 }
+    - { by: grace-adeyemi, call: lcrp, as: recommendation, startsAt: T-79 09:00, mode: in-room, basis: report, happened: T-80 08:00 }
+    - { by: grace-adeyemi, at: recommendation, do: list-item, reference: $case, review: review-1, step: recommendation, basis: report, happened: T-80 08:05 }
+    - { by: grace-adeyemi, at: recommendation, do: arrive, person: david-oyelaran, as: member, mode: in-room, seat: council-adults, basis: report, happened: T-79 09:00 }
+    - { by: grace-adeyemi, at: recommendation, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, basis: report, happened: T-79 09:00 }
+    - { by: grace-adeyemi, at: recommendation, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, basis: report, happened: T-79 09:00 }
+    - { by: grace-adeyemi, at: recommendation, do: take-chair, person: david-oyelaran, basis: report, happened: T-79 09:00 }
+    - { by: grace-adeyemi, at: recommendation, do: decide-item, item: $item, option: sar, answers: { reasons: The criteria are met., immediate-learning: Share assessments with the GP., good-practice: The district nurse kept visiting. }, votes: [{ person: david-oyelaran, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], basis: report, happened: T-79 10:00 }
+    - { by: grace-adeyemi, do: endorse, review: review-1, step: scrutineer, outcome: agrees, basis: report, happened: T-79 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: outcome-to-review-group, basis: report, happened: T-78 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: log-copied, basis: report, happened: T-78 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: communications-and-legal, basis: report, happened: T-77 11:00 }
+    - { by: grace-adeyemi, do: name-family-contact, person: grace-adeyemi }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-told, member: relative-1, outcome: done, basis: report, happened: T-76 11:00 }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-invited, member: relative-1, outcome: done, basis: report, happened: T-76 11:00 }
+    - { by: grace-adeyemi, do: record-candidate, review: review-1, name: Judith Penrose, address: judith.penrose@example.org, quote: "4500", answers: { reviewer-independent: true, reviewer-qualified: true }, basis: report, happened: T-75 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: best-value, answers: { best-value: "Judith Penrose, whose quote is within the budget." }, basis: report, happened: T-74 11:00 }
+    - { by: grace-adeyemi, do: appoint-reviewer, review: review-1, candidate: Judith Penrose, reason: She is independent and available., basis: report, happened: T-73 11:00 }
+    - { by: grace-adeyemi, attach: Terms of reference.docx, review: review-1, step: terms-drafted, document: review-terms, says: [The review covers the last two years.] }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: terms-drafted, basis: report, happened: T-72 11:00 }
+    - { by: grace-adeyemi, call: review-group, as: terms-of-reference, startsAt: T-70 09:00, mode: in-room, basis: report, happened: T-71 08:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: list-item, reference: $case, review: review-1, step: terms-of-reference, basis: report, happened: T-71 08:05 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, basis: report, happened: T-70 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: hazel-morton, as: member, mode: in-room, seat: council-adults, basis: report, happened: T-70 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, basis: report, happened: T-70 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, basis: report, happened: T-70 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: take-chair, person: priya-nair, basis: report, happened: T-70 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: decide-item, item: $item, option: agreed, answers: { model: A systems review. }, votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], basis: report, happened: T-70 10:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-asked, basis: report, happened: T-69 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkcc, answer: nothing-further, basis: report, happened: T-60 11:00 }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-contributed, member: relative-1, outcome: done, basis: report, happened: T-50 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: review-work, basis: report, happened: T-30 11:00 }
+    - { by: grace-adeyemi, attach: Review report.pdf, review: review-1, step: draft-report, document: review-report, says: ["Birch was discharged twice in one winter without a care plan.", "His sister Paula raised her concerns with three agencies.", "The review recommends that one named worker follows each discharge."] }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: draft-report, basis: report, happened: T-25 11:00 }
+    - { by: grace-adeyemi, call: review-group, as: final-report, startsAt: T-20 09:00, mode: in-room, basis: report, happened: T-21 08:00 }
+    - { by: grace-adeyemi, at: final-report, do: list-item, reference: $case, review: review-1, step: final-report, basis: report, happened: T-21 08:05 }
+    - { by: grace-adeyemi, at: final-report, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, basis: report, happened: T-20 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: arrive, person: hazel-morton, as: member, mode: in-room, seat: council-adults, basis: report, happened: T-20 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, basis: report, happened: T-20 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, basis: report, happened: T-20 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: take-chair, person: priya-nair, basis: report, happened: T-20 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: decide-item, item: $item, option: signed-off, votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], basis: report, happened: T-20 10:00 }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-shown-report, member: relative-1, outcome: done, basis: report, happened: T-15 11:00 }
+    - { by: grace-adeyemi, call: mktsp, as: partnership-considers, startsAt: T-5 09:00, mode: in-room, basis: report, happened: T-6 08:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: list-item, reference: $case, review: review-1, step: partnership-considers, basis: report, happened: T-6 08:05 }
+    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: helen-marsh, as: member, mode: in-room, seat: council-children, basis: report, happened: T-5 09:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, basis: report, happened: T-5 09:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: karen-shaw, as: member, mode: in-room, seat: police, basis: report, happened: T-5 09:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, basis: report, happened: T-5 09:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: colin-west, as: member, mode: in-room, seat: mental-health, basis: report, happened: T-5 09:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: take-chair, person: helen-marsh, basis: report, happened: T-5 09:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: decide-item, item: $item, option: considered, votes: [{ person: helen-marsh, seat: council-children, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: karen-shaw, seat: police, ballot: aye }, { person: priya-nair, seat: hospital, ballot: aye }, { person: colin-west, seat: mental-health, ballot: aye }], basis: report, happened: T-5 10:00 }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-told-date, member: relative-1, outcome: done, basis: report, happened: T-3 11:00 }
+    - { by: grace-adeyemi, do: prepare-release, review: review-1, step: publication, title: "Safeguarding Adult Review: Adult Birch", summary: "This fictional review is about Birch, who was discharged from hospital twice without a care plan. It recommends that one named worker follows each discharge.", reviewer: Judith Penrose }

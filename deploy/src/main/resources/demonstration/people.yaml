@@ -35,6 +35,7 @@
     - { id: fergus-bell, name: Fergus Bell, agency: icb, seats: [csp/health] }
     - { id: joanne-tranter, name: Joanne Tranter, agency: bucks-fire, seats: [csp/fire] }
     - { id: kwame-boateng, name: Kwame Boateng, agency: probation, seats: [csp/probation] }
+    - { id: hazel-morton, name: Hazel Morton, agency: mkcc, seats: [review-group/council-adults] }
     - { id: miriam-aldous, name: Miriam Aldous }
 
 - partnership: dudley

@@ -764,6 +764,7 @@ reviews:
         clock: Publication due
         milestone: Publish
         after: [practice-report]
+        publishes: { as: review, document: review-report, without the document if: [in-part], stays for: 12 months, rule: NA-C-28, says: Published reports must remain available for at least one year., cites: "Working Together, chapter 5", level: refuse }
         rule: DU-P-01
         says: Practice review reports are published in full as far as possible.
         cites: "Framework, Children's legislation"
@@ -1521,6 +1522,14 @@ reviews:
         who: business-manager
         stage: Publication
         after: [{ publication-agreed: agreed }, shared-with-family]
+        publishes:
+          as: review
+          document: review-report
+          without the document if: [summary]
+          rule: DU-P-02
+          says: The report, or its summary, is made available to the public on the local authority's website. Partners may also publish it on their own.
+          cites: Framework, Learning
+          level: refuse
         rule: DU-I-09
         limits:
           - rule: DU-H-20
@@ -1774,6 +1783,12 @@ reviews:
         who: business-manager
         stage: Publication
         after: [executive-told]
+        publishes:
+          as: bulletin
+          rule: DU-O-04
+          says: Learning from each multi-agency audit is added to the partnership's website.
+          cites: Framework, Feedback and Reporting
+          level: remind
         rule: DU-G-11
         set by case: The framework does not set a deadline.
 

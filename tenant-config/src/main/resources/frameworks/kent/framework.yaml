@@ -915,12 +915,13 @@ reviews:
         clock: Publication due
         milestone: Publish
         after: [publication]
+        publishes: { as: review, document: review-report, without the document if: [improvements], names the reviewer: yes, stays for: 12 months, rule: KE-P-04 }
         rule: KE-P-03
         says: The publication must name the reviewer.
         cites: Framework, Publication of the final report
         level: refuse
         asks:
-          reviewer-named: { name: Does the publication name the reviewer?, takes: yes or no, personal: no, must be: yes, rule: KE-P-03 }
+          reviewer-named: { name: Does the publication name the reviewer?, takes: yes or no, personal: no, must be: yes, rule: KE-P-03, prefill: whether the reviewer is named }
           harms-nobody:
             name: Is it written in a way that avoids harm to any child or adult at risk?
             takes: yes or no
@@ -934,6 +935,7 @@ reviews:
             name: Until what date will it be publicly available?
             hint: It must be available for at least one year.
             takes: date
+            prefill: earliest removal date
             personal: no
             rule: KE-P-04
             says: The publication must remain publicly available for at least one year.
@@ -1383,9 +1385,10 @@ reviews:
         clock: Publication due
         milestone: Publish
         after: [publication]
+        publishes: { as: review, document: review-report, without the document if: [improvements], names the reviewer: yes, stays for: 12 months, rule: KE-P-04 }
         rule: KE-P-03
         asks:
-          reviewer-named: { name: Does the publication name the reviewer?, takes: yes or no, personal: no, must be: yes, rule: KE-P-03 }
+          reviewer-named: { name: Does the publication name the reviewer?, takes: yes or no, personal: no, must be: yes, rule: KE-P-03, prefill: whether the reviewer is named }
           harms-nobody:
             name: Is it written in a way that avoids harm to any child or adult at risk?
             takes: yes or no
@@ -1396,6 +1399,7 @@ reviews:
             name: Until what date will it be publicly available?
             hint: It must be available for at least one year.
             takes: date
+            prefill: earliest removal date
             personal: no
             rule: KE-P-04
         limits:

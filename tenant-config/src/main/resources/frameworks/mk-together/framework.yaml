@@ -1483,6 +1483,7 @@ reviews:
         who: mk-together-team
         stage: Publication
         after: [partnership-considers, report-to-national-panel]
+        publishes: { as: review, document: review-report }
         rule: MK-G-17
         limits: [{ rule: MK-H-15, not before: 7 working days, closed office days count: yes, of: report-to-national-panel }]
     report:
@@ -1964,6 +1965,7 @@ reviews:
         who: mk-together-team
         stage: Publication
         after: [partnership-considers]
+        publishes: { as: review, document: review-report }
         rule: MK-G-17
 
   domestic-homicide-rapid-review:
@@ -2411,6 +2413,7 @@ reviews:
         who: mk-together-team
         stage: Publication
         after: [partnership-considers]
+        publishes: { as: review, document: review-report }
         rule: MK-G-17
 
   learning-exercise:

@@ -66,6 +66,7 @@ outside:
   ofsted: Ofsted
 
 facts:
+  publication: { name: Will the report be published?, takes: yes or no, personal: no }
   child-name: { name: Full name of the child, takes: short text }
   also-known-as: { name: Also known as, takes: short text }
   born: { name: Date of birth, takes: date }
@@ -601,8 +602,19 @@ reviews:
         after: [{ scr-sign-off: signed-off }]
         rule: ST-G-02
         asks:
-          publication: { name: Will the report be published?, takes: yes or no, personal: no, rule: ST-G-02 }
+          publication: { rule: ST-G-02 }
           publication-reasons: { name: What are the reasons for this decision?, takes: text, rule: ST-G-02 }
+        set by case: The policy does not set a deadline.
+      scr-published:
+        duty: Serious Case Review published
+        task: Publish the Serious Case Review
+        done: Serious Case Review published
+        who: head-of-safeguarding
+        stage: Publication
+        when: { fact: publication, if not known: no }
+        after: [scr-publication]
+        rule: ST-G-02
+        publishes: { as: review, document: scr-report }
         set by case: The policy does not set a deadline.
       no-review-submitted:
         duty: Decision against a review submitted to the national panel

@@ -524,6 +524,7 @@ reviews:
         clock: Publication due
         milestone: Publish
         after: [report-sent]
+        publishes: { as: review, document: review-report, without the document if: [improvements], stays for: 12 months, rule: NA-C-28 }
         rule: NA-C-27
         says: The report must be published unless the safeguarding partners consider it inappropriate. In that case, they must publish any information about the improvements that they consider appropriate.
         cites: "Children Act, section 16F"
@@ -1072,6 +1073,7 @@ reviews:
         phase: Domestic abuse related death review, publication
         stage: Publication
         after: [quality-assured]
+        publishes: { as: review, document: review-report }
         rule: NA-D-12
         says: The report and summary are anonymised before publication.
         cites: Domestic abuse guidance
@@ -1209,7 +1211,7 @@ rules:
   - rule: NA-C-28
     says: Published reports must remain available for at least one year.
     cites: "Regulations, regulation 17"
-    level: inform
+    level: refuse
   - rule: NA-A-13
     says: The findings of reviews must be included in the annual report. The Board decides whether to publish the review itself.
     cites: "Care Act, schedule 2"

@@ -456,6 +456,7 @@ reviews:
         clock: Publication due
         milestone: Publish
         after: [report-sent]
+        publishes: { as: review, document: review-report, without the document if: [improvements], stays for: 12 months, rule: NA-C-28 }
         rule: NA-C-27
         says: The report must be published unless the safeguarding partners consider it inappropriate. In that case, they must publish any information about the improvements that they consider appropriate.
         cites: "Children Act, section 16F"
@@ -624,4 +625,4 @@ rules:
   - rule: NA-C-28
     says: Published reports must remain available for at least one year.
     cites: "Regulations, regulation 17"
-    level: inform
+    level: refuse

@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.TenantUser;
@@ -14,6 +15,8 @@ import org.candour.application.files.AttachmentTarget;
 import org.candour.application.files.IncomingFile;
 import org.candour.application.packs.PackService;
 import org.candour.application.packs.PackTarget;
+import org.candour.application.publication.PublicPageService;
+import org.candour.application.publication.PublicationService;
 import org.candour.document.pdf.DocxWriter;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Passage;
@@ -30,10 +33,32 @@ public class DemoDocumentGenerator implements DemoDocuments {
   private final AttachmentService attachments;
   private final PackService packs;
 
+  private final Optional<DemoReleases> releases;
+
   @Inject
+  public DemoDocumentGenerator(
+      AttachmentService attachments,
+      PackService packs,
+      PublicationService publications,
+      PublicPageService publicPage) {
+    this(attachments, packs, Optional.of(new DemoReleases(publications, publicPage)));
+  }
+
+  /** Creates a generator that leaves every demo review unpublished. */
   public DemoDocumentGenerator(AttachmentService attachments, PackService packs) {
+    this(attachments, packs, Optional.empty());
+  }
+
+  private DemoDocumentGenerator(
+      AttachmentService attachments, PackService packs, Optional<DemoReleases> releases) {
     this.attachments = attachments;
     this.packs = packs;
+    this.releases = releases;
+  }
+
+  @Override
+  public Optional<DemoReleases> releases() {
+    return releases;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package org.candour.deploy.demo;
 
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.command.TenantUser;
 import org.candour.application.files.AttachmentTarget;
 import org.candour.application.packs.PackTarget;
@@ -18,4 +19,9 @@ public interface DemoDocuments {
 
   /** Requests a pack, which is built in the background. */
   void pack(TenantUser user, PackTarget target);
+
+  /** Returns what publishes demo reviews, or empty if they are left unpublished. */
+  default Optional<DemoReleases> releases() {
+    return Optional.empty();
+  }
 }

@@ -96,7 +96,12 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
 
   private void run(ObjectNode line) {
     TenantUser user = new TenantUser(partnership, new PersonId(take(line, "by")));
-    if (line.has("call")) {
+    if (DemoReleases.handles(line)) {
+      actions
+          .files()
+          .releases()
+          .ifPresent(releases -> releases.run(user, reference(), line, framework));
+    } else if (line.has("call")) {
       call(user, line);
     } else if (line.has("agenda")) {
       business(user, meeting(take(line, "agenda")), line);

@@ -104,6 +104,12 @@ class CanaryCoverageTest {
           Map.entry(Canary.COST, "RecordCost CostRecorded"),
           Map.entry(Canary.REQUEST_TO_REVIEWER, "AskReviewer ReviewerAsked"),
           Map.entry(Canary.REVIEWER_REPLY, "ReplyAsReviewer ReviewerReplied"),
+          Map.entry(
+              Canary.RELEASE_TEXT,
+              "PrepareRelease ReleasePrepared PublishRelease ReleasePublished"),
+          Map.entry(
+              Canary.RELEASE_REASON,
+              "SubmitRelease ReleaseSubmitted ReturnRelease ReleaseReturned WithdrawRelease ReleaseWithdrawn"),
           Map.entry(Canary.SHARED_NOTE, "AddCaseNote CaseNoteAdded"),
           Map.entry(Canary.REPORT_TEXT, "SaveReportSection ReportSectionSaved"),
           Map.entry(Canary.COMMENT_ON_REPORT, "ReturnReport ReportReturned"),

@@ -11,7 +11,7 @@ final class CanaryRoutes {
   /** Routes about the policy or the service. They take no case, so one scenario reads them. */
   private static final Pattern CASE_INDEPENDENT =
       Pattern.compile(
-          "(?!.*\\{partnership}).*|.*\\{partnership}/(policy|drafts|frameworks|templates|proposals"
+          "(?!.*\\{partnership}).*|/public/.*|.*\\{partnership}/(policy|drafts|frameworks|templates|proposals"
               + "|sandbox|calendar|closure-days|callbacks|refer|referral-forms|document-templates|duties)\\b.*");
 
   /** The routes that together return everything that is stored, in each of its forms. */
@@ -29,6 +29,10 @@ final class CanaryRoutes {
           "listYourReviews",
           "GET /p/{partnership}/cases/{reference}/reviewer",
           "getReviewReport",
+          "getPublication",
+          "GET /p/{partnership}/cases/{reference}/publication",
+          "GET /p/{partnership}/cases/{reference}/reviews/{review}/publication/{step}",
+          "GET /p/{partnership}/cases/{reference}/reviews/{review}/publication/{step}/withdraw",
           "listReviewDocuments",
           "exportCase",
           "getAccess",
@@ -155,6 +159,7 @@ final class CanaryRoutes {
       case "version" -> List.of("1");
       case "template" -> List.of("children");
       case "register" -> List.of("board-action-log");
+      case "release" -> List.of("0".repeat(26));
       case "guide" -> List.of("index");
       case "chapter" -> List.of("bodies");
       case "spot" -> List.of("changes");
@@ -167,6 +172,9 @@ final class CanaryRoutes {
   }
 
   private static String kindOfStep(String path) {
+    if (path.contains("/publication/")) {
+      return "publishing step";
+    }
     if (path.contains("/duties/")) {
       return "case duty";
     }

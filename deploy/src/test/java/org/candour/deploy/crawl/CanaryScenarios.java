@@ -485,6 +485,7 @@ final class CanaryScenarios {
         UNIT,
         "{'do': 'open-review', 'type': 'death-notice', 'agency': 'police-force', 'facts':"
             + " {'looked-after': true}, 'answers': {'circumstances': '$OTHER_REVIEW_NARRATIVE'}}");
+    publishAndWithdraw(sandbox);
     sandbox.remember("review", "review-2");
     sandbox.remember("step", "second-view");
     sandbox.remember("action", "1");
@@ -492,6 +493,39 @@ final class CanaryScenarios {
     sandbox.remember("decision entry", sandbox.ids("entry").get(1));
     steps.buildPack(sandbox.caseUrl() + "/reviews/review-1/packs");
     return sandbox;
+  }
+
+  private static void publishAndWithdraw(CanaryCase subject) {
+    String entries = subject.caseUrl() + "/publication/entries";
+    String command = "{'review': 'review-1', 'step': 'bulletin', 'do': ";
+    JsonNode prepared =
+        subject.post(
+            UNIT,
+            entries,
+            command + "'prepare-release', 'title': '$RELEASE_TEXT', 'summary': '$RELEASE_TEXT'}");
+    String draft = ", 'draft': " + prepared.at("/releases/0/draft/number");
+    String submit =
+        command
+            + "'submit-release', 'checker': '@DECIDER', 'reason': '$RELEASE_REASON'"
+            + draft
+            + "}";
+    subject.post(UNIT, entries, submit);
+    subject.post(
+        DECIDER, entries, command + "'return-release', 'reason': '$RELEASE_REASON'" + draft + "}");
+    subject.post(UNIT, entries, submit);
+    subject.post(DECIDER, entries, command + "'confirm-release'" + draft + "}");
+    subject.post(
+        UNIT,
+        entries,
+        command
+            + "'publish-release', 'address': 'https://www.example.org/$RELEASE_TEXT'"
+            + draft
+            + "}");
+    subject.post(
+        UNIT,
+        entries,
+        command + "'withdraw-release', 'urgent': true, 'reason': '$RELEASE_REASON'}");
+    subject.remember("publishing step", "bulletin");
   }
 
   private static void castRequesters(CanaryCase subject, String agency) {
@@ -543,6 +577,12 @@ final class CanaryScenarios {
         blindStep.replace("THIS", "first").replace("OTHER", "second")
             + blindStep.replace("THIS", "second").replace("OTHER", "first")
             + """
+            bulletin:
+              duty: Bulletin published
+              who: business-manager
+              rule: NA-C-10
+              publishes: { as: bulletin }
+              set by case: No day is set.
             papers-ready:
               duty: Papers ready
               who: business-manager

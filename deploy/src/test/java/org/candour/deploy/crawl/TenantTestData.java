@@ -232,6 +232,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("document", "review-terms");
     all.put("form", "referral");
     all.put("revision", "1");
+    all.put("release", "0".repeat(26));
+    all.put("turn", "on");
     all.put("submission", "1");
     all.put("format", "word");
     all.put("rung", "1");

@@ -26,6 +26,9 @@ import org.candour.application.packs.PackPdfGenerator;
 import org.candour.application.packs.PackService;
 import org.candour.application.packs.PackTarget;
 import org.candour.application.packs.PackWorkTrigger;
+import org.candour.application.publication.PublicPageService;
+import org.candour.application.publication.PublicationService;
+import org.candour.application.publication.ReleaseView;
 import org.candour.application.request.ListRows;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.returns.ReturnLocator;
@@ -34,6 +37,7 @@ import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.publication.PublicationChecklist;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -58,6 +62,8 @@ class DemoContentTest {
   private static InstallationFixture own;
   private static Casework casework;
   private static AttachmentService attachments;
+  private static PublicationService publications;
+  private static PublicPageService publicPage;
   private static PackService packs;
   private static String theCase;
 
@@ -71,11 +77,17 @@ class DemoContentTest {
     casework = new Casework(own.store(), cache, CLOCK);
     attachments = new AttachmentService(own.store(), cache, CLOCK, storage);
     packs = new PackService(own.store(), cache, CLOCK, storage, trigger);
+    publications = new PublicationService(own.store(), cache, CLOCK, storage);
+    publicPage = new PublicPageService(own.store(), cache, CLOCK, storage);
     PartnershipProvisioner provisioner =
         new PartnershipProvisioner(own.store(), InstallationFixture.TEXTS, CLOCK);
     List<String> stoppedEarly =
         new DemoSeeder(
-                null, provisioner, casework, new DemoDocumentGenerator(attachments, packs), CLOCK)
+                null,
+                provisioner,
+                casework,
+                new DemoDocumentGenerator(attachments, packs, publications, publicPage),
+                CLOCK)
             .open();
     assertEquals(List.of(), stoppedEarly);
     new PackPdfGenerator(own.store(), cache, CLOCK, storage, trigger).run("node", true);
@@ -170,6 +182,19 @@ class DemoContentTest {
             .filter(actionView -> !actionView.isDone())
             .filter(actionView -> actionView.action().by().isBefore(LondonTime.dayOf(WEDNESDAY)))
             .count());
+  }
+
+  @Test
+  void finds_one_review_published_and_one_in_which_the_search_finds_a_name() {
+    assertTrue(
+        publicPage.site(MK).orElseThrow().releases().stream()
+            .anyMatch(release -> release.title().endsWith("Adult Fern")));
+    ReleaseView ready =
+        publications.view(MANAGER, reference("Dennis Harcourt")).orElseThrow().releases().get(0);
+    assertEquals(1, ready.search().orElseThrow().matches());
+    assertTrue(
+        ready.checklist().stream()
+            .allMatch(item -> item.state() == PublicationChecklist.State.DONE));
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
+import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.StepLabels;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.time.LondonTime;
@@ -62,9 +63,22 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
         && !review.type().precedes(step.step().id(), id)
         && PublicationRules.of(other.step()).isEmpty()
         && (step.step().guard().prerequisites().anyMatch(after -> after.step().equals(id))
+            || isAboutTheFinishedReport(other)
             || (comesFirst(other) && !other.isDone() && other.state() != StepStatus.State.WAITS)
             || (other.step().labels().stage().isPresent()
                 && other.step().labels().stage().equals(step.step().labels().stage())));
+  }
+
+  /** Contact with the family that is owed once the report is signed off. */
+  private boolean isAboutTheFinishedReport(StepStatus other) {
+    return other.step().items().isFor(StepItems.ForEach.FAMILY_MEMBER)
+        && ReviewDocument.of(review.type()).stream()
+            .filter(
+                document ->
+                    PublicationRules.of(step.step())
+                        .flatMap(PublicationRules::document)
+                        .equals(Optional.of(document.id())))
+            .anyMatch(document -> review.type().precedes(document.step().id(), other.step().id()));
   }
 
   private boolean comesFirst(StepStatus other) {
