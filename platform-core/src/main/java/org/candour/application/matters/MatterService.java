@@ -19,7 +19,7 @@ import org.candour.application.request.Caller;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
 import org.candour.application.request.StoredCase;
-import org.candour.application.search.SearchCandidates;
+import org.candour.application.store.AccessScope;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.ReadKind;
 import org.candour.application.store.matters.MatterRepository;
@@ -131,7 +131,14 @@ public record MatterService(CaseService cases, QueryRunner queries) {
     return request
         .tx()
         .repository(MatterRepository.class)
-        .accessibleTo(request.partnership(), new SearchCandidates(request).scope());
+        .accessibleTo(
+            request.partnership(),
+            AccessScope.of(
+                Engine.accessProfile(
+                    request.data().history(),
+                    request.data().appointments(),
+                    request.person(),
+                    request.now())));
   }
 
   /** A type that the policy has since dropped keeps its register. */

@@ -8,7 +8,6 @@ import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.command.AgendaCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.request.CommandContext;
-import org.candour.application.search.SearchCandidates;
 import org.candour.application.store.AccessScope;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.Ids;
@@ -19,6 +18,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -126,7 +126,13 @@ public final class MatterFollowUp {
   }
 
   private static Optional<MeetingRow> nextMeeting(CommandContext context, String body) {
-    AccessScope scope = new SearchCandidates(context.request()).scope();
+    AccessScope scope =
+        AccessScope.of(
+            Engine.accessProfile(
+                context.request().data().history(),
+                context.request().data().appointments(),
+                context.request().person(),
+                context.request().now()));
     return context
         .tx()
         .meetings()
