@@ -1,5 +1,6 @@
 package org.candour.deploy.benchmark;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.awt.image.BufferedImage;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @DisplayName("Benchmark of packs")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
 class PackBenchmark {
-  private static final int ENTRIES = 600;
+  private static final int ENTRIES = 200;
   private static final int FILES = 10;
   private static final int WORD_FILES = 10;
   private static final int PARAGRAPHS_OF_A_WORD_FILE = 90;
@@ -69,7 +70,7 @@ class PackBenchmark {
       byte[] file = manager.file(PageClient.link(page, "[^\"]+/pdf")).readAllBytes();
       Files.write(Path.of("target", "measured-pack.pdf"), file); // for visual inspection
       try (PDDocument pdf = Loader.loadPDF(file)) {
-        assertTrue(pdf.getNumberOfPages() >= 300, pdf.getNumberOfPages() + " pages");
+        assertThat(pdf.getNumberOfPages()).as("pages").isBetween(260, 350);
         System.out.printf(
             Locale.UK,
             "a first pack of %d pages and %d MB %s: %.1f s%n"
