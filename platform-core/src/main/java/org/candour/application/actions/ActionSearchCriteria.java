@@ -2,12 +2,15 @@ package org.candour.application.actions;
 
 import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.store.actions.ActionFilter;
+import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.TextInput;
 import org.candour.engine.assessment.ActionStatus.State;
 
 /**
@@ -85,10 +88,11 @@ public record ActionSearchCriteria(String agency, String type, ProgressFilter wh
 
   /**
    * Returns whether the search text occurs in the action's reference, owner, description, reports
-   * or recommendation.
+   * or recommendation. Accents, punctuation and spacing need not match.
    */
   boolean matchesText(ActionView view) {
-    String wanted = text.strip().toLowerCase(Locale.UK);
+    String wanted = TextInput.strip(TextInput.singleLine(text)).toLowerCase(Locale.UK);
+    List<String> terms = SearchNormaliser.terms(wanted);
     return wanted.isEmpty()
         || Stream.of(
                 Stream.of(view.reference(), view.owner(), view.action().what().words()),
@@ -97,6 +101,6 @@ public record ActionSearchCriteria(String agency, String type, ProgressFilter wh
                     .flatMap(update -> update.text().stream())
                     .map(Value::words))
             .flatMap(Function.identity())
-            .anyMatch(field -> field.toLowerCase(Locale.UK).contains(wanted));
+            .anyMatch(field -> field.toLowerCase(Locale.UK).contains(wanted) || (!terms.isEmpty() && SearchNormaliser.matchesConsecutively(field, terms)));
   }
 }

@@ -13,12 +13,12 @@ final class FileNameSanitiser {
 
   /**
    * Returns the last path segment without control or format characters, such as the bidirectional
-   * overrides that make "fdp.exe" display as "exe.pdf".
+   * overrides that make "fdp.exe" display as "exe.pdf". Tabs and line breaks become spaces.
    */
   static String of(String sent) {
     String last = sent.substring(Math.max(sent.lastIndexOf('/'), sent.lastIndexOf('\\')) + 1);
     StringBuilder name = new StringBuilder();
-    Normalizer.normalize(last, Normalizer.Form.NFC)
+    Normalizer.normalize(last.replaceAll("[\\t\\v]+", " "), Normalizer.Form.NFC)
         .codePoints()
         .filter(FileNameSanitiser::isAllowed)
         .forEach(name::appendCodePoint);

@@ -224,4 +224,14 @@ class ActionListTest {
     assertEquals(List.of("action-1"), all.ownOf("head"));
     assertEquals(List.of(), all.ownOf("teacher"));
   }
+
+  @Test
+  void are_found_by_pasted_text_and_without_exact_punctuation(TestStore db) {
+    Agreed all = Agreed.on(db);
+    for (String text : List.of("within\tan\u000bhour", "with\u00adin an-hour")) {
+      assertEquals(
+          List.of("Answer within an hour."),
+          all.seenBy("manager", new ActionSearchCriteria("", "", ProgressFilter.ALL, text)));
+    }
+  }
 }

@@ -61,7 +61,7 @@ class FileKindTest {
     "تقرير المدرسة.pdf, تقرير المدرسة.pdf",
     "Nguyễn Zoë.docx, Nguyễn Zoë.docx",
     "'a\u202efdp.exe', afdp.exe",
-    "'one\r\nSet-Cookie: x.pdf', oneSet-Cookie x.pdf",
+    "'one\r\nSet-Cookie: x.pdf', one Set-Cookie x.pdf",
     "'...', File",
     "'', File"
   })
@@ -74,5 +74,10 @@ class FileKindTest {
     String name = FileNameSanitiser.of("😀".repeat(500) + ".pdf");
     assertEquals(150, name.codePointCount(0, name.length()));
     assertTrue(name.endsWith(".pdf"));
+  }
+
+  @Test
+  void a_tab_or_line_break_in_a_name_does_not_join_words() {
+    assertEquals("Room 1 5 May.pdf", FileNameSanitiser.of("Room\t1\u000b5 May.pdf"));
   }
 }
