@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.pdfbox.io.RandomAccessRead;
 import org.apache.pdfbox.io.RandomAccessReadBuffer;
 import org.apache.poi.EncryptedDocumentException;
+import org.apache.poi.hslf.record.RecordTypes;
 import org.apache.poi.hssf.record.RecordFactoryInputStream;
 import org.apache.poi.poifs.filesystem.DirectoryEntry;
 import org.apache.poi.poifs.filesystem.DirectoryNode;
@@ -33,6 +35,11 @@ public final class OfficeInspector {
 
   /** The header token of an encrypted presentation's CurrentUserAtom. */
   private static final int POWERPOINT_ENCRYPTED = 0xF3D1C4DF;
+
+  private static final int RECORD_HEADER_BYTES = 8;
+  private static final int VBA_INFO_BYTES = 12;
+  private static final Set<RecordTypes> VBA_INFO_PARENTS =
+      Set.of(RecordTypes.Document, RecordTypes.List, RecordTypes.VBAInfo);
 
   private OfficeInspector() {}
 
@@ -154,15 +161,34 @@ public final class OfficeInspector {
       return OfficeFile.of(OfficeFormat.XLS, has(root, "_VBA_PROJECT_CUR"), isLockedWorkbook(root));
     }
     if (has(root, "PowerPoint Document")) {
-      return OfficeFile.of(
-          OfficeFormat.PPT,
-          false,
+      boolean locked =
           has(root, "EncryptedSummary")
               || (has(root, "Current User")
-                  && LittleEndian.getInt(start(root, "Current User"), 12) == POWERPOINT_ENCRYPTED));
+                  && LittleEndian.getInt(start(root, "Current User"), 12) == POWERPOINT_ENCRYPTED);
+      return OfficeFile.of(OfficeFormat.PPT, !locked && hasPresentationMacros(root), locked);
     }
     return OfficeFile.plain(
         has(root, "__properties_version1.0") ? OfficeFormat.MSG : OfficeFormat.OTHER_OLE);
+  }
+
+  /** Walks the record headers, because POI would load the whole presentation. */
+  private static boolean hasPresentationMacros(DirectoryNode root) throws IOException {
+    try (InputStream records = root.createDocumentInputStream("PowerPoint Document")) {
+      byte[] header = new byte[RECORD_HEADER_BYTES];
+      while (records.readNBytes(header, 0, header.length) == header.length) {
+        RecordTypes type = RecordTypes.forTypeID(LittleEndian.getUShort(header, 2));
+        long length = LittleEndian.getUInt(header, 4);
+        if (type == RecordTypes.VBAInfoAtom && length == VBA_INFO_BYTES) {
+          byte[] info = Arrays.copyOf(records.readNBytes(VBA_INFO_BYTES), VBA_INFO_BYTES);
+          if (LittleEndian.getInt(info, 4) != 0) { // fHasMacros
+            return true;
+          }
+        } else if (!VBA_INFO_PARENTS.contains(type) && length > 0 && records.skip(length) < length) {
+          break;
+        }
+      }
+      return false;
+    }
   }
 
   /** A workbook that is only write-protected has a default password, which POI tries first. */

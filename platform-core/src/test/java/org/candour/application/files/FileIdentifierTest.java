@@ -11,6 +11,12 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import org.candour.document.text.SampleFiles;
+import org.apache.poi.hslf.usermodel.HSLFSlideShow;
+import org.apache.poi.hslf.record.RecordContainer;
+import org.apache.poi.hslf.record.RecordTypes;
 import org.apache.pdfbox.io.RandomAccessReadBuffer;
 import org.apache.poi.hssf.record.crypto.Biff8EncryptionKey;
 import org.apache.poi.hssf.usermodel.HSSFWorkbook;
@@ -131,5 +137,23 @@ class FileIdentifierTest {
     assertRefused(Arrays.copyOf(whole, whole.length / 2), "damaged or incomplete");
     assertRefused(zip(Map.of("word/photo.jpg", "")), "ZIP archive");
     assertRefused(ole("Installer"), "not a file type");
+  }
+
+  @Test
+  void refuses_an_old_presentation_only_if_it_has_macros() throws Exception {
+    assertRefused(presentation(1), "macro-enabled");
+    assertThat(keptAs(presentation(0), "a.ppt")).isEqualTo("a.ppt");
+  }
+
+  /** Adds the VBAInfoContainer, which PowerPoint writes whether or not there are macros. */
+  private static byte[] presentation(int hasMacros) throws IOException {
+    ByteBuffer info = ByteBuffer.allocate(28).order(ByteOrder.LITTLE_ENDIAN);
+    info.putShort((short) 0x1f).putShort(RecordTypes.VBAInfo.typeID).putInt(20);
+    info.putShort((short) 2).putShort(RecordTypes.VBAInfoAtom.typeID).putInt(12);
+    info.putInt(0).putInt(hasMacros).putInt(2);
+    HSLFSlideShow show = new HSLFSlideShow();
+    ((RecordContainer) show.getDocumentRecord().findFirstOfType(RecordTypes.List.typeID))
+        .appendChildRecord(RecordContainer.findChildRecords(info.array(), 0, info.capacity())[0]);
+    return SampleFiles.slides(show);
   }
 }
