@@ -31,6 +31,11 @@ final class Attachments implements AutoCloseable {
   private static final int CHARACTERS_PER_PAGE = 4_500;
   private static final int BLOCKS_PER_PAGE = 30;
 
+  private static final Passage SHAPE_IN_FRONT =
+      new Passage.Words(
+          "None of this file’s text is printed, because a shape or picture in front of it may hide"
+              + " part of it. To include the file, save it as a PDF and attach that.");
+
   private final Conversions conversions;
   private final OtherScripts scripts;
   private long bytesTaken;
@@ -121,6 +126,11 @@ final class Attachments implements AutoCloseable {
         remarks.add(Remark.SIMPLIFIED); // the converter wrote a damaged PDF
       }
     }
+    if (text.has(Feature.SHAPE_IN_FRONT)) {
+      return new Prepared(
+          List.of(), List.of(SHAPE_IN_FRONT), EnumSet.of(Remark.COVERED_TEXT), List.of());
+    }
+    addIf(text.has(Feature.COVERED_TEXT), Remark.COVERED_TEXT, remarks);
     addIf(!type.startsWith("text/plain"), Remark.SIMPLIFIED, remarks);
     addIf(text.has(Feature.PICTURES), Remark.PICTURES, remarks);
     return new Prepared(

@@ -13,7 +13,8 @@ public enum Remark {
   MARKS("Some marks on its pages could not be printed as they appear in the file."),
   EMBEDDED_FILES("Some files attached to it are not printed."),
   LETTERS("Some letters in it cannot be printed."),
-  ANIMATION("Only the first frame is printed.");
+  ANIMATION("Only the first frame is printed."),
+  COVERED_TEXT("Text that a shape or picture may cover is left out. Open the file to read it.");
 
   private final String words;
 

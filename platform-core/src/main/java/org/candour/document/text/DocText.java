@@ -6,6 +6,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.apache.poi.hwpf.HWPFDocument;
 import org.apache.poi.hwpf.OldWordFileFormatException;
+import org.apache.poi.hwpf.model.FSPADocumentPart;
+import org.apache.poi.hwpf.model.FSPATable;
 import org.apache.poi.hwpf.usermodel.CharacterRun;
 import org.apache.poi.hwpf.usermodel.Paragraph;
 import org.apache.poi.hwpf.usermodel.Range;
@@ -19,6 +21,7 @@ final class DocText {
   private static final char FIELD_START = 0x13;
   private static final char FIELD_RESULT = 0x14;
   private static final char FIELD_END = 0x15;
+  private static final int NO_WRAPPING = 3;
   private static final int BLACK = 1;
   private static final int WHITE = 8;
   private static final int LAST_HEADING_STYLE = 9;
@@ -37,7 +40,14 @@ final class DocText {
       if (!document.getCommentsRange().text().isBlank()) {
         text.note(Feature.COMMENTS);
       }
-      new DocText(text).read(document.getHeaderStoryRange());
+      if (hasShapeInFront(document, FSPADocumentPart.MAIN)) {
+        text.note(Feature.SHAPE_IN_FRONT);
+      }
+      if (hasShapeInFront(document, FSPADocumentPart.HEADER)) {
+        text.note(Feature.COVERED_TEXT);
+      } else {
+        new DocText(text).read(document.getHeaderStoryRange());
+      }
       new DocText(text).read(document.getRange());
       new DocText(text).read(document.getMainTextboxRange());
       new DocText(text).read(document.getFootnoteRange());
@@ -45,6 +55,13 @@ final class DocText {
     } catch (OldWordFileFormatException e) {
       throw new UnreadableFileException(Reason.UNSUPPORTED);
     }
+  }
+
+  private static boolean hasShapeInFront(HWPFDocument document, FSPADocumentPart part) {
+    FSPATable shapes =
+        new FSPATable(document.getTableStream(), document.getFileInformationBlock(), part);
+    return shapes.getShapes().stream()
+        .anyMatch(shape -> shape.getWr() == NO_WRAPPING && !shape.isFBelowText());
   }
 
   private void read(Range range) {

@@ -47,6 +47,10 @@ public record DocumentText(List<Block> blocks, Set<Feature> features, List<Enclo
     COMMENTS,
     /** Text under a black highlight, or in the colour of its cell, was replaced by a bar. */
     BLACKED_OUT,
+    /** Text that a shape overlaps, on a slide or in a header or footer, was left out. */
+    COVERED_TEXT,
+    /** A shape lies in front of text that only a layout could identify, so show no block. */
+    SHAPE_IN_FRONT,
     PICTURES
   }
 
@@ -58,8 +62,11 @@ public record DocumentText(List<Block> blocks, Set<Feature> features, List<Enclo
     return features.contains(feature);
   }
 
-  /** Returns all the text, with a line for each block or row and a tab between cells. */
+  /**
+   * Returns all the text, with a line for each block or row and a tab between cells. It is empty if
+   * a shape may cover any of it.
+   */
   public String plainText() {
-    return blocks.stream().map(Block::text).collect(Collectors.joining("\n"));
+    return has(Feature.SHAPE_IN_FRONT) ? "" : blocks.stream().map(Block::text).collect(Collectors.joining("\n"));
   }
 }

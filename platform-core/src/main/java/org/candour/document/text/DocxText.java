@@ -38,6 +38,7 @@ final class DocxText {
   private String cellFill = "";
   private int cellSpan = 1;
   private int textBoxDepth;
+  private boolean partLeftOut;
   private Run run = new Run();
 
   /** The formatting that decides whether a run can be seen. */
@@ -62,12 +63,12 @@ final class DocxText {
       reader.readStyles(styles);
     }
     for (PackagePart header : related(main, "header")) {
-      reader.readPart(header);
+      reader.readPart(header, false);
     }
-    reader.readPart(main);
+    reader.readPart(main, true);
     for (String kind : List.of("footnotes", "endnotes", "footer")) {
       for (PackagePart part : related(main, kind)) {
-        reader.readPart(part);
+        reader.readPart(part, false);
       }
     }
   }
@@ -112,7 +113,15 @@ final class DocxText {
     return false;
   }
 
-  private void readPart(PackagePart part) throws IOException, XMLStreamException {
+  /** A shape in a header or footer lies behind the body, so it affects only its own part. */
+  private void readPart(PackagePart part, boolean body) throws IOException, XMLStreamException {
+    try (InputStream in = zip.stream(part.getPartName().getName())) {
+      boolean covered = DocxShapes.anyInFront(Xml.reader(in), text.deadline());
+      if (covered && body) {
+        text.note(Feature.SHAPE_IN_FRONT);
+      }
+      partLeftOut = covered && !body;
+    }
     try (InputStream in = zip.stream(part.getPartName().getName())) {
       for (XMLStreamReader xml = Xml.reader(in); xml.hasNext(); xml.next()) {
         if (xml.isStartElement()) {
@@ -218,6 +227,8 @@ final class DocxText {
         fill.isEmpty() && paragraphStyle.isEmpty() && !text.inTable() && textBoxDepth == 0;
     if (run.highlight.equals("black") && !run.colour.equals(WHITE)) {
       text.appendBar();
+    } else if (partLeftOut) {
+      text.note(Feature.COVERED_TEXT);
     } else if (run.highlight.isEmpty() && run.colour.equals(onPaper ? WHITE : fill)) {
       text.append(run.colour.isEmpty() ? content : " ");
     } else {

@@ -15,6 +15,7 @@ final class OpenDocumentText {
   private final TextCollector text;
   private final Set<String> hiddenStyles = new HashSet<>();
   private final Set<String> blackedOutStyles = new HashSet<>();
+  private final Set<String> inFrontStyles = new HashSet<>();
   private String style = "";
   private int paragraphDepth;
 
@@ -64,6 +65,10 @@ final class OpenDocumentText {
         || Xml.attribute(xml, "visibility").equals("hidden")) {
       hiddenStyles.add(style);
     }
+    if (Xml.attribute(xml, "wrap").equals("run-through")
+        && !Xml.attribute(xml, "run-through").equals("background")) {
+      inFrontStyles.add(style);
+    }
     String colour = Xml.attribute(xml, "color");
     if (!colour.isEmpty() && colour.equals(Xml.attribute(xml, "background-color"))) {
       blackedOutStyles.add(style);
@@ -77,6 +82,10 @@ final class OpenDocumentText {
   }
 
   private void content(String element, XMLStreamReader xml) throws XMLStreamException {
+    if (inFrontStyles.contains(Xml.attribute(xml, "style-name"))
+        && !Xml.attribute(xml, "anchor-type").equals("as-char")) {
+      text.note(Feature.SHAPE_IN_FRONT);
+    }
     switch (element) {
       case "style", "default-style" -> {
         style = element.equals("style") ? Xml.attribute(xml, "name") : "(default)";

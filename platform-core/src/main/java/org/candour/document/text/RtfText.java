@@ -3,6 +3,7 @@ package org.candour.document.text;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 import javax.swing.text.AttributeSet;
 import javax.swing.text.BadLocationException;
 import javax.swing.text.DefaultStyledDocument;
@@ -15,6 +16,10 @@ import org.candour.document.text.UnreadableFileException.Reason;
 final class RtfText {
   /** The parser cannot be interrupted, so its input is bounded instead. */
   private static final int MAX_BYTES = 10 << 20;
+
+  /** A shape with no wrapping that is not marked as below the text. */
+  private static final Pattern SHAPE_IN_FRONT =
+      Pattern.compile("\\\\shpwr3(?![^{}]{0,200}\\\\shpfblwtxt1)");
 
   private RtfText() {}
 
@@ -31,6 +36,9 @@ final class RtfText {
     }
     if (source.contains("\\pict")) {
       text.note(Feature.PICTURES);
+    }
+    if (SHAPE_IN_FRONT.matcher(source).find()) {
+      text.note(Feature.SHAPE_IN_FRONT);
     }
     String withoutTables =
         source

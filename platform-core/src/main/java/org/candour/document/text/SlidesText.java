@@ -1,14 +1,20 @@
 package org.candour.document.text;
 
 import java.awt.Dimension;
+import java.awt.geom.AffineTransform;
 import java.awt.geom.Rectangle2D;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
 import org.apache.poi.hslf.usermodel.HSLFSlideShow;
 import org.apache.poi.openxml4j.exceptions.InvalidFormatException;
 import org.apache.poi.sl.usermodel.GroupShape;
+import org.apache.poi.sl.usermodel.PaintStyle;
 import org.apache.poi.sl.usermodel.PictureShape;
+import org.apache.poi.sl.usermodel.PlaceableShape;
 import org.apache.poi.sl.usermodel.Shape;
 import org.apache.poi.sl.usermodel.Slide;
 import org.apache.poi.sl.usermodel.SlideShow;
@@ -24,12 +30,23 @@ import org.candour.document.text.UnreadableFileException.Reason;
 import org.jspecify.annotations.Nullable;
 import org.openxmlformats.schemas.drawingml.x2006.main.CTNonVisualDrawingProps;
 
-/** Reads PowerPoint slides, without hidden slides, hidden shapes or speaker notes. */
+/** Reads PowerPoint slides, without hidden slides, hidden shapes, covered text or speaker notes. */
 final class SlidesText {
   /** POI holds all the slides as a tree, at some twenty times this size. */
   private static final long MAX_XML_BYTES = 10 << 20;
 
+  /** Boxes that overlap by fewer points than this only touch. */
+  private static final double MIN_OVERLAP = 4;
+
   private SlidesText() {}
+
+  /** A shape with its bounds on the slide. */
+  private record Placed(Shape<?, ?> shape, Rectangle2D bounds, boolean opaque) {
+    boolean isUnder(Placed later) {
+      Rectangle2D overlap = bounds.createIntersection(later.bounds);
+      return later.opaque && Math.min(overlap.getWidth(), overlap.getHeight()) >= MIN_OVERLAP;
+    }
+  }
 
   static void readPptx(ZipContainer zip, TextCollector text)
       throws IOException, InvalidFormatException, UnreadableFileException {
@@ -55,13 +72,63 @@ final class SlidesText {
     for (Slide<?, ?> slide : show.getSlides()) {
       if (!slide.isHidden()) {
         text.heading("Slide " + slide.getSlideNumber());
+        List<Placed> shapes = new ArrayList<>();
         for (Shape<?, ?> shape : slide.getShapes()) {
           if (isOnSlide(shape.getAnchor(), size)) {
-            read(shape, text);
+            place(shape, new AffineTransform(), shapes);
+          }
+        }
+        for (int i = 0; i < shapes.size(); i++) {
+          text.deadline().check();
+          Placed shape = shapes.get(i);
+          if (hasText(shape.shape()) && shapes.stream().skip(i + 1L).anyMatch(shape::isUnder)) {
+            text.note(Feature.COVERED_TEXT);
+            text.paragraph(TextCollector.BAR);
+          } else {
+            read(shape.shape(), text);
           }
         }
       }
     }
+  }
+
+  /** Lists the visible shapes from back to front, with groups replaced by their members. */
+  private static void place(Shape<?, ?> shape, AffineTransform parent, List<Placed> shapes) {
+    if (isHidden(shape)) {
+      return;
+    }
+    Rectangle2D at = Objects.requireNonNullElseGet(shape.getAnchor(), Rectangle2D.Double::new);
+    AffineTransform toSlide = new AffineTransform(parent);
+    if (shape instanceof PlaceableShape<?, ?> turned) {
+      toSlide.rotate(Math.toRadians(turned.getRotation()), at.getCenterX(), at.getCenterY());
+    }
+    if (shape instanceof GroupShape<?, ?> group && !(shape instanceof TableShape<?, ?>)) {
+      Rectangle2D inside = group.getInteriorAnchor();
+      if (!inside.isEmpty()) {
+        toSlide.translate(at.getX(), at.getY());
+        toSlide.scale(at.getWidth() / inside.getWidth(), at.getHeight() / inside.getHeight());
+        toSlide.translate(-inside.getX(), -inside.getY());
+      }
+      group.getShapes().forEach(member -> place(member, toSlide, shapes));
+    } else {
+      shapes.add(new Placed(shape, toSlide.createTransformedShape(at).getBounds2D(), isOpaque(shape)));
+    }
+  }
+
+  private static boolean isOpaque(Shape<?, ?> shape) {
+    return shape instanceof PictureShape<?, ?>
+        || shape instanceof TableShape<?, ?>
+        || (shape instanceof TextShape<?, ?> drawn && isFilled(drawn));
+  }
+
+  private static boolean isFilled(TextShape<?, ?> shape) {
+    PaintStyle paint = shape.getFillStyle().getPaint();
+    return paint instanceof PaintStyle.SolidPaint ? shape.getFillColor() != null : paint != null;
+  }
+
+  private static boolean hasText(Shape<?, ?> shape) {
+    return shape instanceof TableShape<?, ?>
+        || (shape instanceof TextShape<?, ?> box && box.getText() != null && !box.getText().isBlank());
   }
 
   private static boolean isOnSlide(@Nullable Rectangle2D at, Dimension slide) {
@@ -69,9 +136,6 @@ final class SlidesText {
   }
 
   private static void read(Shape<?, ?> shape, TextCollector text) {
-    if (isHidden(shape)) {
-      return;
-    }
     if (shape instanceof TableShape<?, ?> table) {
       text.startTable();
       for (int row = 0; row < table.getNumberOfRows(); row++) {
@@ -82,8 +146,6 @@ final class SlidesText {
         text.endRow();
       }
       text.endTable();
-    } else if (shape instanceof GroupShape<?, ?> group) {
-      group.getShapes().forEach(member -> read(member, text));
     } else if (shape instanceof TextShape<?, ?> box && box.getText() != null) {
       text.paragraph(box.getText());
     } else if (shape instanceof PictureShape<?, ?>) {

@@ -9,9 +9,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.imageio.ImageIO;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.rendering.PDFRenderer;
@@ -78,6 +81,74 @@ class WorkspaceTest {
       assertThat(new PDFRenderer(pdf).renderImage(0).getRGB(300, 220) & 0xff).isGreaterThan(200);
     } finally {
       server.stop(0);
+    }
+  }
+
+  /** A document whose macro creates a folder when it is opened. */
+  private static byte[] withMacro(Path marker) {
+    return """
+        <?xml version="1.0" encoding="UTF-8"?>
+        <office:document xmlns:office="%1$soffice:1.0" xmlns:script="%1$sscript:1.0" xmlns:text="%1$stext:1.0"
+            xmlns:ooo="http://openoffice.org/2004/office" xmlns:dom="http://www.w3.org/2001/xml-events"
+            xmlns:xlink="http://www.w3.org/1999/xlink" office:version="1.2"
+            office:mimetype="application/vnd.oasis.opendocument.text">
+          <office:scripts>
+            <office:script script:language="ooo:Basic"><ooo:libraries>
+              <ooo:library-embedded ooo:name="Standard"><ooo:module ooo:name="Module1"><ooo:source-code>
+        Sub Main
+          MkDir "%2$s"
+          StarDesktop.terminate()
+        End Sub
+              </ooo:source-code></ooo:module></ooo:library-embedded>
+            </ooo:libraries></office:script>
+            <office:event-listeners>
+              <script:event-listener script:language="ooo:script" script:event-name="dom:load" xlink:type="simple"
+                  xlink:href="vnd.sun.star.script:Standard.Module1.Main?language=Basic&amp;location=document"/>
+            </office:event-listeners>
+          </office:scripts>
+          <office:body><office:text><text:p>Saved text</text:p></office:text></office:body>
+        </office:document>
+        """
+        .formatted("urn:oasis:names:tc:opendocument:xmlns:", marker)
+        .getBytes(StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void a_macro_does_not_run_although_it_does_when_opened_with_lax_settings() throws Exception {
+    Path marker = folder.resolve("macro-ran");
+    String filter = "OpenDocument Text Flat XML";
+    String openLaxly =
+        "sed -i -e /DisableMacrosExecution/d -e /DisableActiveContent/d -e /BlockUntrusted/d"
+            + " -e '/MacroSecurityLevel/s/>3</>0</' \"$HOME\"/profile/user/registrymodifications.xcu"
+            + " && \"$1\" \"$2\" --headless --norestore file.fodt; mkdir out; touch out/file.pdf";
+
+    try (Workspace workspace = Workspace.create(LibreOffice.program())) {
+      assertThat(workspace.convert(withMacro(marker), "fodt", filter, "pdf", LibreOffice.TIME_LIMIT))
+          .isNotEmpty();
+      assertThat(marker).doesNotExist();
+
+      workspace.convert(withMacro(marker), "fodt", filter, "pdf", Duration.ofSeconds(60), List.of("sh", "-c", openLaxly, "sh"));
+      assertThat(marker).exists();
+    }
+  }
+
+  @Test
+  void the_converter_has_its_own_empty_network_wherever_the_kernel_allows_one() throws Exception {
+    Path program =
+        Files.writeString(
+            folder.resolve("soffice"),
+            "#!/bin/sh\nmkdir out\nreadlink /proc/self/ns/net > out/file.pdf\n");
+    Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+    boolean allowed =
+        new ProcessBuilder("sh", "-c", "unshare --map-current-user --net true").start().waitFor() == 0;
+    String ours = Files.readSymbolicLink(Path.of("/proc/self/ns/net")).toString();
+
+    try (Workspace workspace = Workspace.create(program)) {
+      byte[] output = workspace.convert(new byte[0], "odt", "writer8", "pdf", LibreOffice.TIME_LIMIT);
+      String its = new String(output, StandardCharsets.UTF_8).strip();
+
+      assertThat(its).startsWith("net:");
+      assertThat(!its.equals(ours)).as("isolated").isEqualTo(allowed);
     }
   }
 }

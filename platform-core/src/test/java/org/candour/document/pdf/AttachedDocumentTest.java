@@ -170,4 +170,23 @@ class AttachedDocumentTest {
     assertThat(pack.place().pages()).isEqualTo(2);
     assertThat(pack.text()).contains("This file could not be printed in this copy.");
   }
+
+  @Test
+  void text_that_a_shape_may_cover_is_left_out_and_the_pack_says_so() throws IOException {
+    PrintedFile pack =
+        PrintedFile.of(
+            attached(SampleFiles.wordWithShape(false, "<wp:wrapNone/>", "<a:solidFill/>")),
+            attached(SampleFiles.slideWithShape(new XMLSlideShow())));
+
+    assertThat(pack.places).allMatch(place -> place.remarks().contains(Remark.COVERED_TEXT));
+    assertThat(pack.text()).contains("save it as a PDF", "Home visit").doesNotContain(SECRET);
+  }
+
+  @Test
+  void a_word_file_of_500_pages_is_printed_to_its_end() throws IOException {
+    PrintedFile pack = PrintedFile.of(attached(SampleFiles.wordPages(500)));
+
+    assertThat(pack.place().unfit()).isEmpty();
+    assertThat(pack.text()).contains("Contact 1.", "Contact 500.");
+  }
 }

@@ -79,4 +79,27 @@ class ConvertedDocumentTest {
       return out.toByteArray();
     }
   }
+
+  @Test
+  void a_word_file_of_500_pages_keeps_its_pages() throws IOException {
+    PrintedFile pack = PrintedFile.of(CONVERTER, attached(SampleFiles.wordPages(500)));
+
+    assertThat(pack.place().unfit()).isEmpty();
+    assertThat(pack.place().remarks()).isEmpty();
+    assertThat(pack.place().pages()).isEqualTo(500);
+  }
+
+  @Test
+  void a_shape_hides_text_with_the_converter_and_without_it() throws Exception {
+    byte[] rtf = SampleFiles.rtfWithShape();
+    PrintedFile converted = PrintedFile.of(CONVERTER, attached(rtf));
+    PrintedFile simplified =
+        PrintedFile.of(
+            attached(LibreOffice.save(rtf, "rtf", "Rich Text Format", "doc")),
+            attached(LibreOffice.save(rtf, "rtf", "Rich Text Format", "odt")));
+
+    assertThat(converted.place().remarks()).isEmpty();
+    assertThat(simplified.places).allMatch(place -> place.remarks().contains(Remark.COVERED_TEXT));
+    assertThat(converted.text() + simplified.text()).doesNotContain(SECRET);
+  }
 }

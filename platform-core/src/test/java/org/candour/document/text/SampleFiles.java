@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.awt.Color;
 import java.awt.Rectangle;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -20,6 +21,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.apache.poi.poifs.filesystem.DirectoryEntry;
 import org.apache.poi.poifs.filesystem.POIFSFileSystem;
+import org.apache.poi.sl.usermodel.AutoShape;
+import org.apache.poi.sl.usermodel.GroupShape;
 import org.apache.poi.sl.usermodel.Slide;
 import org.apache.poi.sl.usermodel.SlideShow;
 import org.apache.poi.sl.usermodel.TextBox;
@@ -227,6 +230,62 @@ public final class SampleFiles {
             + ("<w:sdt><w:sdtContent>" + paragraph("Known since 2019") + "</w:sdtContent></w:sdt>")
             + table(tableRow("Date", "Event") + tableRow("3 May", "Home visit"))
             + "<w:p><w:r><w:t>room 1</w:t><w:br/><w:t>5 children</w:t></w:r></w:p>");
+  }
+
+  /** A paragraph that names the secret, with a drawing anchored to it. */
+  public static byte[] wordWithShape(boolean behind, String wrap, String fill) {
+    String office = "http://schemas.openxmlformats.org/drawingml/2006/";
+    String shapes = "http://schemas.microsoft.com/office/word/2010/wordprocessingShape";
+    String at = "<wp:position%1$s relativeFrom='margin'><wp:posOffset>0</wp:posOffset></wp:position%1$s>";
+    return docx(
+        ("<w:p>" + run("", SECRET) + "<w:r><w:drawing>")
+            + ("<wp:anchor xmlns:wp='" + office + "wordprocessingDrawing' xmlns:a='" + office + "main'")
+            + (" xmlns:wps='" + shapes + "' simplePos='0' relativeHeight='1' behindDoc='" + (behind ? 1 : 0) + "'>")
+            + (at.formatted("H") + at.formatted("V") + "<wp:extent cx='2000000' cy='400000'/>" + wrap)
+            + ("<wp:docPr id='1' name='Box'/><a:graphic><a:graphicData uri='" + shapes + "'>")
+            + ("<wps:wsp><wps:spPr><a:prstGeom prst='rect'/>" + fill + "</wps:spPr>")
+            + "<wps:style><a:fillRef idx='1'/></wps:style><wps:bodyPr/></wps:wsp>"
+            + "</a:graphicData></a:graphic></wp:anchor></w:drawing></w:r></w:p>");
+  }
+
+  /** Rich text with a black box in front of the secret. */
+  public static byte[] rtfWithShape() {
+    return ("{\\rtf1\\ansi " + SECRET
+            + "{\\shp{\\*\\shpinst\\shpleft0\\shptop0\\shpright3000\\shpbottom400\\shpwr3\\shpfblwtxt0"
+            + "{\\sp{\\sn shapeType}{\\sv 1}}{\\sp{\\sn fillColor}{\\sv 0}}{\\sp{\\sn fBehindDocument}{\\sv 0}}}}\\par}")
+        .getBytes(ISO_8859_1);
+  }
+
+  /** Fills a slide with text on a panel, and with text under a box that is in a group. */
+  public static byte[] slideWithShape(SlideShow<?, ?> empty) throws IOException {
+    try (empty) {
+      Slide<?, ?> slide = empty.createSlide();
+      blackBox(slide.createAutoShape(), new Rectangle(0, 40, 300, 100));
+      textBox(slide, "Home visit", 10);
+      textBox(slide, SECRET, 420);
+      GroupShape<?, ?> group = slide.createGroup();
+      group.setAnchor(new Rectangle(430, 50, 100, 40));
+      group.setInteriorAnchor(new Rectangle(0, 300, 100, 40));
+      blackBox(group.createAutoShape(), new Rectangle(0, 300, 100, 40));
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      empty.write(out);
+      return out.toByteArray();
+    }
+  }
+
+  private static void blackBox(AutoShape<?, ?> box, Rectangle at) {
+    box.setAnchor(at);
+    box.setFillColor(Color.BLACK);
+  }
+
+  /** A report of numbered pages, each with a few paragraphs. */
+  public static byte[] wordPages(int pages) {
+    StringBuilder body = new StringBuilder();
+    for (int page = 1; page <= pages; page++) {
+      body.append("<w:p><w:pPr><w:pageBreakBefore/></w:pPr>" + run("", "Contact " + page + ".") + "</w:p>");
+      body.append(paragraph(("Visit " + page + " was made to the family at home. ").repeat(8)).repeat(4));
+    }
+    return docx(body.toString());
   }
 
   public static byte[] docx(String body) {

@@ -125,4 +125,38 @@ class TextExtractorTest {
     assertThatThrownBy(() -> read("something else".getBytes(UTF_8)))
         .hasFieldOrPropertyWithValue("reason", Reason.UNSUPPORTED);
   }
+
+  @Test
+  void a_document_with_a_shape_in_front_of_its_text_gives_no_text_to_search() throws Exception {
+    String vml = "<w:p><w:r><w:pict><v:rect style='position:absolute;z-index:%s' %s/></w:pict></w:r></w:p>";
+    String text = SampleFiles.paragraph(SECRET);
+    for (byte[] covered :
+        List.of(
+            SampleFiles.wordWithShape(false, "<wp:wrapNone/>", "<a:solidFill/>"),
+            SampleFiles.wordWithShape(false, "<wp:wrapNone/>", ""),
+            SampleFiles.wordWithShape(false, "<wp:wrapNone/>", "<a:noFill/><a:ln w='200000'/>"),
+            SampleFiles.docx(text + vml.formatted(1, "fillcolor='black'")),
+            SampleFiles.rtfWithShape())) {
+      assertThat(read(covered).plainText()).isEmpty();
+    }
+    for (byte[] legible :
+        List.of(
+            SampleFiles.wordWithShape(true, "<wp:wrapNone/>", "<a:solidFill/>"),
+            SampleFiles.wordWithShape(false, "<wp:wrapSquare/>", "<a:solidFill/>"),
+            SampleFiles.wordWithShape(false, "<wp:wrapNone/>", "<a:noFill/>"),
+            SampleFiles.docx(text + vml.formatted(-1, "")),
+            SampleFiles.docx(text + vml.formatted(1, "filled='f'")))) {
+      assertThat(read(legible).plainText()).isEqualTo(SECRET);
+    }
+  }
+
+  @Test
+  void only_the_text_under_a_shape_is_left_out_of_a_slide() throws Exception {
+    for (byte[] file :
+        List.of(
+            SampleFiles.slideWithShape(new XMLSlideShow()),
+            SampleFiles.slideWithShape(new HSLFSlideShow()))) {
+      assertThat(read(file).plainText()).isEqualTo("Slide 1\nHome visit\n████");
+    }
+  }
 }
