@@ -23,6 +23,8 @@
         - details: { name: Hira Mahmood, relationship: sister, born: P10Y8M2D, household: true }
       answers:
         why-refer: Zain was seriously scalded at home, and was not taken to hospital until the next day. His parents' accounts differ.
+        present-safety: Zain is in the burns unit and will not be discharged until a safety plan is agreed for him and his sister.
+        parallel-proceedings: A joint police and social care investigation is under way.
         safeguarding-lead: Designated safeguarding lead of the school
         lead-agrees: true
 
@@ -49,6 +51,8 @@
         - details: { name: Harvey Cartwright, relationship: brother, born: P4Y2M7D, household: false, note: In foster care }
       answers:
         why-refer: Ruby died of a head injury. Three agencies knew of domestic abuse in the household.
+        present-safety: Her brother Harvey is in foster care.
+        parallel-proceedings: The police have begun a homicide investigation. The inquest is adjourned.
         safeguarding-lead: Safeguarding lead, public protection unit
         lead-agrees: true
     - { by: angela-dunn, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-6 14:00 }
@@ -84,6 +88,8 @@
         - details: { name: Blessing Okoro, relationship: mother, born: P42Y6M, household: false }
       answers:
         why-refer: Tyler, who is in care, was criminally exploited over ten months and went missing forty times.
+        present-safety: Tyler has moved to a specialist placement and has a safety plan.
+        parallel-proceedings: The police are investigating two adults for exploitation.
         safeguarding-lead: Named nurse for safeguarding
         lead-agrees: true
     - { by: angela-dunn, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-16 12:00 }
@@ -141,6 +147,8 @@
         - details: { name: Logan Dunmore, relationship: brother, born: P8Y7M22D, household: true }
       answers:
         why-refer: Maisie was admitted to hospital severely underweight and with untreated tooth decay. She had not been brought to five health appointments in a year.
+        present-safety: Maisie and her brother Logan are with foster carers, and she is gaining weight.
+        parallel-proceedings: Care proceedings have begun in the family court.
         safeguarding-lead: Named nurse for safeguarding
         lead-agrees: true
     - { by: angela-dunn, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-13 12:00 }
@@ -189,6 +197,8 @@
       answers:
         raised-by: professional
         evidence: Doreen died of infected pressure sores. Her care package had been cut, and district nurses were refused entry for five weeks.
+        present-safety: No one else at the address has care and support needs.
+        parallel-proceedings: The coroner has opened an inquest.
         lead-consulted: Head of adult safeguarding
         lead-consulted-on: T-81
         authorised-by: safeguarding-lead
@@ -244,6 +254,8 @@
       answers:
         raised-by: professional
         evidence: Kenneth died in a house fire. Hoarding had been reported three times, and no fire safety visit was arranged.
+        present-safety: Kenneth lived alone. The fire service has visited his neighbours.
+        parallel-proceedings: The coroner has opened an inquest.
         lead-consulted: Head of adult safeguarding
         lead-consulted-on: T-106
         authorised-by: safeguarding-lead
@@ -303,6 +315,8 @@
       answers:
         raised-by: professional
         evidence: Harold was found at home after refusing care visits for six weeks. Three services had raised concerns about self-neglect.
+        present-safety: No one else is thought to be at risk.
+        parallel-proceedings: None is known.
         lead-consulted: Denise Harper
         lead-consulted-on: T-41
         authorised-by: safeguarding-lead

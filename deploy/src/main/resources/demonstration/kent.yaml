@@ -28,6 +28,8 @@
       answers:
         national-reference: NP-0533
         what-happened: Alfie was admitted to hospital with a head injury that suggests shaking. He is stable, and a joint investigation has begun.
+        present-safety: Alfie is in hospital, and contact is supervised. His sister Poppy is staying with relatives.
+        parallel-proceedings: A police investigation is under way. The council has applied for an interim care order.
         initial-assessment: The review should consider what was known about his mother's new partner.
     - { by: diane-whitlock, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-2 09:45 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: summaries-requested, basis: report, happened: T-2 16:00 }
@@ -67,6 +69,8 @@
       answers:
         national-reference: NP-0498
         what-happened: Sophie died in a house fire while she was at home alone. Neglect had been a concern for three years.
+        present-safety: Her brother Erik is staying with relatives, under a plan agreed at a strategy meeting.
+        parallel-proceedings: The police are investigating the fire. The coroner has opened an inquest.
         initial-assessment: The review should consider how agencies responded to long-term neglect.
     - { by: diane-whitlock, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-10 10:30 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: summaries-requested, basis: report, happened: T-10 15:00 }
@@ -102,6 +106,8 @@
       answers:
         national-reference: NP-0461
         what-happened: Marcus, who is in care, was stabbed near his placement. He is recovering. Criminal exploitation is suspected.
+        present-safety: Marcus will move to a placement in another area when he leaves hospital.
+        parallel-proceedings: The police are investigating the stabbing.
         initial-assessment: The review should consider how his placements were chosen, and what was known about the risk of exploitation.
     - { by: diane-whitlock, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-20 10:00 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: summaries-requested, basis: report, happened: T-20 14:00 }

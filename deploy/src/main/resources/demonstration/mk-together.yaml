@@ -28,6 +28,8 @@
         - details: { name: Linda Ashworth, relationship: maternal-grandmother, born: P51Y1M12D, household: false, note: Caring for Theo }
       answers:
         reason: Theo was admitted to hospital with a fractured arm and bruising to his ear. The paediatrician does not accept the explanation given. He is recovering and is staying with his grandmother.
+        present-safety: Theo is staying with his grandmother, and contact with his mother is supervised.
+        parallel-proceedings: A joint police and social care investigation is under way.
         identified-through: strategy-meeting
     - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-form, basis: report, happened: T-2 10:15 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: threshold-agreement, answer: strategy-meeting, basis: report, happened: T-1 09:30 }
@@ -68,6 +70,8 @@
         - details: { name: Gillian Hurst, relationship: carer, sex: female, household: true, note: Foster carer }
       answers:
         reason: Kayla was found dead at her foster home. She came into care seven months ago after long-term neglect, had gone missing once and was waiting for a mental health assessment. The coroner and the police are investigating.
+        present-safety: The fostering service has reviewed the placement and is supporting the household.
+        parallel-proceedings: The coroner has opened an inquest. The police are not treating the death as suspicious.
         identified-through: internal-review
     - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-form, basis: report, happened: T-10 09:20 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: threshold-agreement, answer: strategy-meeting, basis: report, happened: T-10 15:00 }
@@ -245,6 +249,8 @@
         - details: { name: Joan Tolley, relationship: mother, born: P89Y1M3D, household: false }
       answers:
         reason: Raymond, who had care and support needs, died at home. Four agencies knew of his self-neglect and each thought another was leading.
+        present-safety: No one else is thought to be at risk.
+        parallel-proceedings: The coroner has opened an inquest.
         line-manager: Team manager, community mental health
         line-manager-agrees: true
     - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-form, basis: report, happened: T-24 13:45 }
@@ -345,6 +351,8 @@
         - details: { name: Luca Marchetti, relationship: father, born: P33Y1M19D, household: true }
       answers:
         reason: Isla swallowed methadone that had been left within reach, and spent two nights in hospital. Three services had advised the family on safe storage.
+        present-safety: Isla has a child protection plan. Medicines are now kept in a locked box.
+        parallel-proceedings: The police are investigating possible neglect.
         identified-through: patient-safety
     - { by: grace-adeyemi, do: do-step, review: review-1, step: threshold-agreement, answer: strategy-meeting, basis: report, happened: T-11 10:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, basis: report, happened: T-11 11:00 }

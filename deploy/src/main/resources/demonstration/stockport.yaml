@@ -27,6 +27,8 @@
           - { name: Finn Tranter, born: P7Y10M16D, relationship: Brother, address: { notKnown: true } }
         incident-kind: critical-incident
         summary: Help reached the family before harm was done.
+        present-safety: Oliver is at home, with an early help plan.
+        parallel-proceedings: None is known.
     - { by: fiona-grant, do: do-step, review: review-1, step: circulated, basis: report, happened: T-9 12:00 }
     - { by: ben-yardley, call: learning-and-improvement-panel, as: panel, startsAt: T+8 14:00, mode: in-room }
     - { by: ben-yardley, at: panel, do: list-item, reference: $case, review: review-1, step: panel-decision }
@@ -58,6 +60,8 @@
           - { name: Zofia Kowal, born: P5Y1M23D, relationship: Sister, address: { notKnown: true } }
         incident-kind: death
         summary: Amelia died in hospital two days after admission.
+        present-safety: No child remains in the household.
+        parallel-proceedings: A police investigation is under way. The inquest is adjourned.
     - { by: fiona-grant, do: do-step, review: review-1, step: circulated, basis: report, happened: T-36 12:00 }
     - { by: fiona-grant, do: do-step, review: review-1, step: agency-reports-asked, basis: report, happened: T-36 12:30 }
     - { by: fiona-grant, do: name-agencies, review: review-1, agencies: [childrens-social-care, police-service, health-services] }
@@ -113,6 +117,8 @@
           - { name: Keith Fairley, born: P71Y8M, relationship: Grandfather, address: { notKnown: true } }
         incident-kind: critical-incident
         summary: Jordan was found unharmed after being missing for two days.
+        present-safety: Jordan is at home, with a safety plan.
+        parallel-proceedings: The police are investigating the adult whom he met.
     - { by: fiona-grant, do: do-step, review: review-1, step: circulated, basis: report, happened: T-55 12:00 }
     - { by: ben-yardley, call: learning-and-improvement-panel, as: panel, startsAt: T-46 14:00, mode: in-room, basis: report, happened: T-56 09:00 }
     - { by: ben-yardley, at: panel, do: list-item, reference: $case, review: review-1, step: panel-decision, basis: report, happened: T-56 09:10 }

@@ -16,6 +16,7 @@ changes: >-
   the case record. GP surgeries are added as an agency. Sending a request to agencies completes that task.
   Terms of reference, management reviews and reports are attached as documents. Drafts can be sent for comment, and a sign-off names one
   version or sends the draft back.
+  Referrals have optional questions on present safety and parallel proceedings, for the front sheet of the pack.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020
@@ -333,6 +334,8 @@ reviews:
           says: Any organisation can make a referral, with the agreement of its safeguarding lead.
           cites: Framework, Referral
           level: refuse
+        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
     stages: [Agency returns, Decision, Review, Publication]
     steps:
       national-notification:
@@ -914,6 +917,8 @@ reviews:
           level: refuse
         care-needs: { rule: DU-E-05, must be: yes }
         working-concern: { rule: DU-E-06, must be: yes }
+        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
     stages: [Screening, Agency returns, Decision, Review, Publication, Actions]
     steps:
       screening:

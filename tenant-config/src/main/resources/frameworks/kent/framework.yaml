@@ -12,6 +12,7 @@ changes: >-
   completes that task.
   Terms of reference, management reviews and reports are attached as documents. Drafts can be sent for comment, and a sign-off names one
   version or sends the draft back. The case report is compiled from the agency summaries.
+  Referrals have optional questions on present safety and parallel proceedings, for the front sheet of the pack.
 
 documents:
   Framework: KSCMP Practice Improvement Framework, 2020
@@ -288,6 +289,8 @@ reviews:
           says: The notification includes an initial assessment of the key areas for the rapid review to consider.
           cites: Framework, Duty to notify
           level: refuse
+        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
     stages: [Agency returns, Decision, Review, Publication, Actions]
     steps:
       national-notification:
@@ -1103,6 +1106,8 @@ reviews:
           name: Why do you think the case meets the criteria for a practice review?
           takes: text
           rule: KE-E-10
+        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
     stages: [Decision, Review, Publication, Actions]
     steps:
       decision:

@@ -13,6 +13,7 @@ changes: >-
   national Panel is drafted from the case record. GP surgeries are added as an agency.
   Terms of reference, management reviews and reports are attached as documents. Drafts can be sent for comment, and a sign-off names one
   version or sends the draft back.
+  Referrals have optional questions on present safety and parallel proceedings, for the front sheet of the pack.
 
 documents:
   Handbook: MK Together Partnership Handbook, October 2024
@@ -828,6 +829,8 @@ reviews:
             internal-review: Internal incident review
             other: Another meeting or review
           personal: no
+        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
     stages: [Agency returns, Decision, Review, Publication, Actions, Impact]
     steps:
       referral-form:
@@ -1591,6 +1594,8 @@ reviews:
           says: A professional and their line manager first discuss the case and agree that the threshold is met.
           cites: Thresholds, Appendix 2
           level: refuse
+        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
     stages: [Agency returns, Decision, Review, Publication, Actions, Impact]
     steps:
       referral-form: { duty: Referral form sent to the MK Together Team, task: Send the referral form to the MK Together Team, done: Referral form received, who: mk-together-team, done by referral: yes, rule: MK-F-15, limits: [{ rule: MK-H-01, within: 24 hours, of: professional-aware }] }
@@ -2023,6 +2028,8 @@ reviews:
           must be: no
           rule: MK-F-05
         lessons: { name: What lessons might there be for inter-agency working?, takes: text, when: { fact: dhr-route, is: referral }, rule: MK-F-05 }
+        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
     stages: [Agency returns, Decision, Review, Publication, Actions, Impact]
     steps:
       referral-form: { duty: Referral form sent to the MK Together Team, task: Send the referral form to the MK Together Team, done: Referral form received, who: mk-together-team, done by referral: yes, rule: MK-F-15, limits: [{ rule: MK-H-01, within: 24 hours, of: professional-aware }] }

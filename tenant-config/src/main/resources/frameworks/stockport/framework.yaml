@@ -12,6 +12,7 @@ changes: >-
   national Panel is drafted from the case record. Sending a request to agencies completes that task.
   Terms of reference and reports are attached as documents. Drafts can be sent for comment, and a sign-off names one version or sends the
   draft back.
+  Referrals have optional questions on present safety and parallel proceedings, for the front sheet of the pack.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
@@ -289,6 +290,8 @@ reviews:
           cites: "Policy, Referral form, section C"
           level: refuse
         summary: { name: What happened?, takes: text, rule: ST-F-09 }
+        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
     stages: [Agency returns, Decision, Review, Publication, Actions]
     steps:
       circulated:

@@ -260,6 +260,8 @@ reviews:
       facts: [person-name, born, incident-on, council-aware, abuse, died, seriously-harmed, place, lives-here, looked-after]
       asks:
         what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text }
+        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
     stages: [Agency returns, Decision, Review, Publication]
     steps:
       panel-notified:
@@ -648,6 +650,8 @@ reviews:
       facts: [person-name, born, incident-on, abuse, died, seriously-harmed, care-needs, working-together]
       asks:
         what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text }
+        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
     stages: [Agency returns, Decision, Review]
     steps:
       agency-facts:
@@ -849,6 +853,8 @@ reviews:
       facts: [person-name, born, incident-on, died, close-person]
       asks:
         what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text }
+        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
     stages: [Scoping, Decision, Review, Publication]
     steps:
       scoping:

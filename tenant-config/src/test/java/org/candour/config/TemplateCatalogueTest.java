@@ -1,5 +1,6 @@
 package org.candour.config;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -133,5 +134,16 @@ class TemplateCatalogueTest {
     for (Rule rule : all.get(0).framework().rules().values()) {
       assertEquals(rule, larger.rules().get(rule.id().value()), rule.id().value());
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("templates")
+  void has_optional_referral_questions_for_the_front_sheet_of_a_pack(PolicyTemplate template) {
+    Framework framework = read(template).framework().orElseThrow();
+
+    assertThat(framework.reviews().get("rapid-review").referral().asks())
+        .filteredOn(question -> question.rule().isEmpty())
+        .extracting(question -> question.field().id())
+        .contains("present-safety", "parallel-proceedings");
   }
 }

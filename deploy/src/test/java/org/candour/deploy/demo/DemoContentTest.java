@@ -1,5 +1,6 @@
 package org.candour.deploy.demo;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -34,6 +35,7 @@ import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.returns.ReturnLocator;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.document.pdf.FrontSection;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -45,6 +47,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("database")
@@ -65,6 +68,7 @@ class DemoContentTest {
   private static PublicationService publications;
   private static PublicPageService publicPage;
   private static PackService packs;
+  private static PackPdfGenerator generator;
   private static String theCase;
 
   @BeforeAll
@@ -90,7 +94,8 @@ class DemoContentTest {
                 CLOCK)
             .open();
     assertEquals(List.of(), stoppedEarly);
-    new PackPdfGenerator(own.store(), cache, CLOCK, storage, trigger).run("node", true);
+    generator = new PackPdfGenerator(own.store(), cache, CLOCK, storage, trigger);
+    generator.run("node", true);
     theCase = reference("Kayla Brennan");
   }
 
@@ -235,5 +240,32 @@ class DemoContentTest {
             .toList();
 
     assertEquals(tasks.stream().distinct().toList(), tasks);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mk-together, grace-adeyemi, Theo Ashworth",
+    "kent, diane-whitlock, Sophie Lindqvist",
+    "dudley, angela-dunn, Ruby Cartwright",
+    "dudley, angela-dunn, Harold Nightingale",
+    "stockport, fiona-grant, Amelia Kowal"
+  })
+  void reads_a_complete_front_sheet(String partnership, String person, String name) {
+    TenantUser unit = new TenantUser(new PartnershipId(partnership), new PersonId(person));
+    String reference = casework.lists().find(unit, name, 1).rows().get(0).reference();
+    PackTarget target = new PackTarget.OfReview(reference, REVIEW);
+    packs.make(unit, target);
+    generator.run("node", true);
+
+    List<FrontSection> sheet = packs.view(unit, target, 1).orElseThrow().cover().frontSheet();
+    assertThat(sheet)
+        .extracting(FrontSection::heading)
+        .containsSubsequence(name, "Incident", "Decision", "Parallel proceedings");
+    assertThat(sheet.stream().flatMap(section -> section.lines().stream()))
+        .filteredOn(line -> !line.text().equals("Not recorded"))
+        .extracting(FrontSection.Line::label)
+        .contains("Date of birth", "Present safety")
+        .anyMatch(label -> label.matches("Date( of death| of serious harm)?"))
+        .anyMatch(label -> label.contains("proceedings"));
   }
 }

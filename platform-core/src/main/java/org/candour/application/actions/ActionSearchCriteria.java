@@ -101,6 +101,10 @@ public record ActionSearchCriteria(String agency, String type, ProgressFilter wh
                     .flatMap(update -> update.text().stream())
                     .map(Value::words))
             .flatMap(Function.identity())
-            .anyMatch(field -> field.toLowerCase(Locale.UK).contains(wanted) || (!terms.isEmpty() && SearchNormaliser.matchesConsecutively(field, terms)));
+            .anyMatch(
+                field ->
+                    field.toLowerCase(Locale.UK).contains(wanted)
+                        || (!terms.isEmpty()
+                            && SearchNormaliser.matchesConsecutively(field, terms)));
   }
 }

@@ -10,9 +10,9 @@ import org.candour.application.meetings.MeetingView;
 import org.candour.document.pdf.Booklet.Place;
 import org.candour.document.pdf.FrontSection;
 import org.candour.document.pdf.FrontSection.Line;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.MeetingDetails;
-import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 
 /**
  * The front sheet of a pack, as one user may read it. It is built on demand, because it needs each
@@ -75,11 +75,26 @@ final class FrontSheet {
     if (!(details.place() + online).isEmpty()) {
       lines.add(new Line("Place", details.place() + online));
     }
-    view.status().items().stream()
-        .map(ItemStanding::chair)
-        .distinct()
-        .forEach(chair -> lines.add(new Line("Chair", capitalised(chair))));
+    chairs(view).forEach(chair -> lines.add(new Line("Chair", chair)));
     return new FrontSection("Meeting", false, lines);
+  }
+
+  /** Names whoever has taken the chair or is due to. Failing that, it gives the policy's rule. */
+  private static List<String> chairs(MeetingView view) {
+    return nameOf(view.status().chair(), view)
+        .map(List::of)
+        .orElseGet(
+            () ->
+                view.status().items().stream()
+                    .map(
+                        item ->
+                            nameOf(item.designatedChair(), view).orElse(capitalised(item.chair())))
+                    .distinct()
+                    .toList());
+  }
+
+  private static Optional<String> nameOf(Optional<PersonId> person, MeetingView view) {
+    return person.map(known -> view.names().get(known.value()));
   }
 
   private static String capitalised(String text) {

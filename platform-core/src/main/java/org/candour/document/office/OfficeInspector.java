@@ -183,7 +183,9 @@ public final class OfficeInspector {
           if (LittleEndian.getInt(info, 4) != 0) { // fHasMacros
             return true;
           }
-        } else if (!VBA_INFO_PARENTS.contains(type) && length > 0 && records.skip(length) < length) {
+        } else if (!VBA_INFO_PARENTS.contains(type)
+            && length > 0
+            && records.skip(length) < length) {
           break;
         }
       }

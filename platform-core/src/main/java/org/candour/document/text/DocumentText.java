@@ -67,6 +67,8 @@ public record DocumentText(List<Block> blocks, Set<Feature> features, List<Enclo
    * a shape may cover any of it.
    */
   public String plainText() {
-    return has(Feature.SHAPE_IN_FRONT) ? "" : blocks.stream().map(Block::text).collect(Collectors.joining("\n"));
+    return has(Feature.SHAPE_IN_FRONT)
+        ? ""
+        : blocks.stream().map(Block::text).collect(Collectors.joining("\n"));
   }
 }

@@ -55,7 +55,9 @@ final class DocxShapes {
       case "group" -> position(xml);
       case "shape", "rect", "roundrect", "oval", "polyline" -> {
         position(xml);
-        opaque |= !OFF.contains(Xml.attribute(xml, "filled")) && Xml.attribute(xml, "connectortype").isEmpty();
+        opaque |=
+            !OFF.contains(Xml.attribute(xml, "filled"))
+                && Xml.attribute(xml, "connectortype").isEmpty();
       }
       case "wrap" -> floating &= Xml.attribute(xml, "type").matches("|none");
       default -> {}
@@ -74,10 +76,13 @@ final class DocxShapes {
     styleFills = true;
     while (xml.nextTag() == XMLStreamReader.START_ELEMENT) {
       String element = xml.getLocalName();
-      line |= element.equals("prstGeom") && Xml.attribute(xml, "prst").matches("line|.*Connector.*");
+      line |=
+          element.equals("prstGeom") && Xml.attribute(xml, "prst").matches("line|.*Connector.*");
       styleFills &= !line && !element.equals("noFill");
       String width = element.equals("ln") ? Xml.attribute(xml, "w") : "";
-      opaque |= (FILLS.contains(element) && !line) || (width.matches("\\d{1,18}") && Long.parseLong(width) >= THICK_LINE);
+      opaque |=
+          (FILLS.contains(element) && !line)
+              || (width.matches("\\d{1,18}") && Long.parseLong(width) >= THICK_LINE);
       Xml.skip(xml);
     }
   }

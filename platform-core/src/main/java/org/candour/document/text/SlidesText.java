@@ -111,7 +111,8 @@ final class SlidesText {
       }
       group.getShapes().forEach(member -> place(member, toSlide, shapes));
     } else {
-      shapes.add(new Placed(shape, toSlide.createTransformedShape(at).getBounds2D(), isOpaque(shape)));
+      shapes.add(
+          new Placed(shape, toSlide.createTransformedShape(at).getBounds2D(), isOpaque(shape)));
     }
   }
 
@@ -128,7 +129,9 @@ final class SlidesText {
 
   private static boolean hasText(Shape<?, ?> shape) {
     return shape instanceof TableShape<?, ?>
-        || (shape instanceof TextShape<?, ?> box && box.getText() != null && !box.getText().isBlank());
+        || (shape instanceof TextShape<?, ?> box
+            && box.getText() != null
+            && !box.getText().isBlank());
   }
 
   private static boolean isOnSlide(@Nullable Rectangle2D at, Dimension slide) {

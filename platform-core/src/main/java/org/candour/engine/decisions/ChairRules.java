@@ -7,6 +7,10 @@ import org.candour.domain.body.Attendee;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.Chair;
 import org.candour.domain.body.Register;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.journal.Sitting;
@@ -30,6 +34,22 @@ public record ChairRules(Constitution constitution, Chair chair) {
 
   public boolean isSet() {
     return chair.state() != Chair.State.NOT_SET;
+  }
+
+  /** Returns the person who is due to chair on a day, unless the rule fits several or none. */
+  public Optional<PersonId> designated(Appointments appointments, LocalDate day) {
+    List<PersonId> people =
+        appointments.on(day).filter(this::givesChair).map(Appointment::person).distinct().toList();
+    return chair.state() == Chair.State.SET && people.size() == 1
+        ? Optional.of(people.get(0))
+        : Optional.empty();
+  }
+
+  private boolean givesChair(Appointment appointment) {
+    return (appointment.holding() instanceof HoldsPost held && chair.posts().contains(held.post()))
+        || (appointment.holding() instanceof HoldsSeat seat
+            && seat.body().equals(constitution.body().id())
+            && chair.agency().equals(Optional.of(appointment.agency())));
   }
 
   /** Returns the participants in this item who may chair it. */

@@ -182,6 +182,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
         listed.step(),
         new QuorumRules(constitution).evaluate(sitting, facts).verdict(),
         chair.says(sitting),
+        chair.designated(bodyFile.appointments(), day).filter(person -> !aside.contains(person)),
         chair.eligibleChairs(sitting),
         chair.against(sitting),
         sitting,

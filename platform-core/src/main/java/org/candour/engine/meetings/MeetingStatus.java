@@ -81,6 +81,7 @@ public record MeetingStatus(
    * The status of one agenda item.
    *
    * @param chair a description of who chairs it, or a statement that the framework does not say
+   * @param designatedChair the person due to chair it, if the framework points to exactly one
    * @param mayChair the participants who may chair; all of them if the framework does not say
    * @param underChair the reason, if any, why it cannot be decided under the current chair
    * @param sitting the snapshot that a decision taken now would rely on
@@ -93,6 +94,7 @@ public record MeetingStatus(
       String step,
       QuorumVerdict quorum,
       String chair,
+      Optional<PersonId> designatedChair,
       List<PersonId> mayChair,
       Optional<Reason> underChair,
       Sitting sitting,
@@ -111,6 +113,7 @@ public record MeetingStatus(
           step,
           quorum,
           chair,
+          designatedChair,
           mayChair,
           underChair,
           sitting,

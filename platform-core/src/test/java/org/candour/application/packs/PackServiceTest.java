@@ -26,6 +26,7 @@ import org.candour.application.StubPolicyTextService;
 import org.candour.application.access.AccessService;
 import org.candour.application.command.AccessCommand;
 import org.candour.application.command.AgencyCommand;
+import org.candour.application.command.AgendaCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.Outcome;
@@ -43,6 +44,7 @@ import org.candour.application.returns.ReturnLocator;
 import org.candour.application.store.LeaseRepository;
 import org.candour.document.pdf.Passage;
 import org.candour.document.pdf.PdfChecker;
+import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.CaseAccessRules;
@@ -50,6 +52,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.PaperFixture;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Northshire;
 import org.candour.persistence.OnDatabase;
@@ -443,6 +446,7 @@ class PackServiceTest {
     assertThat(frontSheet(pack).stream().map(line -> line.split(":", -1)[0]))
         .containsSubsequence(
             "Partnership", "Group", "Date and time", "Chair", "Reference", "Decision required");
+    assertThat(frontSheet(pack)).contains("Chair: director");
     assertTrue(titles.contains("Northshire Police: The referral"), titles::toString);
     assertTrue(ground.text("nurse", 1, 1, 99).contains("A fall."));
     assertEquals(List.of(), PdfChecker.findings(ground.file("nurse", 1)));
@@ -494,5 +498,52 @@ class PackServiceTest {
                     .tryLease(lease, "another worker", Duration.ZERO));
     busy.runBackgroundWork();
     assertThat(busy.seenBy("manager", 1).file().orElseThrow().state()).isEqualTo(State.MADE);
+  }
+
+  @Test
+  void of_a_meeting_with_several_cases_has_a_sheet_for_each_and_names_who_is_due_to_chair(
+      TestStore db) throws IOException {
+    PanelFixture panel = PanelFixture.appointed(db);
+    String meeting =
+        done(panel
+                .casework()
+                .meetings()
+                .call(
+                    panel.who("manager"),
+                    "panel",
+                    new AtInstant(PanelFixture.TEN),
+                    MeetingMode.IN_ROOM,
+                    CommandOptions.now()))
+            .status()
+            .meeting();
+    PackTarget target = new PackTarget.OfMeeting("panel", meeting);
+    for (String name : List.of("Ann First", "Ben Second")) {
+      String reference = DecidedCase.referred(panel);
+      panel.onCase(
+          "manager",
+          reference,
+          new ReviewCommand.RecordFacts(
+              Map.of(
+                  "name", new Value.Text(name), "died", new Value.YesNo(name.startsWith("Ann")))));
+      panel.execute(
+          meeting,
+          CommandOptions.now(),
+          new AgendaCommand.ListItem(reference, "review-1", "what-next"));
+    }
+    Fixture ground = new Fixture(panel, "", target);
+    ground.makes();
+
+    List<String> lines = frontSheet(ground.seenBy("nurse", 1));
+    assertThat(lines).contains("Chair: inspector", "Chair: director");
+    assertThat(lines)
+        .filteredOn(line -> line.startsWith("Reference: "))
+        .hasSize(2)
+        .doesNotHaveDuplicates();
+    assertThat(lines)
+        .filteredOn(line -> line.contains("Received, page"))
+        .hasSize(2)
+        .doesNotHaveDuplicates();
+    assertThat(ground.text("nurse", 1, 1, 1)).contains("Ann First").doesNotContain("Ben Second");
+    assertThat(ground.text("nurse", 1, 2, 2)).contains("Ben Second");
   }
 }

@@ -7,14 +7,14 @@ import com.sun.net.httpserver.HttpServer;
 import java.awt.image.BufferedImage;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.imageio.ImageIO;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.rendering.PDFRenderer;
@@ -123,11 +123,18 @@ class WorkspaceTest {
             + " && \"$1\" \"$2\" --headless --norestore file.fodt; mkdir out; touch out/file.pdf";
 
     try (Workspace workspace = Workspace.create(LibreOffice.program())) {
-      assertThat(workspace.convert(withMacro(marker), "fodt", filter, "pdf", LibreOffice.TIME_LIMIT))
+      assertThat(
+              workspace.convert(withMacro(marker), "fodt", filter, "pdf", LibreOffice.TIME_LIMIT))
           .isNotEmpty();
       assertThat(marker).doesNotExist();
 
-      workspace.convert(withMacro(marker), "fodt", filter, "pdf", Duration.ofSeconds(60), List.of("sh", "-c", openLaxly, "sh"));
+      workspace.convert(
+          withMacro(marker),
+          "fodt",
+          filter,
+          "pdf",
+          Duration.ofSeconds(60),
+          List.of("sh", "-c", openLaxly, "sh"));
       assertThat(marker).exists();
     }
   }
@@ -140,11 +147,13 @@ class WorkspaceTest {
             "#!/bin/sh\nmkdir out\nreadlink /proc/self/ns/net > out/file.pdf\n");
     Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
     boolean allowed =
-        new ProcessBuilder("sh", "-c", "unshare --map-current-user --net true").start().waitFor() == 0;
+        new ProcessBuilder("sh", "-c", "unshare --map-current-user --net true").start().waitFor()
+            == 0;
     String ours = Files.readSymbolicLink(Path.of("/proc/self/ns/net")).toString();
 
     try (Workspace workspace = Workspace.create(program)) {
-      byte[] output = workspace.convert(new byte[0], "odt", "writer8", "pdf", LibreOffice.TIME_LIMIT);
+      byte[] output =
+          workspace.convert(new byte[0], "odt", "writer8", "pdf", LibreOffice.TIME_LIMIT);
       String its = new String(output, StandardCharsets.UTF_8).strip();
 
       assertThat(its).startsWith("net:");

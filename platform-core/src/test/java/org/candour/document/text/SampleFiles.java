@@ -236,12 +236,24 @@ public final class SampleFiles {
   public static byte[] wordWithShape(boolean behind, String wrap, String fill) {
     String office = "http://schemas.openxmlformats.org/drawingml/2006/";
     String shapes = "http://schemas.microsoft.com/office/word/2010/wordprocessingShape";
-    String at = "<wp:position%1$s relativeFrom='margin'><wp:posOffset>0</wp:posOffset></wp:position%1$s>";
+    String at =
+        "<wp:position%1$s relativeFrom='margin'><wp:posOffset>0</wp:posOffset></wp:position%1$s>";
     return docx(
         ("<w:p>" + run("", SECRET) + "<w:r><w:drawing>")
-            + ("<wp:anchor xmlns:wp='" + office + "wordprocessingDrawing' xmlns:a='" + office + "main'")
-            + (" xmlns:wps='" + shapes + "' simplePos='0' relativeHeight='1' behindDoc='" + (behind ? 1 : 0) + "'>")
-            + (at.formatted("H") + at.formatted("V") + "<wp:extent cx='2000000' cy='400000'/>" + wrap)
+            + ("<wp:anchor xmlns:wp='"
+                + office
+                + "wordprocessingDrawing' xmlns:a='"
+                + office
+                + "main'")
+            + (" xmlns:wps='"
+                + shapes
+                + "' simplePos='0' relativeHeight='1' behindDoc='"
+                + (behind ? 1 : 0)
+                + "'>")
+            + (at.formatted("H")
+                + at.formatted("V")
+                + "<wp:extent cx='2000000' cy='400000'/>"
+                + wrap)
             + ("<wp:docPr id='1' name='Box'/><a:graphic><a:graphicData uri='" + shapes + "'>")
             + ("<wps:wsp><wps:spPr><a:prstGeom prst='rect'/>" + fill + "</wps:spPr>")
             + "<wps:style><a:fillRef idx='1'/></wps:style><wps:bodyPr/></wps:wsp>"
@@ -250,7 +262,8 @@ public final class SampleFiles {
 
   /** Rich text with a black box in front of the secret. */
   public static byte[] rtfWithShape() {
-    return ("{\\rtf1\\ansi " + SECRET
+    return ("{\\rtf1\\ansi "
+            + SECRET
             + "{\\shp{\\*\\shpinst\\shpleft0\\shptop0\\shpright3000\\shpbottom400\\shpwr3\\shpfblwtxt0"
             + "{\\sp{\\sn shapeType}{\\sv 1}}{\\sp{\\sn fillColor}{\\sv 0}}{\\sp{\\sn fBehindDocument}{\\sv 0}}}}\\par}")
         .getBytes(ISO_8859_1);
@@ -282,8 +295,10 @@ public final class SampleFiles {
   public static byte[] wordPages(int pages) {
     StringBuilder body = new StringBuilder();
     for (int page = 1; page <= pages; page++) {
-      body.append("<w:p><w:pPr><w:pageBreakBefore/></w:pPr>" + run("", "Contact " + page + ".") + "</w:p>");
-      body.append(paragraph(("Visit " + page + " was made to the family at home. ").repeat(8)).repeat(4));
+      body.append(
+          "<w:p><w:pPr><w:pageBreakBefore/></w:pPr>" + run("", "Contact " + page + ".") + "</w:p>");
+      body.append(
+          paragraph(("Visit " + page + " was made to the family at home. ").repeat(8)).repeat(4));
     }
     return docx(body.toString());
   }

@@ -128,7 +128,8 @@ class TextExtractorTest {
 
   @Test
   void a_document_with_a_shape_in_front_of_its_text_gives_no_text_to_search() throws Exception {
-    String vml = "<w:p><w:r><w:pict><v:rect style='position:absolute;z-index:%s' %s/></w:pict></w:r></w:p>";
+    String vml =
+        "<w:p><w:r><w:pict><v:rect style='position:absolute;z-index:%s' %s/></w:pict></w:r></w:p>";
     String text = SampleFiles.paragraph(SECRET);
     for (byte[] covered :
         List.of(
