@@ -6,5 +6,5 @@ create table file_text (
   words mediumblob not null,
   content mediumblob not null,
   primary key (partnership, file),
-  constraint file_text_file foreign key (partnership, file) references attached_file (partnership, id) on delete cascade
+  constraint file_text_file foreign key (partnership, file) references attached_file (partnership, id)
 ) engine = InnoDB default character set ascii collate ascii_bin;

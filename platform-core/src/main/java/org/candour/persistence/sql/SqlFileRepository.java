@@ -155,6 +155,7 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
   public boolean remove(PartnershipId partnership, String id) {
     sql.update(
         "delete from file_piece where partnership = ? and file = ?", partnership.value(), id);
+    sql.update("delete from file_text where partnership = ? and file = ?", partnership.value(), id);
     sql.update(
         "delete from file_entry where partnership = ? and file = ?", partnership.value(), id);
     return sql.update(
