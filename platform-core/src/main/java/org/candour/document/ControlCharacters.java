@@ -13,7 +13,8 @@ public final class ControlCharacters {
 
   /**
    * Replaces every kind of line break with a line feed, and any other control character except a
-   * tab with a space, unless one is next to it. Word's non-breaking hyphen becomes a hyphen.
+   * tab with a space, unless a space or line break is next to it. Word's non-breaking hyphen
+   * becomes a hyphen.
    */
   public static String toWhitespace(String text) {
     if (text.chars().noneMatch(ControlCharacters::isReplaced)) {
@@ -30,7 +31,7 @@ public final class ControlCharacters {
       } else if (c == WORD_NON_BREAKING_HYPHEN) {
         out.append('-');
       } else if ((out.isEmpty() || !Character.isWhitespace(out.charAt(out.length() - 1)))
-          && !(i + 1 < lines.length() && lines.charAt(i + 1) == ' ')) {
+          && !(i + 1 < lines.length() && isSpaceOrLineBreak(lines.charAt(i + 1)))) {
         out.append(' ');
       }
     }
@@ -44,6 +45,10 @@ public final class ControlCharacters {
 
   private static boolean isReplaced(int c) {
     return c != '\n' && c != '\t' && (Character.isISOControl(c) || isLineBreak(c));
+  }
+
+  private static boolean isSpaceOrLineBreak(int c) {
+    return c == ' ' || isLineBreak(c);
   }
 
   private static boolean isLineBreak(int c) {
