@@ -924,10 +924,10 @@ reviews:
         says: The Audit and Monitoring Sub Group monitors agencies' progress with their actions.
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
-        assumed: Progress is reported every three months until the plan is finished. The impact of an action is checked six months after it is done. If practice is unchanged, the sub group reconsiders the recommendation.
+        assumed: Progress is reported until the plan is finished. The impact of an action is checked six months after it is done. If practice is unchanged, the sub group reconsiders the recommendation.
         tells: quality-assurance
         reports on actions: yes
-        limits: [{ every: 3 months, of: action-plan-circulated }]
+        set by case: The policy does not say how often.
       board-told-of-progress:
         duty: Board updated on the action plan
         task: Update the Board on the action plan
