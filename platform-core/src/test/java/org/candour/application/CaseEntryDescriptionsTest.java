@@ -29,6 +29,8 @@ import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.CommentEvent;
+import org.candour.domain.journal.CommissionEvent;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
@@ -42,6 +44,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent;
@@ -141,6 +144,30 @@ class CaseEntryDescriptionsTest {
       59 Version 2 of a document sent for comment | Sent to Review Panel. Comments close on 20 March 2026.
       60 Comment on version 2 of a document: Northshire Police
       61 Comment on a document accepted | It answers entry 7.
+      62 Family contact named | Mo Field.
+      63 Contact details recorded | Sam Reed (father).
+      64 Contact recorded: Return what you hold | Sam Reed (father).
+      65 Contact noted
+      66 Promise made to the family, due 1 April 2026 | Sam Reed (father).
+      67 Promise to the family closed | Sam Reed (father).
+      68 Recommendation 1 superseded | Recommendation 2 replaces it.
+      69 Measure set for action 1
+      70 Impact check booked for action 1 | Due 1 April 2026.
+      71 Impact of action 1 checked | Too early to say. Check again by 1 April 2026.
+      72 Candidate for reviewer recorded | Quote: £1,200.50.
+      73 Candidate appointed to this review
+      74 Invoice recorded | £300.25.
+      75 Written request sent to the reviewer | Reply due by 1 April 2026.
+      76 Reviewer replied to a written request
+      77 Reviewer’s appointment ended
+      78 Publication prepared
+      79 Publication sent to Mo Field for confirmation | Details of the case that the search \
+      found: 2. Parts that it could not check: 1.
+      80 Publication returned for changes
+      81 Publication confirmed by a second person
+      82 Published on the public page
+      83 Publication to stay public after the case is erased
+      84 Publication withdrawn urgently
       """;
 
   private static List<JournalEvent> events() {
@@ -244,7 +271,39 @@ class CaseEntryDescriptionsTest {
         new CommentEvent.DraftCirculated(
             "r1", "report", 2, Set.of("panel"), LocalDate.of(2026, 3, 20), Map.of()),
         new CommentEvent.DraftCommented("r1", "report", 2, Optional.of("police"), false, Map.of()),
-        new CommentEvent.CommentAnswered("r1", "report", 7, true, Map.of()));
+        new CommentEvent.CommentAnswered("r1", "report", 7, true, Map.of()),
+        new ContactEvent.FamilyContactNamed(MO),
+        new ContactEvent.ContactDetailsRecorded(
+            "relative-1", Map.of("telephone", new Value.Text("01632 960 001"))),
+        new ContactEvent.ContactMade("r1", "returns", "relative-1", TEXT),
+        new ContactEvent.ContactNoted("relative-1", Map.of()),
+        new ContactEvent.PromiseMade("promise-1", "relative-1", DAY, TEXT),
+        new ContactEvent.PromiseClosed("promise-1", "relative-1", TEXT),
+        new ActionPlanEvent.RecommendationAnswered(
+            "recommendation-1",
+            ActionPlanEvent.RecommendationAnswered.Response.SUPERSEDED,
+            Optional.of("recommendation-2"),
+            REASON),
+        new ActionPlanEvent.MeasureSet("action-1", Map.of()),
+        new ActionPlanEvent.ImpactCheckBooked("action-1", DAY, Map.of()),
+        new ActionPlanEvent.ImpactChecked(
+            "action-1", ActionPlanEvent.ImpactChecked.Result.TOO_EARLY, Optional.of(DAY), Map.of()),
+        new CommissionEvent.CandidateRecorded("r1", "returns", Optional.empty(), 120_050, Map.of()),
+        new CommissionEvent.ReviewerAppointed(
+            "r1", "returns", "reviewer", "appointment-1", 72, Map.of()),
+        new CommissionEvent.CostRecorded(
+            "r1", CommissionEvent.CostKind.INVOICE, 30_025, Optional.empty(), Map.of()),
+        new CommissionEvent.ReviewerAsked("r1", Optional.of(DAY), TEXT),
+        new CommissionEvent.ReviewerReplied("r1", 75, TEXT),
+        new CommissionEvent.ReviewerRemoved("r1", "appointment-1", REASON),
+        new PublicationEvent.ReleasePrepared(
+            "r1", "returns", Optional.empty(), List.of(37L), Map.of()),
+        new PublicationEvent.ReleaseSubmitted("r1", "returns", 78, MO, 2, 1, Map.of()),
+        new PublicationEvent.ReleaseReturned("r1", "returns", 78, REASON),
+        new PublicationEvent.ReleaseConfirmed("r1", "returns", 78),
+        new PublicationEvent.ReleasePublished("r1", "returns", 78, "release-1", true, Map.of()),
+        new PublicationEvent.ReleaseKept("r1", "returns"),
+        new PublicationEvent.ReleaseWithdrawn("r1", "returns", true, REASON));
   }
 
   private static Sitting sitting() {

@@ -38,6 +38,8 @@ class RetentionCoverageTest {
       DraftCirculated DraftCommented CommentAnswered
       CandidateRecorded ReviewerAppointed ReviewerRemoved CostRecorded ReviewerAsked ReviewerReplied
       ReleasePrepared ReleaseSubmitted ReleaseReturned ReleasePublished ReleaseWithdrawn
+      ContactDetailsRecorded ContactMade ContactNoted PromiseMade PromiseClosed
+      RecommendationAnswered MeasureSet ImpactCheckBooked ImpactChecked
       RecordAnswered ReviewOpened ScrutinyNoted SittingPlanned StepDone""";
 
   /** These go with the record that they, or the entry they refer to, belong to. */
@@ -57,8 +59,8 @@ class RetentionCoverageTest {
       bodies business document standing
       action actions agencies agency answer appointment body callback caseId concept declarations
       drawn duty field hash instead item kinds meeting member option organisation outcome
-      populationHash reading recommendation reference release restore review reviews role rule seat section server step
-      text to type""";
+      populationHash promise reading recommendation reference release restore review reviews role
+      rule seat section server step supersededBy text to type""";
 
   /** Typed text that is hashed into the journal. Each form tells the user to name no one. */
   private static final String PERMANENT_TEXT =

@@ -66,6 +66,7 @@ class ErasedCopiesTest {
           Map.entry("release_file.label", "text from the framework"),
           Map.entry("open_task.name", "text from the framework"),
           Map.entry("review_progress.stage", "text from the framework"),
+          Map.entry("review_progress.phase_name", "text from the framework"),
           Map.entry("review_progress.outcome_name", "text from the framework"),
           Map.entry("review_progress.clock_caption", "text from the framework"),
           Map.entry("reading.capacity", "role names from the framework"),

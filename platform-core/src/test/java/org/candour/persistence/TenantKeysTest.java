@@ -250,6 +250,8 @@ class TenantKeysTest {
             appended.add(table);
           }
         });
+    // Flyway's own table, which the service only reads and which a repair has to change.
+    appended.remove("flyway_schema_history");
     appended.removeAll(byRightsAlone.keySet());
     assertEquals(
         appended,

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.candour.api.json.InvalidRequestException;
 import org.candour.api.json.JsonRequest;
 import org.candour.application.command.CaseCommand;
@@ -95,13 +96,16 @@ class BundledCompatibilityTest {
     for (PartnershipId partnership : BundledFrameworks.partnerships()) {
       Map<String, List<PathwayQuestion>> current = forms(newest(partnership.value()));
       for (int version = 1; version < BundledFrameworks.newestVersion(partnership); version++) {
-        forms(load(partnership.value(), version))
+        Framework earlier = load(partnership.value(), version);
+        Set<String> known = ids(earlier);
+        forms(earlier)
             .forEach(
                 (form, released) ->
                     current.getOrDefault(form, List.of()).stream()
                         .filter(
                             question ->
                                 isRefusedWithout(question) && !isCovered(question, released))
+                        .filter(question -> isAskedOfClient(question, form, known))
                         .forEach(question -> unanswered.add(form + "/" + question.field().id())));
       }
     }
@@ -155,6 +159,16 @@ class BundledCompatibilityTest {
                     rule.level() == Enforcement.REFUSE
                         || rule.level() == Enforcement.REFUSE_UNLESS_REASON)
             .isPresent();
+  }
+
+  /** A question that is asked only for newer outcomes is never put to an older client. */
+  private static boolean isAskedOfClient(PathwayQuestion question, String form, Set<String> known) {
+    return question.onlyFor().isEmpty()
+        || question.onlyFor().stream()
+            .flatMap(
+                id ->
+                    Stream.of("answer ", "option ", "outcome ").map(kind -> form + "=" + kind + id))
+            .anyMatch(known::contains);
   }
 
   /** Whether the released form made clients answer this question or its alternative. */

@@ -39,6 +39,7 @@ import org.candour.domain.journal.AccessEvent.ConflictEnded;
 import org.candour.domain.journal.AccessEvent.DeclarationsMade;
 import org.candour.domain.journal.AccessEvent.TakesPart;
 import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionAnswered;
 import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
@@ -74,6 +75,8 @@ import org.candour.domain.journal.CalendarEvent.DaysClosed;
 import org.candour.domain.journal.CalendarEvent.DaysOpened;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
 import org.candour.domain.journal.CommentEvent;
+import org.candour.domain.journal.CommissionEvent;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.DecisionEvent.Agreed;
@@ -210,6 +213,35 @@ class JournalFormatTest {
         new ScrutinyNoted(ScrutinyNoted.Note.CHALLENGE, ANSWERS),
         new ChallengeAnswered(4, ANSWERS),
         new NoteEvent.CaseNoteAdded(ANSWERS),
+        new ContactEvent.FamilyContactNamed(MO),
+        new ContactEvent.ContactDetailsRecorded(
+            "relative-1", Map.of("avoid", new Value.YesNo(true))),
+        new ContactEvent.ContactMade("review-1", "tell", "relative-1", Map.of()),
+        new ContactEvent.ContactNoted("relative-1", Map.of()),
+        new ContactEvent.PromiseMade("promise-1", "relative-1", LocalDate.of(2026, 4, 1), Map.of()),
+        new ContactEvent.PromiseClosed("promise-1", "relative-1", Map.of()),
+        new ActionPlanEvent.RecommendationAnswered(
+            "recommendation-1",
+            ActionPlanEvent.RecommendationAnswered.Response.SUPERSEDED,
+            Optional.of("recommendation-2"),
+            Map.of()),
+        new ActionPlanEvent.MeasureSet("action-1", Map.of()),
+        new ActionPlanEvent.ImpactCheckBooked("action-1", LocalDate.of(2026, 4, 1), Map.of()),
+        new ActionPlanEvent.ImpactChecked(
+            "action-1",
+            ActionPlanEvent.ImpactChecked.Result.TOO_EARLY,
+            Optional.of(LocalDate.of(2026, 9, 1)),
+            Map.of()),
+        new CommissionEvent.CandidateRecorded(
+            "review-1", "appoint", Optional.of("suitable"), 120_050, Map.of()),
+        new CommissionEvent.ReviewerAppointed(
+            "review-1", "appoint", "reviewer", "appointment-1", 7, Map.of()),
+        new CommissionEvent.CostRecorded(
+            "review-1", CommissionEvent.CostKind.INVOICE, 30_025, Optional.of(8L), Map.of()),
+        new CommissionEvent.ReviewerAsked(
+            "review-1", Optional.of(LocalDate.of(2026, 4, 1)), Map.of()),
+        new CommissionEvent.ReviewerReplied("review-1", 9, Map.of()),
+        new CommissionEvent.ReviewerRemoved("review-1", "appointment-1", Map.of()),
         new CommentEvent.DraftCirculated(
             "review-1", "report", 2, Set.of("panel"), LocalDate.of(2026, 3, 20), ANSWERS),
         new CommentEvent.DraftCommented(
