@@ -17,6 +17,7 @@ import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.frequency.Occurrences;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.EntryBasis;
@@ -314,15 +315,22 @@ final class ExampleRun {
         events, happened, now, actor, basis, action.why(), appointsByDefault(events));
   }
 
-  /** An example need not name a reviewer: the post's default holder then acts. */
+  /** An example need not appoint a reviewer: the post's default holder then acts. */
   private boolean appointsByDefault(List<JournalEvent> events) {
     return events.size() == 1
         && events.get(0) instanceof ProgressEvent.StepDone done
         && status()
             .review(done.review())
             .flatMap(review -> review.type().appointingStep())
-            .filter(step -> step.id().equals(done.step()))
+            .filter(step -> step.id().equals(done.step()) && !omitsRequiredName(step, done))
             .isPresent();
+  }
+
+  private boolean omitsRequiredName(Step step, ProgressEvent.StepDone done) {
+    return step.asks().stream()
+        .filter(question -> question.field().kind() == FieldKind.PERSON)
+        .filter(question -> question.applies(done.answer().orElse(""), facts()))
+        .anyMatch(question -> question.validate(done.answers()).isPresent());
   }
 
   /** Returns a member of the business unit, who records on behalf of others. */
