@@ -14,7 +14,7 @@ import org.candour.domain.framework.Framework;
  * it, so that the rest of the framework keeps its meaning.
  */
 final class MutantParser {
-  private static final int MAX_REPAIRS = 40;
+  private static final int MAX_REPAIRS = 200;
   private static final List<String> LIMIT_KEYS =
       List.of(
           "within",
@@ -79,7 +79,8 @@ final class MutantParser {
     if (path.matches(".*\\.when\\b.*\\.step")) {
       return removeIfAt(node, above);
     }
-    if (path.endsWith(".on") || path.matches("ladders\\..*\\.reviews|papers\\..*\\.review")) {
+    if (path.endsWith(".on")
+        || path.matches("ladders\\..*\\.reviews|papers\\..*\\.review|.*\\.lists\\.review")) {
       return removeIfAt(node, above);
     }
     boolean ofALimit = path.endsWith(".of") || path.endsWith(".before");
