@@ -14,6 +14,7 @@ import org.candour.domain.journal.CommissionEvent.ReviewerAppointed;
 import org.candour.domain.journal.CommissionEvent.ReviewerAsked;
 import org.candour.domain.journal.CommissionEvent.ReviewerRemoved;
 import org.candour.domain.journal.CommissionEvent.ReviewerReplied;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.tenancy.PersonId;
@@ -73,7 +74,15 @@ public record Commission(
 
   /** Reads a review's commission from a case's journal, or from the part that a user may see. */
   public static Commission in(List<JournalEntry> journal, String review) {
-    return of(KnownEntry.upTo(Instant.MAX, journal), review);
+    // Called for each of the reviewer's steps, so the rest of the journal is not replayed.
+    List<JournalEntry> relevant =
+        journal.stream()
+            .filter(
+                entry ->
+                    entry.what() instanceof CommissionEvent
+                        || entry.what() instanceof CorrectionEvent.Corrected)
+            .toList();
+    return of(KnownEntry.upTo(Instant.MAX, relevant), review);
   }
 
   /** Reads a review's commission from corrected entries. */
