@@ -532,9 +532,9 @@ reviews:
             says: If the meeting decides against a practice review, it considers whether an alternative form of learning review is appropriate.
             cites: Framework, The Rapid Review meeting
             level: refuse
-          national-review: { name: "Is a national review needed, and why?", hint: This is needed for the report to the national Panel., takes: text, prefill: agencies that did not take part }
+          national-review: { name: "Is a national review needed, and why?", hint: This is needed for the report to the national Panel., takes: text }
           learning-spread: { name: "What learning has already been identified, and how will it be shared?", hint: This is needed for the report to the national Panel., takes: text }
-          agencies-missing: { name: "Did any agency that you would expect to contribute not take part, and why?", hint: This is needed for the report to the national Panel., takes: text }
+          agencies-missing: { name: "Did any agency that you would expect to contribute not take part, and why?", hint: This is needed for the report to the national Panel., takes: text, prefill: agencies that did not take part }
           template-agreed:
             name: Was the Rapid Review template completed and agreed at the meeting?
             hint: The template covers the child's details, what happened, immediate safety, whether the criteria are met and why, your view on a national review, the learning and how it will be shared, the agencies involved and who made the decision.

@@ -157,7 +157,7 @@ public record MeetingResponse(
 
   private static ItemResponse item(MeetingView view, MeetingStatus.ItemStanding item) {
     Optional<MeetingView.CaseLabel> caseLabel =
-        Optional.ofNullable(view.cases().get(item.caseId()));
+        view.label(item);
     return new ItemResponse(
         item.item(),
         caseLabel.map(MeetingView.CaseLabel::reference).orElse(""),

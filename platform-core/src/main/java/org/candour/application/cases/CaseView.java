@@ -165,6 +165,7 @@ public record CaseView(
    * A meeting that has this case on its agenda.
    *
    * @param closed the reason the meeting day is not a working day; empty if it is one
+   * @param concluded whether the item has an outcome, so that deciding again needs a new item
    */
   public record MeetingLink(
       String body,
@@ -174,5 +175,6 @@ public record CaseView(
       String review,
       String step,
       org.candour.domain.time.EventTime startsAt,
-      Optional<String> closed) {}
+      Optional<String> closed,
+      boolean concluded) {}
 }

@@ -18,6 +18,7 @@ import org.candour.engine.assessment.ReviewStatus;
 public record Incident(Facts facts) {
   private static final Pattern DATE = Pattern.compile("incident-(on|at|date)|died-on");
   private static final Pattern DIED = Pattern.compile("(.*-)?died");
+  private static final Pattern KIND = Pattern.compile("incident-(kind|type)");
   private static final Pattern HARMED = Pattern.compile("(.*-)?seriously-harmed");
   private static final Pattern ACCOUNT = Pattern.compile("what-happened|summary|circumstances");
 
@@ -29,7 +30,8 @@ public record Incident(Facts facts) {
   public record Account(String question, String text) {}
 
   public boolean wasDeath() {
-    return isYes(DIED);
+    return isYes(DIED)
+        || matching(KIND).anyMatch(value -> value.equals(new Value.Choice("death")));
   }
 
   /** Returns "Death" or "Serious harm", if either is recorded. */

@@ -21,6 +21,7 @@ import org.candour.engine.meetings.MeetingStatus;
  * @param maySit the people who may be marked present, with their possible seats and their agency
  * @param agenda the framework's agenda items, other than cases
  * @param cases the reference and title of each case on the agenda, by case id
+ * @param itemLabels the same for each item, by item id, because a case can have several
  * @param closed the reason the meeting day is not a working day; empty if it is one
  * @param mayChange whether the viewer may reschedule or cancel the meeting
  * @param unsure the reasons an item's recorded outcome cannot be relied on, by item
@@ -37,6 +38,7 @@ public record MeetingView(
     List<Seat> seats,
     List<Candidate> maySit,
     Map<String, CaseLabel> cases,
+    Map<String, CaseLabel> itemLabels,
     Map<String, String> names,
     List<JournalEntry> history,
     String tag,
@@ -50,6 +52,11 @@ public record MeetingView(
     boolean canManage) {
   public MeetingView {
     expected = List.copyOf(expected);
+  }
+
+  /** Returns the label of an item, which names its own step. */
+  public Optional<CaseLabel> label(MeetingStatus.ItemStanding item) {
+    return Optional.ofNullable(itemLabels.get(item.item()));
   }
 
   /** Returns the viewer's own response, or empty if they are not invited. */

@@ -1,5 +1,7 @@
 package org.candour.application.meetings;
 
+import java.util.Objects;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -158,13 +160,17 @@ record MeetingViewBuilder(RequestContext request) {
       List<Invitee> expected) {
     Body body = framework.body(status.body()).orElseThrow();
     Map<String, String> names = request.data().names();
+    Map<String, MeetingView.CaseLabel> labels = labels(status, bodyFile, expected);
+    Map<String, MeetingView.CaseLabel> byCase = new LinkedHashMap<>();
+    status.items().forEach(item -> byCase.put(item.caseId(), Objects.requireNonNull(labels.get(item.item()))));
     return new MeetingView(
         request.caller(),
         framework,
         status,
         body.seats(),
         candidates(framework, body, status, bodyFile, names),
-        labels(status, bodyFile, expected),
+        byCase,
+ labels,
         names,
         new BodyVisibility(request.person(), administers(status))
             .history(journal.entries(), entry -> isVisible(entry, status)),
@@ -239,7 +245,7 @@ record MeetingViewBuilder(RequestContext request) {
               .cases()
               .getOrDefault(item.caseId(), new BodyFile.CaseSummary(Facts.none(), Map.of()));
       labels.put(
-          item.caseId(),
+          item.item(),
           label(
               reference,
               type(summary, item.review())

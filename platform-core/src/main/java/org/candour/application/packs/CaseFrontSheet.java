@@ -95,7 +95,8 @@ record CaseFrontSheet(
     lines.add(new Line("Sex", person.sex().map(Sex::label).orElse(NOT_RECORDED)));
     lines.add(new Line("Ethnicity", person.ethnicity().orElse(NOT_RECORDED)));
     lines.add(new Line("Reference", view.reference() + ", " + review.type().name()));
-    lines.add(new Line("Household", household()));
+    lines.add(new Line("Household", relatives(true).orElse(NOT_RECORDED)));
+    relatives(false).ifPresent(others -> lines.add(new Line("Other family", others)));
     return new FrontSection(person.displayName(), true, lines);
   }
 
@@ -106,17 +107,17 @@ record CaseFrontSheet(
         .orElse("");
   }
 
-  private String household() {
+  private Optional<String> relatives(boolean inHousehold) {
     List<String> members =
         view.family().relatives().stream()
-            .filter(FamilyMember::inHousehold)
+            .filter(member -> member.inHousehold() == inHousehold)
             .map(view.family()::nameWithRelationship)
             .toList();
     int more = members.size() - MAX_HOUSEHOLD;
     return members.isEmpty()
-        ? NOT_RECORDED
-        : members.stream().limit(MAX_HOUSEHOLD).collect(Collectors.joining(", "))
-            + (more > 0 ? ", and " + more + " more" : "");
+        ? Optional.empty()
+        : Optional.of(members.stream().limit(MAX_HOUSEHOLD).collect(Collectors.joining(", "))
+            + (more > 0 ? ", and " + more + " more" : ""));
   }
 
   private FrontSection incident(List<KnownEntry> entries) {
@@ -199,10 +200,7 @@ record CaseFrontSheet(
     if (answer == null) {
       return new Line(name, "Not received", true);
     }
-    if (step.step() instanceof Step.Obligation duty
-        && !answer.isEmpty()
-        && !duty.answers().isEmpty()
-        && duty.needsNoDetails(answer)) {
+    if (step.step() instanceof Step.Obligation duty && duty.isNilReturn(answer)) {
       return new Line(name, "Nil return");
     }
     return new Line(

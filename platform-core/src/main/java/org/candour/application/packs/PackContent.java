@@ -181,7 +181,7 @@ record PackContent(
   private static Optional<Review> item(
       RequestContext request, MeetingView meeting, ItemStanding item, Instant made) {
     Optional<MeetingView.CaseLabel> label =
-        Optional.ofNullable(meeting.cases().get(item.caseId()))
+        meeting.label(item)
             .filter(MeetingView.CaseLabel::opens);
     Optional<String> decision = label.map(MeetingView.CaseLabel::stepName);
     return label
@@ -208,7 +208,7 @@ record PackContent(
     }
     List<List<String>> cases =
         view.status().items().stream()
-            .flatMap(item -> Stream.ofNullable(view.cases().get(item.caseId())))
+            .flatMap(item -> view.label(item).stream())
             .map(label -> List.of(named(label.title(), label.reference()), label.stepName()))
             .toList();
     if (!cases.isEmpty()) {

@@ -125,9 +125,7 @@ record ReviewPartsBuilder(PackReviewSnapshot of) {
   private boolean isNilReturn(PaperSource drawn) {
     return drawn.agency().isPresent()
         && of.review().type().step(drawn.step()).orElse(null) instanceof Step.Obligation duty
-        && duty.answers().stream()
-            .filter(answer -> drawn.cameTo().equals(Optional.of(answer.label())))
-            .anyMatch(answer -> duty.needsNoDetails(answer.id()));
+        && drawn.cameTo().filter(duty::isNilReturn).isPresent();
   }
 
   /** Returns the version of the file that was the newest when the pack was created. */

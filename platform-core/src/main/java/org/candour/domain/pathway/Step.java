@@ -201,6 +201,11 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
                       !question.onlyFor().isEmpty() && !question.onlyFor().contains(answer));
     }
 
+    /** Whether the response with this label, as a status or paper gives it, is a nil return. */
+    public boolean isNilReturn(String label) {
+      return answers.stream().anyMatch(option -> option.label().equals(label) && needsNoDetails(option.id()));
+    }
+
     /** Creates a duty that needs no approval. */
     public Obligation(
         String id,

@@ -144,6 +144,7 @@ public record ToDoListBuilder(ReviewStatus review, CaseView view, String here, I
                 meetingLink ->
                     meetingLink.review().equals(review.review())
                         && meetingLink.step().equals(offer.step()))
+            .filter(meetingLink -> !meetingLink.concluded())
             .filter(meetingLink -> body.equals(Optional.of(meetingLink.body())))
             .sorted(Comparator.comparing(meetingLink -> meetingLink.startsAt().start()))
             .toList();

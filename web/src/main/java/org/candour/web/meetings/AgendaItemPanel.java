@@ -70,7 +70,7 @@ public record AgendaItemPanel(
   static AgendaItemPanel of(
       ItemStanding item, MeetingView view, Caller caller, String address, Instant now) {
     QuorumVerdict quorum = item.quorum();
-    Optional<MeetingView.CaseLabel> label = Optional.ofNullable(view.cases().get(item.caseId()));
+    Optional<MeetingView.CaseLabel> label = view.label(item);
     String reference = label.map(MeetingView.CaseLabel::reference).orElse("");
     Optional<Constitution> constitution =
         Optional.ofNullable(view.framework().bodies().get(view.status().body()));

@@ -65,7 +65,7 @@ record MeetingChangeForm(Kind kind, MeetingView view, FormData formData) {
         meeting,
         view.status().items().stream()
             .filter(item -> item.concluded().isEmpty())
-            .flatMap(item -> Optional.ofNullable(view.cases().get(item.caseId())).stream())
+            .flatMap(item -> view.label(item).stream())
             .map(label -> label.title() + ": " + label.stepName())
             .toList(),
         Parts.of(STARTS, formData),

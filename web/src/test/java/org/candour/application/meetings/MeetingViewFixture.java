@@ -1,5 +1,7 @@
 package org.candour.application.meetings;
 
+import java.util.stream.Collectors;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +41,9 @@ public final class MeetingViewFixture {
         seats,
         maySit,
         cases,
+        status.items().stream()
+            .filter(item -> cases.containsKey(item.caseId()))
+            .collect(Collectors.toMap(MeetingStatus.ItemStanding::item, item -> cases.get(item.caseId()))),
         names,
         history,
         tag,

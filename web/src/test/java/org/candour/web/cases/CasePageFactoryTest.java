@@ -308,7 +308,7 @@ class CasePageFactoryTest {
                 "review-1",
                 step.id(),
                 new AtInstant(starts),
-                Optional.empty())),
+                Optional.empty(), false)),
         view.names(),
         view.unseen(),
         view.withheld(),

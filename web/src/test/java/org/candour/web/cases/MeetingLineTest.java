@@ -23,7 +23,7 @@ class MeetingLineTest {
             "review-1",
             step,
             new AtInstant(CasePageFixture.NOW),
-            Optional.empty());
+            Optional.empty(), false);
     CaseView booked =
         new CaseView(
             view.caller(),

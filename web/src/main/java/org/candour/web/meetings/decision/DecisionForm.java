@@ -106,6 +106,7 @@ record DecisionForm(
         at + Urls.of("items", item.item()),
         at,
         ReasonView.of(step.rule()),
+        attendanceErrors().stream().map(error -> error.reason().says()).toList(),
         item.quorum().says(),
         item.quorum().allows(),
         settles(),

@@ -31,6 +31,7 @@ public record DecisionPage(
     String action,
     String back,
     ReasonView rule,
+    List<String> outstanding,
     String quorum,
     boolean quorate,
     String settles,
