@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -31,6 +32,9 @@ public final class BundledFrameworks {
   private static final String FOLDER = "/frameworks/";
   private static final String FRAMEWORK = "framework.yaml";
   private static final String EXAMPLES = "examples.yaml";
+
+  private static final Map<Map.Entry<PartnershipId, Integer>, Framework> PARSED =
+      new ConcurrentHashMap<>();
 
   private BundledFrameworks() {}
 
@@ -74,13 +78,18 @@ public final class BundledFrameworks {
                     "No bundled framework " + partnership.value() + " has a version " + version));
   }
 
-  /** Parses the newest version. */
+  /** Returns the newest version. */
   public static Framework framework(PartnershipId partnership) {
     return framework(partnership, newestVersion(partnership));
   }
 
-  /** Parses one version. */
+  /** Returns one version, which is parsed only once. */
   public static Framework framework(PartnershipId partnership, int version) {
+    return PARSED.computeIfAbsent(
+        Map.entry(partnership, version), key -> parse(partnership, version));
+  }
+
+  private static Framework parse(PartnershipId partnership, int version) {
     FrameworkReadResult reading = new FrameworkReader().read(text(partnership, version));
     return reading
         .framework()

@@ -1,20 +1,21 @@
 package org.candour.config;
 
-import org.candour.domain.tenancy.PartnershipId;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.domain.pathway.Owner;
-import org.candour.domain.form.Prefill;
-import org.candour.domain.pathway.Step;
 import java.util.stream.Stream;
-
-import static org.assertj.core.api.Assertions.assertThat;
+import org.candour.domain.form.Prefill;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
 class BundledFormsTest {
   private static Stream<Step> steps(String partnership) {
-    return BundledFrameworks.framework(new PartnershipId(partnership)).reviews().values().stream().flatMap(type -> type.steps().stream());
+    return BundledFrameworks.framework(new PartnershipId(partnership)).reviews().values().stream()
+        .flatMap(type -> type.steps().stream());
   }
 
   @ParameterizedTest
@@ -22,7 +23,8 @@ class BundledFormsTest {
   void a_full_return_is_never_taken_for_a_nil_return(String partnership) {
     List<Step.Obligation> returns =
         steps(partnership)
-            .filter(step -> step instanceof Step.Obligation && step.owner() instanceof Owner.ByAgency)
+            .filter(
+                step -> step instanceof Step.Obligation && step.owner() instanceof Owner.ByAgency)
             .map(Step.Obligation.class::cast)
             .filter(duty -> !duty.answers().isEmpty())
             .toList();

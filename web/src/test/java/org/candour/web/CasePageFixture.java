@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.business.BusinessView;
 import org.candour.application.cases.CaseView;
@@ -134,17 +135,16 @@ public final class CasePageFixture {
     return answers;
   }
 
-  private static boolean isDeadline(Field field) {
-    return BundledFrameworks.all().values().stream()
-        .flatMap(framework -> framework.reviews().values().stream())
-        .flatMap(type -> type.steps().stream())
-        .flatMap(step -> step.limits().stream())
-        .flatMap(limit -> limit.shape().anchors().stream())
-        .anyMatch(
-            anchor ->
-                anchor instanceof DeadlineAnchor.AnsweredDate answered
-                    && answered.question().equals(field.id()));
-  }
+  /** The questions whose answer is a deadline, in any bundled framework. */
+  private static final Set<String> DEADLINES =
+      BundledFrameworks.all().values().stream()
+          .flatMap(framework -> framework.reviews().values().stream())
+          .flatMap(type -> type.steps().stream())
+          .flatMap(step -> step.limits().stream())
+          .flatMap(limit -> limit.shape().anchors().stream())
+          .filter(DeadlineAnchor.AnsweredDate.class::isInstance)
+          .map(anchor -> ((DeadlineAnchor.AnsweredDate) anchor).question())
+          .collect(Collectors.toSet());
 
   private static Value sampleValue(Field field, int option, boolean yes) {
     return switch (field.kind()) {
@@ -155,7 +155,9 @@ public final class CasePageFixture {
       case DAY ->
           new Value.Moment(
               new OnDate(
-                  isDeadline(field) ? LocalDate.of(2026, 3, 31) : LocalDate.of(2026, 2, 27)));
+                  DEADLINES.contains(field.id())
+                      ? LocalDate.of(2026, 3, 31)
+                      : LocalDate.of(2026, 2, 27)));
       case MOMENT -> new Value.Moment(new AtInstant(Instant.parse("2026-02-27T14:30:00Z")));
       case NUMBER -> new Value.Whole(3);
       case MONEY -> new Value.Money(100);

@@ -156,8 +156,7 @@ public record MeetingResponse(
   }
 
   private static ItemResponse item(MeetingView view, MeetingStatus.ItemStanding item) {
-    Optional<MeetingView.CaseLabel> caseLabel =
-        view.label(item);
+    Optional<MeetingView.CaseLabel> caseLabel = view.label(item);
     return new ItemResponse(
         item.item(),
         caseLabel.map(MeetingView.CaseLabel::reference).orElse(""),

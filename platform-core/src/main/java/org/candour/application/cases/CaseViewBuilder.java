@@ -145,7 +145,8 @@ public record CaseViewBuilder(RequestContext request) {
         row.item().review().orElse(""),
         row.item().step().orElse(""),
         row.meeting().starts(),
-        request.data().calendar().closed(LondonTime.dayOf(row.meeting().startsAt())), !row.item().state().equals("listed"));
+        request.data().calendar().closed(LondonTime.dayOf(row.meeting().startsAt())),
+        !row.item().state().equals("listed"));
   }
 
   /** Returns the view of an accessible case, either now or as known at an instant. */

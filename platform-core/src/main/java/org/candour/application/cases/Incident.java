@@ -30,8 +30,7 @@ public record Incident(Facts facts) {
   public record Account(String question, String text) {}
 
   public boolean wasDeath() {
-    return isYes(DIED)
-        || matching(KIND).anyMatch(value -> value.equals(new Value.Choice("death")));
+    return isYes(DIED) || matching(KIND).anyMatch(value -> value.equals(new Value.Choice("death")));
   }
 
   /** Returns "Death" or "Serious harm", if either is recorded. */

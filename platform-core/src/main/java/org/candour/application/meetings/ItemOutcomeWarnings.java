@@ -57,7 +57,9 @@ record ItemOutcomeWarnings(RequestContext request, MeetingStatus meeting) {
 
   private static List<String> warnings(KnownEntry last, PartnershipData.Loaded file) {
     if (last.withdrawn()) {
-      return List.of("The outcome recorded for this item has been withdrawn.", "To record it again, open the case and put it on the agenda of this or another meeting.");
+      return List.of(
+          "The outcome recorded for this item has been withdrawn.",
+          "To record it again, open the case and put it on the agenda of this or another meeting.");
     }
     return file.assessment().findings().stream()
         .filter(finding -> finding.place() == last.place())

@@ -1,13 +1,12 @@
 package org.candour.application.meetings;
 
-import java.util.Objects;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -162,7 +161,10 @@ record MeetingViewBuilder(RequestContext request) {
     Map<String, String> names = request.data().names();
     Map<String, MeetingView.CaseLabel> labels = labels(status, bodyFile, expected);
     Map<String, MeetingView.CaseLabel> byCase = new LinkedHashMap<>();
-    status.items().forEach(item -> byCase.put(item.caseId(), Objects.requireNonNull(labels.get(item.item()))));
+    status
+        .items()
+        .forEach(
+            item -> byCase.put(item.caseId(), Objects.requireNonNull(labels.get(item.item()))));
     return new MeetingView(
         request.caller(),
         framework,
@@ -170,7 +172,7 @@ record MeetingViewBuilder(RequestContext request) {
         body.seats(),
         candidates(framework, body, status, bodyFile, names),
         byCase,
- labels,
+        labels,
         names,
         new BodyVisibility(request.person(), administers(status))
             .history(journal.entries(), entry -> isVisible(entry, status)),

@@ -116,8 +116,9 @@ record CaseFrontSheet(
     int more = members.size() - MAX_HOUSEHOLD;
     return members.isEmpty()
         ? Optional.empty()
-        : Optional.of(members.stream().limit(MAX_HOUSEHOLD).collect(Collectors.joining(", "))
-            + (more > 0 ? ", and " + more + " more" : ""));
+        : Optional.of(
+            members.stream().limit(MAX_HOUSEHOLD).collect(Collectors.joining(", "))
+                + (more > 0 ? ", and " + more + " more" : ""));
   }
 
   private FrontSection incident(List<KnownEntry> entries) {

@@ -181,8 +181,7 @@ record PackContent(
   private static Optional<Review> item(
       RequestContext request, MeetingView meeting, ItemStanding item, Instant made) {
     Optional<MeetingView.CaseLabel> label =
-        meeting.label(item)
-            .filter(MeetingView.CaseLabel::opens);
+        meeting.label(item).filter(MeetingView.CaseLabel::opens);
     Optional<String> decision = label.map(MeetingView.CaseLabel::stepName);
     return label
         .flatMap(found -> request.open(found.reference()))

@@ -203,7 +203,8 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
 
     /** Whether the response with this label, as a status or paper gives it, is a nil return. */
     public boolean isNilReturn(String label) {
-      return answers.stream().anyMatch(option -> option.label().equals(label) && needsNoDetails(option.id()));
+      return answers.stream()
+          .anyMatch(option -> option.label().equals(label) && needsNoDetails(option.id()));
     }
 
     /** Creates a duty that needs no approval. */

@@ -1,10 +1,9 @@
 package org.candour.application.meetings;
 
-import java.util.stream.Collectors;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.candour.application.meetings.MeetingView.Candidate;
 import org.candour.application.meetings.MeetingView.CaseLabel;
 import org.candour.application.request.Caller;
@@ -43,7 +42,9 @@ public final class MeetingViewFixture {
         cases,
         status.items().stream()
             .filter(item -> cases.containsKey(item.caseId()))
-            .collect(Collectors.toMap(MeetingStatus.ItemStanding::item, item -> cases.get(item.caseId()))),
+            .collect(
+                Collectors.toMap(
+                    MeetingStatus.ItemStanding::item, item -> cases.get(item.caseId()))),
         names,
         history,
         tag,

@@ -23,7 +23,8 @@ class MeetingLineTest {
             "review-1",
             step,
             new AtInstant(CasePageFixture.NOW),
-            Optional.empty(), false);
+            Optional.empty(),
+            false);
     CaseView booked =
         new CaseView(
             view.caller(),

@@ -135,7 +135,10 @@ class DecisionAtMeetingTest {
   @Test
   void needs_a_chair_where_the_policy_names_one() {
     assertThat(FieldError.messageFor("", form().errors())).startsWith("Record who is chairing");
-    assertThat(form().page(List.of()).outstanding()).singleElement().asString().contains("chairing");
+    assertThat(form().page(List.of()).outstanding())
+        .singleElement()
+        .asString()
+        .contains("chairing");
     fields.putSingle("basis", "report");
     assertThat(FieldError.messageFor("", form().errors())).isEmpty();
   }
