@@ -7551,6 +7551,7 @@ components:
             step: { type: string, maxLength: 200, description: "The step that they came from, if the framework has one." }
             recommendation: { type: string, maxLength: 200, description: An existing recommendation. }
             recommends: { type: string, maxLength: 20000, description: "The text of a new recommendation." }
+            how: { type: string, maxLength: 20000, description: "How practice should change. From 2026-12-26, required with `recommends` if the framework has `each says how`." }
             actions: { type: array, items: { $ref: "#/components/schemas/NewAction" } }
     AnswerRecommendation:
       description: "Records the partnership's response to a recommendation. The latest applies. Business unit only."
@@ -7684,6 +7685,7 @@ components:
       properties:
         what: { type: string, maxLength: 20000, description: What must be done. The owner sees this without the rest of the case. }
         measure: { type: string, maxLength: 20000, description: "How its success will be measured. From 2026-12-26, required in a review that agrees an action plan." }
+        type: { type: string, maxLength: 200, description: "One of the review's `action types`. The default is the first." }
         agency: { type: string, maxLength: 200 }
         person: { type: string, minLength: 1, maxLength: 80, description: "The responsible person at the agency. If absent, the agency decides." }
         by: { $ref: "#/components/schemas/GivenDay" }
@@ -7766,7 +7768,7 @@ components:
         - type: object
           required: [progress, text]
           properties:
-            progress: { type: string, enum: [under-way, done, cannot] }
+            progress: { type: string, enum: [committed, under-way, done, cannot], description: "`committed` accepts the action without changing its state." }
             text: { type: string, maxLength: 20000, description: "What was done and what has changed as a result." }
     RemindAgencies:
       description: Emails a reminder to the contacts of agencies with outstanding returns and records it in the journal.
@@ -8383,6 +8385,7 @@ components:
         inPublic: { type: boolean }
         exemption: { type: string }
         standing: { type: string, description: "The id of the standing item in the framework." }
+        shows: { type: string, enum: [open-actions, overdue-actions], description: "The actions that are taken under this item. List them with `GET /actions`." }
         reference: { type: string }
         referredBy: { type: string }
         carriedFrom: { $ref: "#/components/schemas/When" }
@@ -9394,6 +9397,8 @@ components:
         evidence: { type: array, items: { type: string }, description: "The names of the files attached to the action, in the same way as to a step of its review." }
         said: { type: array, items: { $ref: "#/components/schemas/ActionSaid" } }
         measure: { description: "In the same format as a case's facts." }
+        type: { type: string, description: "One of the review's `action types`, if it has any." }
+        committed: { type: boolean, description: Whether its present owner has accepted it or reported on it. }
         awaitsCheck: { type: boolean, description: Whether the action is completed and its impact has yet to be checked. }
         checkDue: { type: string, format: date }
         checkMethod: { description: "In the same format as a case's facts." }
@@ -9424,6 +9429,7 @@ components:
         answered: { type: boolean, description: "Whether it has an action, or a reason for having none." }
         response: { type: string, enum: [accepted, not-accepted, met-another-way, superseded] }
         reason: { description: "In the same format as a case's facts." }
+        how: { description: "How practice should change, in the same format as a case's facts." }
         supersededBy: { type: string }
         actions: { type: array, items: { type: string } }
     CaseContacts:

@@ -315,7 +315,7 @@
     - { by: grace-adeyemi, do: record-cost, review: review-1, kind: budget, amount: "8000", description: Agreed by the Review Group, basis: report, happened: T-9 }
     - { by: grace-adeyemi, do: record-candidate, review: review-1, name: Miriam Aldous, address: miriam-aldous@example.org, quote: "5000", notes: "Former director of adult services in another region. Has written 6 reviews, 2 of them on self-neglect.", answers: { reviewer-independent: true, reviewer-qualified: true }, basis: report, happened: T-8 }
     - { by: grace-adeyemi, do: record-candidate, review: review-1, name: Howard Teale, address: howard.teale@example.org, quote: "4200", notes: Retired last year from one of the agencies involved., answers: { reviewer-independent: false, reviewer-qualified: true }, basis: report, happened: T-8 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: best-value, answers: { best-value: "Miriam Aldous. The lower quote is from a candidate who is not independent." }, basis: report, happened: T-6 10:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: best-value, answers: { chosen-candidate: Miriam Aldous, best-value: "Miriam Aldous. The lower quote is from a candidate who is not independent." }, basis: report, happened: T-6 10:00 }
     - { by: grace-adeyemi, do: appoint-reviewer, review: review-1, candidate: Miriam Aldous, reason: "She is independent of every agency, and knows the subject.", basis: report, happened: T-6 14:00 }
     - { by: grace-adeyemi, do: record-cost, review: review-1, kind: invoice, amount: "3500", description: Legal advice on the parallel inquest, basis: report, happened: T-2 }
     - { by: grace-adeyemi, do: ask-reviewer, review: review-1, text: Which method do you propose for this review?, basis: report, happened: T-5 }
@@ -577,7 +577,7 @@
     - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-told, member: relative-1, outcome: done, basis: report, happened: T-80 11:00 }
     - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-invited, member: relative-1, outcome: done, basis: report, happened: T-80 11:00 }
     - { by: grace-adeyemi, do: record-candidate, review: review-1, name: Judith Penrose, address: judith.penrose@example.org, quote: "4500", answers: { reviewer-independent: true, reviewer-qualified: true }, basis: report, happened: T-79 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: best-value, answers: { best-value: "Judith Penrose, whose quote is within the budget." }, basis: report, happened: T-78 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: best-value, answers: { chosen-candidate: Judith Penrose, best-value: "Judith Penrose, whose quote is within the budget." }, basis: report, happened: T-78 11:00 }
     - { by: grace-adeyemi, do: appoint-reviewer, review: review-1, candidate: Judith Penrose, reason: She is independent and available., basis: report, happened: T-77 11:00 }
     - { by: grace-adeyemi, attach: Terms of reference.docx, review: review-1, step: terms-drafted, document: review-terms, says: [The review covers the last two years.] }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: terms-drafted, basis: report, happened: T-76 11:00 }
@@ -650,7 +650,7 @@
     - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-told, member: relative-1, outcome: done, basis: report, happened: T-76 11:00 }
     - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-invited, member: relative-1, outcome: done, basis: report, happened: T-76 11:00 }
     - { by: grace-adeyemi, do: record-candidate, review: review-1, name: Judith Penrose, address: judith.penrose@example.org, quote: "4500", answers: { reviewer-independent: true, reviewer-qualified: true }, basis: report, happened: T-75 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: best-value, answers: { best-value: "Judith Penrose, whose quote is within the budget." }, basis: report, happened: T-74 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: best-value, answers: { chosen-candidate: Judith Penrose, best-value: "Judith Penrose, whose quote is within the budget." }, basis: report, happened: T-74 11:00 }
     - { by: grace-adeyemi, do: appoint-reviewer, review: review-1, candidate: Judith Penrose, reason: She is independent and available., basis: report, happened: T-73 11:00 }
     - { by: grace-adeyemi, attach: Terms of reference.docx, review: review-1, step: terms-drafted, document: review-terms, says: [The review covers the last two years.] }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: terms-drafted, basis: report, happened: T-72 11:00 }

@@ -624,6 +624,27 @@ examples:
       - { when: { at: 2026-09-21, do: reviewers-commissioned }, then: { marked: { late: none } } }
       - { when: { at: 2026-09-22, do: reviewers-commissioned }, then: { marked: { late: [DU-H-12] } } }
 
+  budget-and-spend:
+    name: A review has a budget and costs. The policy sets no escalation, so an overspend stops nothing
+    rules: [DU-R-02]
+    from: commissioned
+    given: [{ cost: budget, amount: 8000 }, { cost: invoice, amount: 8500 }]
+    when: { cost: commitment, amount: 500 }
+
+  author-of-a-practice-review:
+    name: The safeguarding partners appoint the author of a practice review
+    rules: [DU-R-01]
+    from: reviewer-at-work
+    given: [{ candidate: ann, amount: 6000 }]
+    when: { choose: ann }
+    then: { opens for: [ann] }
+
+  boards-monitor-actions:
+    name: The boards take the open actions, and the SAR Panel communications, at every meeting
+    rules: [DU-N-03, DU-P-07]
+    when: { at: 2026-07-14, held: {} }
+    then: { agenda: { adults-board: [action-plans], childrens-group: [action-plans], sar-panel: [communications] } }
+
   reviewer-of-this-review:
     name: The reviewer who is commissioned carries out the interviews
     rules: [DU-R-02]

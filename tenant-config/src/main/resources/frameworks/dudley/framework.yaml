@@ -176,6 +176,8 @@ bodies:
     chair: not set
     quorum: not set
     decides by: not set
+    agenda:
+      action-plans: { name: Progress on action plans, rule: DU-N-01, also carries: DU-N-03, shows: open actions }
 
   childrens-group:
     name: Dudley Safeguarding Children's Partnership Group
@@ -190,6 +192,8 @@ bodies:
     chair: not set
     quorum: not set
     decides by: not set
+    agenda:
+      action-plans: { name: Progress on action plans, rule: DU-N-03, shows: open actions }
 
   dspp-executive:
     name: DSPP Executive
@@ -1882,7 +1886,7 @@ reviews:
         phase: Approved
         after: [{ approval: approved }]
         rule: DU-P-05
-        asks: { report-address: { name: Where it is published, takes: web address, rule: DU-P-05 } }
+        publishes: { as: annual report, document: period-report }
 
   board-action-log:
     name: Board action log

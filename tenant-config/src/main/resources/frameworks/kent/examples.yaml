@@ -880,6 +880,37 @@ examples:
       - { when: { do: action-plans, answers: { every-recommendation: no } }, then: { refused: [KE-N-03] } }
       - { when: { do: action-plans, without: every-recommendation }, then: { refused: [KE-N-03] } }
 
+  budget-and-spend:
+    name: A review has a budget and costs. The policy sets no escalation, so an overspend stops nothing
+    rules: [KE-R-01]
+    from: report-finished
+    given: [{ cost: budget, amount: 8000 }, { cost: invoice, amount: 8500 }]
+    when: { cost: commitment, amount: 500 }
+
+  the-childs-experience:
+    name: The reviewer writes an account of the child's experience
+    rules: [KE-S-04]
+    from: report-finished
+    rows:
+      - { then: { steps: { childs-account: open } } }
+      - { when: { do: childs-account }, then: { steps: { childs-account: met } } }
+      - { when: { do: childs-account, without: childs-experience }, then: { refused: [KE-S-04] } }
+
+  practitioners-are-prepared:
+    name: Each practitioner is prepared for publication
+    rules: [KE-P-05]
+    from: report-finished
+    given: [{ add: [practitioner, practitioner] }, { reach: practitioners-prepared }, { contact: practitioners-prepared, with: first }]
+    rows:
+      - { then: { steps: { practitioners-prepared: open } } }
+      - { when: { contact: practitioners-prepared, with: second }, then: { steps: { practitioners-prepared: met } } }
+
+  actions-on-the-agenda:
+    name: The Rapid Review Group takes the open actions at every meeting
+    rules: [KE-N-05]
+    when: { at: 2026-07-14, held: {} }
+    then: { agenda: { rapid-review-group: [implementation] } }
+
   each-relative-is-invited:
     name: Each relative is invited, or the reason for not inviting them is recorded
     rules: [KE-S-01, KE-S-02, KE-S-05]

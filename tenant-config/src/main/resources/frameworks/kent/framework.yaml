@@ -145,6 +145,8 @@ bodies:
       cites: "Framework, Decision making"
       level: refuse
       way: agreement of all present
+    agenda:
+      implementation: { name: Progress on actions from reviews, rule: KE-N-05, shows: open actions }
     duties:
       scrutiny:
         duty: Process and decisions of the Rapid Review Group scrutinised
@@ -735,6 +737,20 @@ reviews:
             for: review
         set by case: The date is given in the request.
         day set by: partnership-manager
+      childs-account:
+        duty: Account of the child's experience written
+        task: Write the account of the child's experience
+        done: Account of the child's experience written
+        who: independent-reviewer
+        after: [reviewer-commissioned]
+        newly required: yes
+        rule: KE-S-04
+        asks:
+          childs-experience:
+            name: The child's experience
+            takes: document
+            rule: KE-S-04
+            template: [The child's daily life, What the child said or showed, Identity and culture, The family context, Sources]
       draft-report:
         duty: Draft report submitted
         task: Submit the draft report for sign-off
@@ -784,7 +800,7 @@ reviews:
         asks:
           improvements-summary: { name: What improvements does the report recommend?, takes: text, rule: KE-G-12 }
           underlying-reasons: { name: What systemic or underlying reasons does the report identify?, takes: text, rule: KE-G-12 }
-          childs-perspective: { name: "What was daily life like for the child, and how does the report reflect it?", takes: text, rule: KE-S-04, newly required: yes }
+          childs-perspective: { name: How does the report reflect the account of the child's experience?, takes: text, rule: KE-S-04, newly required: yes }
         set by case: The framework does not set a deadline.
       recommendations-made:
         duty: Recommendations agreed
@@ -813,6 +829,7 @@ reviews:
         who: partnership-manager
         makes: actions
         in place of: [every-recommendation]
+        action types: { single-agency: Single-agency, multi-agency: Multi-agency }
         phase: Local Child Safeguarding Practice Review, action plan
         stage: Actions
         after: [recommendations-made]
@@ -863,7 +880,8 @@ reviews:
       impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: partnership-manager, rule: KE-N-05, also carries: [KE-O-03], for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
       recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: rapid-review-group, rule: KE-N-05, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: KE-N-05 } } }
       family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: partnership-manager, after: [final-report], rule: KE-S-02, for each: family member }
-      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: partnership-manager, after: [publication], rule: KE-S-02, for each: family member }
+      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: partnership-manager, after: [publication], rule: KE-S-02, also carries: [KE-P-05], for each: family member }
+      practitioners-prepared: { duty: Practitioners prepared for publication, task: Prepare the practitioners for publication, done: Practitioners prepared for publication, who: partnership-manager, after: [publication], rule: KE-P-05, for each: practitioner }
       publication:
         decision: Publication decision
         task: Record the decision on publication
@@ -1236,6 +1254,20 @@ reviews:
             for: review
         set by case: The date is given in the request.
         day set by: partnership-manager
+      childs-account:
+        duty: Account of the child's experience written
+        task: Write the account of the child's experience
+        done: Account of the child's experience written
+        who: independent-reviewer
+        after: [reviewer-commissioned]
+        newly required: yes
+        rule: KE-S-04
+        asks:
+          childs-experience:
+            name: The child's experience
+            takes: document
+            rule: KE-S-04
+            template: [The child's daily life, What the child said or showed, Identity and culture, The family context, Sources]
       draft-report:
         duty: Draft report submitted
         task: Submit the draft report for sign-off
@@ -1282,7 +1314,7 @@ reviews:
         asks:
           improvements-summary: { name: What improvements does the report recommend?, takes: text, rule: KE-G-12 }
           underlying-reasons: { name: What systemic or underlying reasons does the report identify?, takes: text, rule: KE-G-12 }
-          childs-perspective: { name: "What was daily life like for the child, and how does the report reflect it?", takes: text, rule: KE-S-04, newly required: yes }
+          childs-perspective: { name: How does the report reflect the account of the child's experience?, takes: text, rule: KE-S-04, newly required: yes }
         set by case: The framework does not set a deadline.
       recommendations-made:
         duty: Recommendations agreed
@@ -1308,6 +1340,7 @@ reviews:
         who: partnership-manager
         makes: actions
         in place of: [every-recommendation]
+        action types: { single-agency: Single-agency, multi-agency: Multi-agency }
         phase: Local Child Safeguarding Practice Review, action plan
         stage: Actions
         after: [recommendations-made]
@@ -1345,7 +1378,8 @@ reviews:
       impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: partnership-manager, rule: KE-N-05, also carries: [KE-O-03], for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
       recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: rapid-review-group, rule: KE-N-05, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: KE-N-05 } } }
       family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: partnership-manager, after: [final-report], rule: KE-S-02, for each: family member }
-      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: partnership-manager, after: [publication], rule: KE-S-02, for each: family member }
+      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: partnership-manager, after: [publication], rule: KE-S-02, also carries: [KE-P-05], for each: family member }
+      practitioners-prepared: { duty: Practitioners prepared for publication, task: Prepare the practitioners for publication, done: Practitioners prepared for publication, who: partnership-manager, after: [publication], rule: KE-P-05, for each: practitioner }
       publication:
         decision: Publication decision
         task: Record the decision on publication

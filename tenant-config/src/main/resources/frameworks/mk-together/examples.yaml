@@ -962,7 +962,17 @@ examples:
     rows:
       - { then: { steps: { best-value: open, reviewer: waits } } }
       - { when: { choose: ann }, then: { refused: [MK-B-09] } }
-      - { when: { do: best-value, without: best-value }, then: { refused: [MK-R-03] } }
+      - { when: { do: best-value, answers: { chosen-candidate: ann }, without: best-value }, then: { refused: [MK-R-03] } }
+      - { when: { do: best-value, without: chosen-candidate }, then: { refused: [MK-P-01] } }
+
+  the-groups-choice-binds:
+    name: Only the candidate whom the Review Group last chose can be appointed
+    rules: [MK-P-01]
+    from: child-review-decided
+    given: [{ candidate: ann, amount: 5000 }, { candidate: bob, amount: 5000 }, { do: best-value, answers: { chosen-candidate: ann } }, { do: best-value, answers: { chosen-candidate: Bob } }]
+    rows:
+      - { when: { choose: ann }, then: { refused: [MK-P-01] } }
+      - { when: { choose: bob }, then: { steps: { reviewer: met } } }
 
   candidates-are-independent:
     name: A candidate who works for a partner agency, or is not independent, cannot be appointed
@@ -972,11 +982,10 @@ examples:
       - { candidate: ann, amount: 5000 }
       - { candidate: bob, amount: 5000, answers: { reviewer-independent: no } }
       - { candidate: tvp, amount: 5000 }
-      - { do: best-value }
     rows:
-      - { when: { choose: ann }, then: { steps: { reviewer: met } } }
-      - { when: { choose: bob, reason: He is free next week. }, then: { refused: [MK-B-09] } }
-      - { when: { choose: tvp }, then: { refused: [MK-B-09] } }
+      - { given: [{ do: best-value, answers: { chosen-candidate: ann } }], when: { choose: ann }, then: { steps: { reviewer: met } } }
+      - { given: [{ do: best-value, answers: { chosen-candidate: bob } }], when: { choose: bob, reason: He is free next week. }, then: { refused: [MK-B-09] } }
+      - { given: [{ do: best-value, answers: { chosen-candidate: tvp } }], when: { choose: tvp }, then: { refused: [MK-B-09] } }
 
   over-budget:
     name: With a budget of £8,000, costs of £5,000 and £3,500 must be escalated
@@ -2215,7 +2224,41 @@ examples:
     rows:
       - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], answers: { actions-with-dasp: yes } }, then: { steps: { dasp-reports: open }, tells: { dasp-reports: [Delivery Group] } } }
       - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], answers: { actions-with-dasp: no } }, then: { steps: { dasp-reports: not asked } } }
-      - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], without: actions-with-dasp }, then: { marked: { note: [MK-C-10, MK-N-06] } } }
+      - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], without: actions-with-dasp }, then: { refused: [MK-N-08] } }
+
+  owners-accept-their-actions:
+    name: Once the plan is agreed, the owner of each action accepts it
+    rules: [MK-N-11]
+    from: report-signed-off
+    given: [{ add: [action, action] }, { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, { add: accepted action }]
+    rows:
+      - { then: { steps: { actions-accepted: open } } }
+      - { when: { add: accepted action }, then: { steps: { actions-accepted: met } } }
+
+  actions-on-the-agenda:
+    name: Delivery takes the overdue actions at every meeting, and Assurance the open ones
+    rules: [MK-N-03, MK-N-05]
+    when: { at: 2026-07-14, held: {} }
+    then: { agenda: { delivery: [overdue-actions], assurance: [action-plans] } }
+
+  bereaved-family-supported:
+    name: A bereaved family has a key worker, and each relative is offered support
+    rules: [MK-S-03]
+    review: child-death-review
+    facts: { subject: child, birth: live, normally-resident: yes, place-of-death: abroad, agreed-with-partnership: no }
+    given: [{ refer: child-death-review }, { add: [family member, family member] }, { contact: family-supported, with: first }]
+    rows:
+      - { then: { steps: { key-worker-named: open, family-supported: open } } }
+      - { when: { contact: family-supported, with: second, result: declined }, then: { steps: { family-supported: met } } }
+
+  scrutineer-gives-a-view:
+    name: The scrutineer gives the Lead Safeguarding Partners a view of an unresolved difference
+    rules: [MK-J-05]
+    from: difference-raised
+    given: [{ do: senior-management, answer: not-resolved }, { by: mktsp/mental-health, do: representative, answer: not-resolved }]
+    rows:
+      - { when: { by: safeguarding-scrutineer, do: scrutineer-view }, then: { steps: { scrutineer-view: met } } }
+      - { when: { by: cnwl, do: scrutineer-view }, then: { refused: [MK-J-05] } }
 
   family-is-engaged:
     name: A review names one family contact, and shows each relative the report

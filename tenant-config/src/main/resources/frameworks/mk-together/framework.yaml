@@ -372,6 +372,8 @@ bodies:
       online: counts
     decides by: not set
     meetings: { rule: MK-D-14, says: The Assurance Group meets at least six times a year., cites: "Handbook, Assurance terms of reference", level: remind, assumed: A year is a calendar year., at least: 6, in each: year }
+    agenda:
+      action-plans: { name: Progress on action plans, rule: MK-N-05, shows: open actions }
     duties:
       assurance-highlights: { duty: Assurance Group highlight report, who: assurance, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter }
       serious-violence-update:
@@ -434,6 +436,8 @@ bodies:
       online: counts
     decides by: not set
     meetings: { rule: MK-D-15, says: The Delivery Group meets every month., cites: "Handbook, Delivery terms of reference", level: remind, at least: 1, in each: month }
+    agenda:
+      overdue-actions: { name: Overdue actions, rule: MK-N-03, shows: overdue actions }
     duties:
       delivery-highlights: { duty: Delivery Group highlight report, who: delivery, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter }
       restraint-reviewed:
@@ -1186,6 +1190,7 @@ reviews:
         who: review-group
         stage: Review
         when: { figure: candidates, at least: 1 }
+        any number of times: yes
         after: [{ recommendation: lcspr }, outcome-to-review-group]
         newly required: yes
         rule: MK-R-03
@@ -1194,7 +1199,8 @@ reviews:
         level: refuse
         assumed: The group considers the quotes before the MK Together Team appoints a reviewer.
         asks:
-          best-value: { name: "Which candidate offers the best value, and why?", takes: text, rule: MK-R-03 }
+          chosen-candidate: { name: Which candidate has the group chosen?, takes: person, rule: MK-P-01 }
+          best-value: { name: Why do they offer the best value?, takes: text, rule: MK-R-03 }
       reviewer:
         duty: Reviewer appointed
         task: Appoint a reviewer
@@ -1368,6 +1374,7 @@ reviews:
         who: review-group
         makes: actions
         in place of: [smart]
+        action types: { single-agency: Single-agency, multi-agency: Multi-agency }
         phase: Local child safeguarding practice review, action plan
         stage: Actions
         after: [final-report]
@@ -1395,6 +1402,7 @@ reviews:
             says: Action plans must be specific, measurable, achievable, relevant and time-bound (SMART).
             cites: Handbook, Review terms of reference
             level: refuse
+      actions-accepted: { duty: Actions accepted by their owners, task: Ask each owner to accept their actions, done: Actions accepted by their owners, who: mk-together-team, after: [{ action-plan: signed-off }], rule: MK-N-11, for each: action }
       learning-bulletin: { duty: Learning bulletin completed, task: Complete the learning bulletin, done: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11, stage: Actions }
       learning:
         duty: Action plan handed to the Delivery Group
@@ -1733,11 +1741,13 @@ reviews:
         who: review-group
         stage: Review
         when: { figure: candidates, at least: 1 }
+        any number of times: yes
         after: [{ recommendation: sar }, outcome-to-review-group]
         newly required: yes
         rule: MK-R-03
         asks:
-          best-value: { name: "Which candidate offers the best value, and why?", takes: text, rule: MK-R-03 }
+          chosen-candidate: { name: Which candidate has the group chosen?, takes: person, rule: MK-P-01 }
+          best-value: { name: Why do they offer the best value?, takes: text, rule: MK-R-03 }
       reviewer:
         duty: Reviewer appointed
         task: Appoint a reviewer
@@ -1890,6 +1900,7 @@ reviews:
         who: review-group
         makes: actions
         in place of: [smart]
+        action types: { single-agency: Single-agency, multi-agency: Multi-agency }
         phase: Safeguarding Adult Review, action plan
         stage: Actions
         after: [final-report]
@@ -1904,6 +1915,7 @@ reviews:
             for: no-actions
             rule: MK-G-11
           smart: { name: "Does every action state what will be done, by whom, by when, and how its impact will be measured?", takes: yes or no, personal: no, for: signed-off, must be: yes, rule: MK-N-08 }
+      actions-accepted: { duty: Actions accepted by their owners, task: Ask each owner to accept their actions, done: Actions accepted by their owners, who: mk-together-team, after: [{ action-plan: signed-off }], rule: MK-N-11, for each: action }
       learning-bulletin: { duty: Learning bulletin completed, task: Complete the learning bulletin, done: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11, stage: Actions }
       learning:
         duty: Action plan handed to the Delivery Group
@@ -2167,11 +2179,13 @@ reviews:
         who: review-group
         stage: Review
         when: { figure: candidates, at least: 1 }
+        any number of times: yes
         after: [{ recommendation: dhr }, outcome-to-review-group]
         newly required: yes
         rule: MK-R-03
         asks:
-          best-value: { name: "Which candidate offers the best value, and why?", takes: text, rule: MK-R-03 }
+          chosen-candidate: { name: Which candidate has the group chosen?, takes: person, rule: MK-P-01 }
+          best-value: { name: Why do they offer the best value?, takes: text, rule: MK-R-03 }
       reviewer:
         duty: Reviewer appointed
         task: Appoint a reviewer
@@ -2323,7 +2337,8 @@ reviews:
         event: the Review Group signed off the action plan
         who: review-group
         makes: actions
-        in place of: [smart]
+        in place of: [smart, actions-with-dasp]
+        action types: { single-agency: Single-agency, multi-agency: Multi-agency, domestic-abuse-board: Held by the Domestic Abuse Strategic Partnership Board }
         phase: Domestic Homicide Review, action plan
         stage: Actions
         after: [final-report]
@@ -2339,6 +2354,7 @@ reviews:
             rule: MK-G-11
           smart: { name: "Does every action state what will be done, by whom, by when, and how its impact will be measured?", takes: yes or no, personal: no, for: signed-off, must be: yes, rule: MK-N-08 }
           actions-with-dasp: { for: signed-off, rule: MK-N-06 }
+      actions-accepted: { duty: Actions accepted by their owners, task: Ask each owner to accept their actions, done: Actions accepted by their owners, who: mk-together-team, after: [{ action-plan: signed-off }], rule: MK-N-11, for each: action }
       learning-bulletin: { duty: Learning bulletin completed, task: Complete the learning bulletin, done: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11, stage: Actions }
       learning:
         duty: Action plan handed to the Delivery Group
@@ -2370,6 +2386,7 @@ reviews:
         done: Progress on the board's actions reported to the Delivery Group
         who: dasp-chair
         when: { fact: actions-with-dasp, if not known: no }
+        for actions of type: domestic-abuse-board
         after: [{ action-plan: signed-off }]
         rule: MK-N-07
         says: Where actions sit with the Domestic Abuse Strategic Partnership Board, it reports on them to the Delivery Group.
@@ -2540,6 +2557,7 @@ reviews:
         event: the action plan was handed to the Delivery Group
         who: mk-together-team
         makes: actions
+        action types: { single-agency: Single-agency, multi-agency: Multi-agency }
         stage: Actions
         after: [desktop-exercise]
         rule: MK-N-09
@@ -2548,6 +2566,7 @@ reviews:
         level: remind
         answers: { plan: Handed over, no-plan: No plan was needed }
         tells: delivery
+      actions-accepted: { duty: Actions accepted by their owners, task: Ask each owner to accept their actions, done: Actions accepted by their owners, who: mk-together-team, after: [{ learning: plan }], rule: MK-N-11, for each: action }
       progress-reported:
         duty: Progress on actions reported to the Assurance Group
         task: Report progress on actions to the Assurance Group
@@ -2660,6 +2679,8 @@ reviews:
       rule: MK-E-14
       facts: [subject, subject-name, born, died, died-on, looked-after, birth, normally-resident, place-of-death, agreed-with-partnership, threshold-disputed]
     steps:
+      key-worker-named: { duty: Family's key worker named, task: Name the family's key worker, done: Family's key worker named, who: mk-together-team, rule: MK-S-03, makes: family contact }
+      family-supported: { duty: Bereaved family offered support, task: Offer support to the bereaved family, done: Bereaved family offered support, who: mk-together-team, rule: MK-S-03, for each: family member }
       modifiable-factors:
         decision: Modifiable factors
         task: Record whether there were modifiable factors
@@ -2789,6 +2810,7 @@ reviews:
             repeats:
               contributor: { name: Agency, takes: short text }
               contribution: { name: Amount, takes: money }
+          contributions-statement: { name: Annual statement of contributions, takes: document, rule: MK-P-06, template: [Financial year, Contribution of each agency, Total, How the money is spent] }
       contributions-agreed:
         decision: Agency contributions
         task: Agree the contributions
@@ -2798,18 +2820,20 @@ reviews:
         rule: MK-R-01
         options: { agreed: Agreed, revise: { name: Send them back to be revised, reopens: contributions-proposed } }
         if they disagree: not set
+        asks:
+          contributions-statement: { name: Annual statement of contributions, takes: document, rule: MK-P-06, signs off: contributions-proposed }
       contributions-published:
-        duty: Contributions published in the annual report
-        task: Publish the contributions in the annual report
-        done: Contributions published in the annual report
+        duty: Contributions published
+        task: Publish the contributions
+        done: Contributions published
         who: mk-together-team
         after: [{ contributions-agreed: agreed }]
         rule: MK-P-06
         says: Agency contributions are published in an annual report.
         cites: Handbook, Funding
         level: refuse
-        asks:
-          contributions-address: { name: Where is the annual report published?, takes: web address, rule: MK-P-06 }
+        assumed: The agreed statement is published as a report of its own.
+        publishes: { as: annual report, document: contributions-statement }
 
   professional-difference:
     name: Professional difference
@@ -2843,6 +2867,15 @@ reviews:
         after: [{ senior-management: not-resolved }]
         rule: MK-J-05
         answers: { resolved: Resolved, not-resolved: Not resolved }
+      scrutineer-view:
+        duty: Scrutineer's view given
+        task: Give your view to the Lead Safeguarding Partners
+        done: Scrutineer's view given
+        who: safeguarding-scrutineer
+        after: [{ representative: not-resolved }]
+        needed until: decision
+        rule: MK-J-05
+        asks: { scrutineer-advice: { name: What is your view?, takes: text, rule: MK-J-05 } }
       decision:
         decision: Lead Safeguarding Partners' decision
         task: Record the Lead Safeguarding Partners' decision
@@ -3398,8 +3431,8 @@ reviews:
         who: mk-together-team
         phase: Approved
         after: [{ approval: approved }]
-        rule: MK-U-03
-        asks: { report-address: { name: Where it is published, takes: web address, rule: MK-U-03 } }
+        rule: MK-P-03
+        publishes: { as: annual report, document: period-report }
 
   board-action-log:
     name: Board action log
@@ -3440,6 +3473,20 @@ papers:
 
 # Rules that belong to no single step, and rules referred to by "also carries".
 rules:
+  - rule: MK-P-03
+    says: The annual safeguarding report is publicly available.
+    cites: Handbook, Safeguarding annual report
+    level: refuse
+  - rule: MK-N-11
+    says: Members of the Review Group commit their agencies to actions.
+    cites: Handbook, Review terms of reference
+    level: remind
+    assumed: The owner accepts each action once the plan is agreed. Reporting progress counts as accepting it.
+  - rule: MK-P-01
+    says: The Review Group leads the commissioning and publishing of reviews, supported by the MK Together Team.
+    cites: Handbook, Arrangements for commissioning and publishing reviews
+    level: refuse
+    assumed: The group chooses the reviewer and signs off the version to be published. The team appoints and publishes.
   - rule: MK-K-01
     says: The serious incident notification goes to Ofsted and to the MK Together Team.
     cites: Thresholds, Appendix 1
@@ -3477,7 +3524,8 @@ rules:
   - rule: MK-N-03
     says: Members are held to account for completing their actions.
     cites: Thresholds, Delivery Group
-    level: inform
+    level: remind
+    assumed: Each meeting of the Delivery Group takes the overdue actions and their owners.
   - rule: MK-N-05
     says: The Assurance Group receives updates on the completion of action plans.
     cites: Thresholds, Assurance Group

@@ -566,6 +566,48 @@ examples:
       - { when: { add: improved result }, then: { steps: { impact-checked: met, recommendation-reconsidered: not asked } } }
       - { when: { add: unchanged result }, then: { steps: { impact-checked: met, recommendation-reconsidered: open } } }
 
+  budget-and-spend:
+    name: A review has a budget and costs. The policy sets no escalation, so an overspend stops nothing
+    rules: [ST-R-01]
+    from: recommended
+    given: [{ decide: chair-decision, option: scr }, { cost: budget, amount: 8000 }, { cost: invoice, amount: 8500 }]
+    when: { cost: commitment, amount: 500 }
+
+  owners-accept-their-actions:
+    name: Each agency accepts what is expected of it
+    rules: [ST-N-06]
+    from: plan-circulated
+    rows:
+      - { then: { steps: { actions-accepted: open } } }
+      - { when: { add: accepted action }, then: { steps: { actions-accepted: met } } }
+
+  a-third-meeting:
+    name: A third meeting is allowed, and is flagged unless a reason is given
+    rules: [ST-D-02]
+    from: malr
+    given: [{ reach: second-discussion }, { do: second-discussion, answer: held }]
+    rows:
+      - { when: { do: further-discussion, answer: held }, then: { marked: { note: none } } }
+      - { when: { do: further-discussion, answer: held, without: why-another }, then: { marked: { note: [ST-D-02] } } }
+
+  a-learning-review-is-not-published:
+    name: A learning review has no route to publication
+    rules: [ST-P-01]
+    from: plan-circulated
+    rows:
+      - { then: { steps: { scr-published: not asked, other-published: not asked } } }
+      - { when: { do: scr-published, why: It is of wide interest. }, then: { refused: [ST-G-02] } }
+
+  another-form-may-be-published:
+    name: The Board chooses whether to publish a review in another form
+    rules: [ST-P-02]
+    from: other-form
+    given: [{ reach: other-publication }]
+    rows:
+      - { when: { do: other-publication, answer: publish }, then: { steps: { other-published: open } } }
+      - { when: { do: other-publication, answer: withhold }, then: { steps: { other-published: not asked } } }
+      - { when: { do: other-publication, answer: withhold, without: publication-reasons }, then: { refused: [ST-P-02] } }
+
   plan-followed:
     name: The sub groups follow the plan one after the other, up to the Board
     rules: [ST-K-05, ST-N-02, ST-N-03]

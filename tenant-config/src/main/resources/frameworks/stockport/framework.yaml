@@ -113,7 +113,6 @@ facts:
     name: Type of case
     one of: { near-miss: A near miss, poor-practice: Poor practice with a poor outcome, complex-good: A complex case with a positive outcome and good multi-agency work, good-practice: An example of good practice, other: Another type of case }
     personal: no
-  review-meetings: { name: Number of meetings that the learning review took, takes: number, personal: no }
 
 bodies:
   learning-and-improvement-panel:
@@ -168,6 +167,8 @@ bodies:
     chair: not set
     quorum: not set
     decides by: not set
+    agenda:
+      action-plans: { name: Progress on action plans, rule: ST-N-02, shows: open actions }
 
   quality-assurance:
     name: Quality Assurance and Performance Sub Group
@@ -617,6 +618,7 @@ reviews:
         when: { fact: publication, if not known: no }
         after: [scr-publication]
         rule: ST-G-02
+        also carries: [ST-P-01]
         publishes: { as: review, document: scr-report }
         set by case: The policy does not set a deadline.
       no-review-submitted:
@@ -673,6 +675,32 @@ reviews:
         stage: Review
         after: [{ method-endorsed: endorsed }]
         rule: ST-I-04
+        set by case: The policy does not set a deadline.
+      other-publication:
+        duty: Publication of the review considered
+        task: Consider whether to publish the review
+        done: Publication of the review considered
+        who: board-chair
+        after: [other-review-started]
+        newly required: yes
+        rule: ST-P-02
+        says: The Board does not have to publish a review in another form, but may choose to.
+        cites: Policy, Referrals
+        level: refuse
+        assumed: The Independent Chair records the Board's choice.
+        answers: { publish: Publish it, withhold: Do not publish it }
+        asks:
+          publication-reasons: { name: What are the reasons for this decision?, takes: text, rule: ST-P-02 }
+        set by case: The policy does not set a deadline.
+      other-published:
+        duty: Review published
+        task: Publish the review
+        done: Review published
+        who: head-of-safeguarding
+        stage: Publication
+        after: [{ other-publication: publish }]
+        rule: ST-P-02
+        publishes: { as: review }
         set by case: The policy does not set a deadline.
       agency-checks:
         duty: Agency checks completed
@@ -790,6 +818,28 @@ reviews:
         level: refuse
         set by case: The panel sets the deadline for each case.
         day set by: [learning-and-improvement-panel, board-administrator]
+      second-discussion:
+        duty: Second meeting held
+        task: Hold a second meeting, if one is needed
+        done: Second meeting recorded
+        who: head-of-safeguarding
+        after: [discussion]
+        needed until: malr-sign-off
+        newly required: yes
+        rule: ST-D-02
+        answers: { held: Held, not-needed: Not needed }
+      further-discussion:
+        duty: Further meeting held
+        task: Hold a further meeting, if one is needed
+        done: Further meeting recorded
+        who: head-of-safeguarding
+        after: [{ second-discussion: held }]
+        needed until: malr-sign-off
+        any number of times: yes
+        rule: ST-D-02
+        answers: { held: Held, not-needed: Not needed }
+        asks:
+          why-another: { name: Why does this review need more than two meetings?, takes: text, for: held, rule: ST-D-02 }
       malr-draft:
         duty: Draft report submitted
         task: Submit the draft report for sign-off
@@ -830,7 +880,8 @@ reviews:
         event: the findings were agreed
         who: head-of-safeguarding
         makes: recommendations
-        in place of: [what-must-change]
+        in place of: [what-must-change, how]
+        each says how: yes
         phase: Multi-Agency Learning Review, findings
         stage: Review
         after: [discussion, { malr-sign-off: signed-off }]
@@ -840,9 +891,7 @@ reviews:
         cites: Policy, Multi-Agency Learning Review
         level: refuse
         answers: { review-report: Review report, case-summary: Case summary }
-        takes a reason: [{ rule: ST-D-02, when: { fact: review-meetings, more than: 2 } }]
         asks:
-          review-meetings: { rule: ST-D-02, newly required: yes }
           what-must-change:
             name: What practice needs to change?
             takes: text
@@ -912,6 +961,7 @@ reviews:
         also carries: [ST-N-06]
         tells: [each agency concerned]
         set by case: The policy does not set a deadline.
+      actions-accepted: { duty: Actions accepted by their owners, task: Ask each owner to accept their actions, done: Actions accepted by their owners, who: performance-manager, after: [action-plan-circulated], rule: ST-N-06, for each: action }
       plan-monitored:
         duty: Progress on the action plan reported
         task: Report progress on the action plan
@@ -1102,7 +1152,7 @@ rules:
   - rule: ST-P-01
     says: Multi-Agency Learning Reviews are not published.
     cites: Policy, Process for Multi-Agency Learning Review
-    level: inform
+    level: refuse
   - rule: ST-S-01
     says: Families are not invited to take part in a Multi-Agency Learning Review.
     cites: Policy, Process for Multi-Agency Learning Review

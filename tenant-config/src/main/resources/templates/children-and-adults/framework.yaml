@@ -100,6 +100,8 @@ bodies:
     quorum: not set
     recommended quorum: { each of: [local-authority, health-partner, police], online: counts, adopted: no }
     decides by: not set
+    agenda:
+      action-plans: { name: Progress on action plans, rule: NA-C-31, shows: open actions }
   adults-board:
     name: Safeguarding Adults Board
     rule: NA-S-04
@@ -114,6 +116,8 @@ bodies:
     quorum: not set
     recommended quorum: { each of: [local-authority, health-partner, police], online: counts, adopted: no }
     decides by: not set
+    agenda:
+      action-plans: { name: Progress on action plans, rule: NA-A-14, shows: open actions }
   community-safety:
     name: Community safety partnership
     rule: NA-S-06
@@ -381,6 +385,7 @@ reviews:
         level: warn
         assumed: This comes from an earlier edition of the guidance, as quoted in partnerships' own policies. The family is also shown the report and told the publication date.
         set by case: Guidance does not set a deadline.
+      family-contact-named: { duty: Family contact named, task: Name the lead contact for the family, done: Family contact named, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, makes: family contact }
       family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: family member }
       family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: family member }
       practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: practitioner }
@@ -652,7 +657,7 @@ reviews:
         what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text }
         present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
         parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
-    stages: [Agency returns, Decision, Review]
+    stages: [Agency returns, Decision, Review, Publication]
     steps:
       agency-facts:
         duty: Agency returns
@@ -824,6 +829,28 @@ reviews:
       progress-reported: { duty: Progress on actions reported, task: Report progress on the actions, done: Progress on actions reported, who: business-manager, after: [{ action-plan: agreed }], rule: NA-A-14, reports on actions: yes, tells: adults-board, limits: [{ every: 3 months, of: action-plan }] }
       impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: business-manager, rule: NA-A-14, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
       recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: adults-board, rule: NA-A-14, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: NA-A-14 } } }
+      publication-decision:
+        duty: Decision on publication
+        task: Decide whether to publish the report
+        done: Decision on publication recorded
+        who: adults-board
+        after: [report]
+        newly required: yes
+        rule: NA-A-13
+        answers: { publish: Publish the report, withhold: Do not publish it }
+        set by case: The law does not set a deadline.
+      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: business-manager, after: [{ publication-decision: publish }], rule: NA-A-08, for each: family member }
+      publication:
+        duty: Report published
+        task: Publish the report
+        done: Report published
+        who: business-manager
+        phase: Safeguarding Adult Review, publication
+        stage: Publication
+        after: [{ publication-decision: publish }]
+        rule: NA-A-13
+        publishes: { as: review, document: review-report }
+        set by case: The law does not set a deadline.
 
   domestic-abuse-review:
     name: Domestic abuse related death review
@@ -1133,7 +1160,7 @@ reviews:
         phase: Approved
         after: [{ approval: approved }]
         rule: NA-C-30
-        asks: { report-address: { name: Where it is published, takes: web address, rule: NA-C-30 } }
+        publishes: { as: annual report, document: period-report }
 
   adults-annual-report:
     name: Adults board's annual report
@@ -1179,7 +1206,7 @@ reviews:
         phase: Approved
         after: [{ approval: approved }]
         rule: NA-A-11
-        asks: { report-address: { name: Where it is published, takes: web address, rule: NA-A-11 } }
+        publishes: { as: annual report, document: period-report }
 
   board-action-log:
     name: Board action log
@@ -1221,4 +1248,4 @@ rules:
   - rule: NA-A-13
     says: The findings of reviews must be included in the annual report. The Board decides whether to publish the review itself.
     cites: "Care Act, schedule 2"
-    level: inform
+    level: refuse

@@ -69,6 +69,13 @@ examples:
     given: [{ at: 2026-09-24 10:00, decide: decision, option: local-review, present: [safeguarding-partners/local-authority, safeguarding-partners/health, safeguarding-partners/police] }]
     then: { due: { NA-C-24: 2027-03-24 }, steps: { reviewer-appointed: open, report: waits } }
 
+  budget-and-spend:
+    name: A review has a budget and costs. The law sets no escalation, so an overspend stops nothing
+    rules: [NA-C-18]
+    from: decided
+    given: [{ cost: budget, amount: 8000 }, { cost: invoice, amount: 8500 }]
+    when: { cost: commitment, amount: 500 }
+
   reviewer-chosen:
     name: The partners appoint one of the candidates
     rules: [NA-C-18]

@@ -86,6 +86,8 @@ bodies:
     quorum: not set
     recommended quorum: { each of: [local-authority, health-partner, police], online: counts, adopted: no }
     decides by: not set
+    agenda:
+      action-plans: { name: Progress on action plans, rule: NA-C-31, shows: open actions }
 
 duties:
   yearly-report:
@@ -313,6 +315,7 @@ reviews:
         level: warn
         assumed: This comes from an earlier edition of the guidance, as quoted in partnerships' own policies. The family is also shown the report and told the publication date.
         set by case: Guidance does not set a deadline.
+      family-contact-named: { duty: Family contact named, task: Name the lead contact for the family, done: Family contact named, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, makes: family contact }
       family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: family member }
       family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: family member }
       practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: business-manager, after: [{ decision: local-review }], rule: NA-C-22, for each: practitioner }
@@ -594,7 +597,7 @@ reviews:
         phase: Approved
         after: [{ approval: approved }]
         rule: NA-C-30
-        asks: { report-address: { name: Where it is published, takes: web address, rule: NA-C-30 } }
+        publishes: { as: annual report, document: period-report }
 
   board-action-log:
     name: Board action log

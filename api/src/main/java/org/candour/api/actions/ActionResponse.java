@@ -1,4 +1,5 @@
 package org.candour.api.actions;
+import org.candour.domain.form.Option;
 
 import java.time.LocalDate;
 import java.util.List;
@@ -40,7 +41,7 @@ public record ActionResponse(
     boolean awaitsCheck,
     Optional<LocalDate> checkDue,
     Optional<Value> checkMethod,
-    List<ImpactCheckResponse> checks)
+    List<ImpactCheckResponse> checks, Optional<String> type, boolean committed)
     implements JsonResponse {
 
   /** The result of a check of whether practice changed. */
@@ -89,7 +90,6 @@ public record ActionResponse(
             .map(
                 check ->
                     new ImpactCheckResponse(
-                        check.place(), check.when(), check.result(), check.evidence()))
-            .toList());
+                        check.place(), check.when(), check.result(), check.evidence())).toList(), view.type().map(Option::id), action.acceptedAt().isPresent());
   }
 }

@@ -86,7 +86,12 @@ public final class PublishingCase {
   }
 
   /** Opens the case, in a partnership whose id ends as given. */
-  public PublishingCase(InstallationFixture installation, String suffix) {
+  public PublishingCase(InstallationFixture installation, String suffix) { this(installation, suffix, false); }
+
+/** Opens a matter with the same steps in place of the case. */
+public static PublishingCase matter(InstallationFixture installation) { return new PublishingCase(installation, "", true); }
+
+private PublishingCase(InstallationFixture installation, String suffix, boolean matter) {
     partnership = new PartnershipId("north-" + PARTNERSHIPS.incrementAndGet() + suffix);
     store = installation.store();
     InstantSource clock = () -> now;
@@ -98,7 +103,7 @@ public final class PublishingCase {
     publications = new PublicationService(store, cache, clock, storage);
     publicPage = new PublicPageService(store, cache, clock, storage);
     maintenance = new FileMaintenanceService(store, storage, clock);
-    ByteString text = policy();
+    ByteString text = matter ? ByteString.utf8(policy().utf8().replace("    referral:", "    matter: yes\n    reference prefix: ANNUAL\n    register: Annual reports\n    referral:").replace("      facts: [child-name, born]\n", "")) : policy();
     store.inTransactionWithRetry(
         tx -> {
           TenantProvisioner.open(
@@ -124,10 +129,7 @@ public final class PublishingCase {
             new Value.Text("Nia Alder"),
             "born",
             new Value.Moment(new OnDate(LocalDate.of(2019, 6, 10))));
-    reference =
-        done(casework
-                .cases()
-                .refer(
+    reference = done(matter ? casework.matters().open(who("mo"), "appraisal", Map.of("title", new Value.Text("The year")), CommandOptions.now()) : casework.cases().refer(
                     who("mo"),
                     new ReferralCommand.Refer(
                         "appraisal",

@@ -1,4 +1,5 @@
 package org.candour.application.actions;
+import org.candour.domain.form.Option;
 
 import java.time.LocalDate;
 import java.util.List;
@@ -34,7 +35,7 @@ public record ActionView(
     List<String> evidence,
     boolean reports,
     Map<String, String> names,
-    Optional<LocalDate> checkDue) {
+    Optional<LocalDate> checkDue, Optional<Option> type) {
 
   /** Creates the view of an action whose impact check has no date. */
   public ActionView(
@@ -58,8 +59,7 @@ public record ActionView(
         came,
         evidence,
         reports,
-        names,
-        Optional.empty());
+        names, Optional.empty(), Optional.empty());
   }
 
   public ActionView {

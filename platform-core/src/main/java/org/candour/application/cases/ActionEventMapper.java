@@ -96,7 +96,10 @@ record ActionEventMapper(CommandContext context, PartnershipData.Journal journal
             .recommends()
             .map(text -> "recommendation-" + nextNumber(Recommended.class))
             .or(agreeActions::recommendation);
-    agreeActions
+    Map<String, Value> parts = new HashMap<>();
+agreeActions.recommends().ifPresent(what -> parts.putAll(text(Recommended.TEXT, what)));
+agreeActions.how().ifPresent(how -> parts.putAll(text(Recommended.HOW, how)));
+agreeActions
         .recommends()
         .ifPresent(
             text ->
@@ -105,12 +108,13 @@ record ActionEventMapper(CommandContext context, PartnershipData.Journal journal
                         recommendation.orElseThrow(),
                         agreeActions.review(),
                         agreeActions.step(),
-                        Map.of(Recommended.TEXT, new Value.Text(text)))));
+                        parts)));
     long number = nextNumber(ActionAgreed.class);
     for (ActionCommand.AgreeActions.Agreed agreed : agreeActions.actions()) {
       agreed.person().ifPresent(context::requireKnownPerson);
       Map<String, Value> answers = new HashMap<>(text(ActionAgreed.TEXT, agreed.what()));
       agreed.measure().ifPresent(measure -> answers.putAll(text(ActionAgreed.MEASURE, measure)));
+agreed.type().ifPresent(type -> answers.put(ActionAgreed.TYPE, new Value.Choice(type)));
       all.add(
           new ActionAgreed(
               "action-" + number++,

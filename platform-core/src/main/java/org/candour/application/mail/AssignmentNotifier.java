@@ -48,7 +48,8 @@ public record AssignmentNotifier(
     PendingTask.in(after).stream()
         .filter(task -> !before.contains(task.code()) && !task.atMeeting(after))
         .forEach(task -> enqueueTask(task, MailKind.YOURS, place));
-    new ActionNotifier(context, caseId, caseFile(all), after).enqueue(entries);
+    FamilyContactNotifier.enqueue(context, caseId, entries);
+new ActionNotifier(context, caseId, caseFile(all), after).enqueue(entries);
     entries.stream()
         .map(JournalEntry::what)
         .filter(SittingPlanned.class::isInstance)

@@ -232,7 +232,8 @@ public record WorkListQueries(RequestContext request) {
     LocalDate today = LondonTime.dayOf(request.now());
     Set<String> ownerCodes = new HashSet<>();
     request.caller().agencies().forEach(a -> ownerCodes.add("agency:" + a));
-    if (request.caller().inBusinessUnit()) {
+    ownerCodes.add(Owner.FamilyContact.of(request.person()).code());
+if (request.caller().inBusinessUnit()) {
       ownerCodes.add(JournalWriter.UNIT);
     }
     request.data().history().versions().stream()

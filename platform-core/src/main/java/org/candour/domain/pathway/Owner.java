@@ -1,4 +1,6 @@
 package org.candour.domain.pathway;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 
 import java.time.LocalDate;
 import java.util.Map;
@@ -243,7 +245,31 @@ public sealed interface Owner {
     }
   }
 
-  /** The referrer of the case, who can be notified but owes nothing. */
+  /** The person who leads contact with the family in one case. A framework cannot name them. */
+record FamilyContact(String code) implements Owner {
+private static final String PREFIX = "family-contact:";
+
+/** Returns the owner for a person. The code is a digest, because an id may be too long for it. */
+public static FamilyContact of(PersonId person) {
+return new FamilyContact(PREFIX + UUID.nameUUIDFromBytes(person.value().getBytes(StandardCharsets.UTF_8)));
+}
+
+/** Returns the owner that a code stands for, if it is a family contact. */
+public static Optional<Owner> withCode(String code) {
+return code.startsWith(PREFIX) ? Optional.of(new FamilyContact(code)) : Optional.empty();
+}
+
+@Override
+public String name() { return "Family contact"; }
+
+@Override
+public String said() { return "the family contact"; }
+
+@Override
+public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) { return equals(of(person)); }
+}
+
+/** The referrer of the case, who can be notified but owes nothing. */
   record WhoeverReferred(String name) implements Owner {
     @Override
     public String said() {

@@ -1,4 +1,5 @@
 package org.candour.domain.pathway;
+import org.candour.domain.form.FieldKind;
 
 import java.util.List;
 import java.util.Optional;
@@ -381,4 +382,9 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       return outcomes.stream().filter(o -> o.id().equals(outcome)).findFirst();
     }
   }
+
+/** Returns the question with which a step that considers the candidates chooses one. */
+default Optional<PathwayQuestion> choiceOfCandidate() {
+return asks().stream().filter(ask -> ask.field().kind() == FieldKind.PERSON && dependsOn(RecordFigure.CANDIDATES)).findFirst();
+}
 }

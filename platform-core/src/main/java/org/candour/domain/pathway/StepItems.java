@@ -22,10 +22,10 @@ public record StepItems(
     boolean reportsOnActions,
     Optional<Integer> checkAfterMonths,
     Optional<Makes> makes,
-    Set<String> replaced) {
+    Set<String> replaced, PlanRules plan) {
 
   public static final StepItems NONE =
-      new StepItems(Optional.empty(), false, false, Optional.empty(), Optional.empty(), Set.of());
+      new StepItems(Optional.empty(), false, false, Optional.empty(), Optional.empty(), Set.of(), PlanRules.NONE);
 
   public StepItems {
     replaced = Set.copyOf(replaced);
@@ -36,7 +36,8 @@ public record StepItems(
     FAMILY_MEMBER,
     PRACTITIONER,
     PROMISE,
-    COMPLETED_ACTION,
+    ACTION,
+COMPLETED_ACTION,
     UNCHANGED_RESULT;
 
     public boolean isPeople() {
@@ -85,4 +86,7 @@ public record StepItems(
         .filter(ask -> shows(ask) || answers.containsKey(ask.field().id()))
         .toList();
   }
+
+/** Whether the step is carried out on the page of each action. */
+public boolean concernsEachAction() { return isFor(ForEach.ACTION) || isFor(ForEach.COMPLETED_ACTION); }
 }

@@ -1,4 +1,5 @@
 package org.candour.engine.access;
+import org.candour.domain.pathway.StepItems;
 
 import java.util.List;
 import java.util.Optional;
@@ -124,7 +125,7 @@ final class CaseReader {
             : holds(owner, review);
     return owes
         || mayExtend(review, step)
-        || (step.step().items().people().isPresent() && contactHandlers().isLead(person));
+        || ((step.step().items().people().isPresent() || step.step().items().isFor(StepItems.ForEach.PROMISE)) && contactHandlers().isLead(person));
   }
 
   /** Whether an agency that they speak for has been asked for a return in any review. */

@@ -37,8 +37,7 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
       long place,
       String review,
       Optional<String> step,
-      Value text,
-      Optional<RecommendationAnswered> answer) {
+      Value text, Optional<Value> how, Optional<RecommendationAnswered> answer) {
 
     /** Returns the reason given with the partnership's response. */
     public Optional<Value> reason() {
@@ -75,7 +74,7 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
                 known.place(),
                 recommended.review(),
                 recommended.step(),
-                recommended.answers().getOrDefault(Recommended.TEXT, new Value.NotKnown()),
+                recommended.answers().getOrDefault(Recommended.TEXT, new Value.NotKnown()), Optional.ofNullable(recommended.answers().get(Recommended.HOW)),
                 Optional.empty()));
       } else if (event instanceof RecommendationAnswered answered) {
         recommendations.computeIfPresent(
@@ -86,7 +85,7 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
                     made.place(),
                     made.review(),
                     made.step(),
-                    made.text(),
+                    made.text(), made.how(),
                     Optional.of(answered)));
       } else if (event instanceof ActionAgreed actionAgreed) {
         actions.put(
@@ -117,9 +116,9 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
             known.happened(),
             known.entry().metadata().by().person(),
             event instanceof ActionReported actionReported
-                ? ActionStatus.state(actionReported.progress())
+                ? before.stateAfter(actionReported.progress())
                 : answered(before.state(), (ActionAnswered) event),
-            Optional.ofNullable(event.answers().get(ActionReported.TEXT))));
+            Optional.ofNullable(event.answers().get(ActionReported.TEXT))), event instanceof ActionReported);
   }
 
   private static State answered(State before, ActionAnswered actionAnswered) {

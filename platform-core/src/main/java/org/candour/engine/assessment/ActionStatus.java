@@ -1,4 +1,6 @@
 package org.candour.engine.assessment;
+import org.candour.domain.form.Option;
+import org.candour.domain.pathway.PlanRules;
 
 import java.time.LocalDate;
 import java.util.List;
@@ -19,6 +21,8 @@ import org.candour.domain.time.EventTime;
  * @param what the description of the action
  * @param agreed when it was agreed
  * @param said the progress reports and responses since then, in order
+ * @param type the type chosen for it; empty for the default
+ * @param acceptedAt the sequence number of its present owner's acceptance or first report
  */
 public record ActionStatus(
     String action,
@@ -33,7 +37,7 @@ public record ActionStatus(
     EventTime agreed,
     State state,
     List<Update> said,
-    ActionImpact impact) {
+    ActionImpact impact, Optional<String> type, Optional<Long> acceptedAt) {
   public ActionStatus {
     said = List.copyOf(said);
   }
@@ -92,7 +96,7 @@ public record ActionStatus(
         agreed,
         State.AGREED,
         List.of(),
-        ActionImpact.of(actionAgreed));
+        ActionImpact.of(actionAgreed), Optional.ofNullable(actionAgreed.answers().get(ActionAgreed.TYPE)).map(Value::open).filter(Value.Choice.class::isInstance).map(chosen -> ((Value.Choice) chosen).option()), Optional.empty());
   }
 
   /** Returns a copy that is unlinked from its recommendation unless that is one of these. */
@@ -112,7 +116,7 @@ public record ActionStatus(
             agreed,
             state,
             said,
-            impact);
+            impact, type, acceptedAt);
   }
 
   ActionStatus changed(ActionChanged actionChanged) {
@@ -129,10 +133,10 @@ public record ActionStatus(
         agreed,
         state,
         said,
-        impact);
+        impact, type, acceptedAt.filter(earlier -> agency.equals(actionChanged.agency())));
   }
 
-  ActionStatus withUpdate(Update update) {
+  ActionStatus withUpdate(Update update, boolean fromOwner) {
     List<Update> more = new java.util.ArrayList<>(said);
     more.add(update);
     return new ActionStatus(
@@ -148,7 +152,7 @@ public record ActionStatus(
         agreed,
         update.came(),
         more,
-        impact);
+        impact, type, fromOwner ? acceptedAt.or(() -> Optional.of(update.place())) : acceptedAt);
   }
 
   ActionStatus withImpact(ActionImpact changed) {
@@ -164,8 +168,7 @@ public record ActionStatus(
         what,
         agreed,
         state,
-        said,
-        changed);
+        said, changed, type, acceptedAt);
   }
 
   /** Returns the latest check since the action was signed off as completed. */
@@ -219,11 +222,17 @@ public record ActionStatus(
         .reduce((first, second) -> second);
   }
 
-  static State state(ActionReported.Progress progress) {
+  State stateAfter(ActionReported.Progress progress) {
     return switch (progress) {
-      case UNDER_WAY -> State.UNDER_WAY;
+      case COMMITTED -> state;
+case UNDER_WAY -> State.UNDER_WAY;
       case DONE -> State.DONE;
       case CANNOT -> State.CANNOT;
     };
   }
+
+/** Returns its type among those of its review, if the review has types. */
+public Optional<Option> typeIn(ReviewType review) {
+return PlanRules.actionTypesOf(review).stream().filter(each -> type.map(each.id()::equals).orElse(true)).findFirst();
+}
 }

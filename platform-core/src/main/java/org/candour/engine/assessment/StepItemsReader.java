@@ -1,4 +1,5 @@
 package org.candour.engine.assessment;
+import org.candour.domain.pathway.Owner;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -70,7 +71,8 @@ final class StepItemsReader {
                   contacts().promises().stream()
                       .flatMap(promise -> promise.closed().stream())
                       .map(KnownEntry::place));
-      case COMPLETED_ACTION ->
+      case ACTION -> acceptances(step, guarded.get());
+case COMPLETED_ACTION ->
           actions().stream().anyMatch(ActionStatus::awaitsCheck)
               ? guarded.get()
               : finished(step, checks().map(ActionImpact.Check::place));
@@ -110,11 +112,22 @@ final class StepItemsReader {
                                 "Everyone on the list has been left out, with a reason."))));
   }
 
-  /** The first report lets later steps start. The duty ends with a report on the finished plan. */
+  private StepStatus acceptances(Step step, StepStatus guarded) {
+return guarded.state() != State.OPEN || actions().stream().anyMatch(action -> action.state().isOpen() && action.acceptedAt().isEmpty())
+? guarded : finished(step, actions().stream().flatMap(action -> action.acceptedAt().stream()));
+}
+
+/** Returns the actions of the type that a step reports on; none if it names no type. */
+List<ActionStatus> actionsOfItsType(Step step) {
+return step.items().plan().forType().stream()
+.flatMap(id -> actions().stream().filter(action -> action.typeIn(type).filter(own -> own.id().equals(id)).isPresent())).toList();
+}
+
+/** The first report lets later steps start. The duty ends with a report on the finished plan. */
   private StepStatus progressReports(StepStatus reported) {
     long place = reported.place().orElse(0L);
-    boolean finished =
-        actions().stream()
+    List<ActionStatus> typed = actionsOfItsType(reported.step());
+boolean finished = (typed.isEmpty() ? actions() : typed).stream()
             .allMatch(
                 action ->
                     !action.state().isOpen()
@@ -167,11 +180,12 @@ final class StepItemsReader {
   List<StepDeadline> deadlines(StepStatus status) {
     Step step = status.step();
     if (status.state() == State.OPEN && step.items().isFor(ForEach.PROMISE)) {
-      return contacts().promises().stream()
+      Owner owner = Contacts.lead(index.all().stream().map(KnownEntry::entry).toList()).<Owner>map(Owner.FamilyContact::of).orElse(step.owner());
+return contacts().promises().stream()
           .filter(Promise::isOpen)
           .map(
               promise ->
-                  deadline(step, promise.by(), promise.place(), "Promised to the family by "))
+                  deadline(step, owner, promise.by(), promise.place(), "Promised to the family by "))
           .toList();
     }
     if (status.state() == State.OPEN && step.items().isFor(ForEach.COMPLETED_ACTION)) {
@@ -182,9 +196,7 @@ final class StepItemsReader {
                       .checkDue(type)
                       .map(
                           day ->
-                              deadline(
-                                  step,
-                                  day,
+                              deadline(step, step.owner(), day,
                                   action.place(),
                                   "The impact of a completed action is to be checked by "))
                       .stream())
@@ -193,15 +205,14 @@ final class StepItemsReader {
     return List.of();
   }
 
-  private StepDeadline deadline(Step step, LocalDate day, long place, String introduction) {
+  private StepDeadline deadline(Step step, Owner owner, LocalDate day, long place, String introduction) {
     Instant end = LondonTime.endOf(day);
     return new StepDeadline(
         review.id(),
         step.id(),
         step.taskName(),
         step.rule(),
-        step.owner().code(),
-        step.owner().name(),
+        owner.code(), owner.name(),
         false,
         about.isBefore(end) ? StepDeadline.State.OPEN : StepDeadline.State.OVERDUE,
         Optional.empty(),

@@ -292,7 +292,11 @@ public final class StepReader {
       return StepStatus.bare(step, State.NOT_ASKED, List.of());
     }
     List<Reason> waits = new ArrayList<>(prohibitions.notKnown(step, Optional.empty()));
-    if (step.guard().onlyWhen().isPresent()) {
+    boolean hasItsActions = !items.actionsOfItsType(step).isEmpty();
+if (!hasItsActions && step.items().plan().forType().isPresent() && step.guard().onlyWhen().isEmpty()) {
+return StepStatus.bare(step, State.NOT_ASKED, List.of());
+}
+if (!hasItsActions && step.guard().onlyWhen().isPresent()) {
       Finding finding = evaluate(step.guard().onlyWhen().get());
       if (finding.answer() == Answer.NO) {
         return StepStatus.bare(step, State.NOT_ASKED, List.of());

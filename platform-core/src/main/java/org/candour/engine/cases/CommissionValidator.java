@@ -1,4 +1,6 @@
 package org.candour.engine.cases;
+import java.time.Instant;
+import org.candour.engine.validation.KnownEntry;
 
 import java.util.HashMap;
 import java.util.List;
@@ -157,7 +159,8 @@ record CommissionValidator(
     if (commission.isAppointed(candidate)) {
       result.addViolation(Reason.integrity("candidate", "This candidate is already appointed."));
     }
-    // The first appointment also completes the step, which validates these answers itself.
+    requireChosen(candidate);
+// The first appointment also completes the step, which validates these answers itself.
     if (status().state() == StepStatus.State.MET) {
       ReferralValidator.AnswerSetValidator.validate(
           step.asks(),
@@ -173,7 +176,27 @@ record CommissionValidator(
             .orElseGet(() -> NarrativeCheck.optional(answers, CommissionEvent.REASON)));
   }
 
-  private Optional<String> whyReasonIsNeeded(Candidate candidate) {
+  /** The latest choice binds the appointment. */
+private void requireChosen(Candidate candidate) {
+for (StepStatus choosing : roles.review().steps()) {
+choosing.step().choiceOfCandidate()
+.filter(question -> KnownEntry.upTo(Instant.MAX, roles.caseFile().journal()).stream()
+.filter(entry -> choosing.place().equals(Optional.of(entry.place())))
+.flatMap(entry -> Stream.ofNullable(entry.what().answers().get(question.field().id())))
+.anyMatch(chosen -> !candidate.isNamedBy(chosen)))
+.ifPresent(question -> result.addViolation(Reason.of(question.rule().orElse(choosing.step().rule()), "This is not the candidate chosen by " + choosing.step().owner().said() + ".")
+.withRemedy("Appoint that candidate, or record a new choice under “" + choosing.step().taskName() + "”.")));
+}
+}
+
+/** Refuses the choice of a person who is not a candidate. */
+static void checkChoice(Step step, String review, Map<String, Value> answers, CaseFile caseFile, ValidationResult result) {
+step.choiceOfCandidate().map(question -> question.field().id())
+.filter(id -> Stream.ofNullable(answers.get(id)).anyMatch(chosen -> Commission.in(caseFile.journal(), review).candidates().stream().noneMatch(candidate -> candidate.isNamedBy(chosen))))
+.ifPresent(id -> result.addViolation(Reason.input(id, "Enter the name of one of this review’s candidates.")));
+}
+
+private Optional<String> whyReasonIsNeeded(Candidate candidate) {
     if (Candidate.criteria(step, context.assessment().facts()).stream()
         .anyMatch(candidate::fails)) {
       return Optional.of(

@@ -19,7 +19,7 @@ record StepItemsValidator(CaseContext context, CaseFile caseFile, ValidationResu
   void validate(String review, Step step, String option) {
     StepItems items = step.items();
     if (items.isFor(ForEach.PROMISE)
-        || items.isFor(ForEach.COMPLETED_ACTION)
+        || items.concernsEachAction()
         || items.fills(Makes.FAMILY_CONTACT)) {
       String where =
           items.concernsContacts() ? "on the family contact page" : "on each action’s page";

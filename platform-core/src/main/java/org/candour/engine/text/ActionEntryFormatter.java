@@ -114,7 +114,8 @@ record ActionEntryFormatter(CaseNames names) {
 
   private static String progressText(ActionReported.Progress progress) {
     return switch (progress) {
-      case UNDER_WAY -> "in progress";
+      case COMMITTED -> "accepted by its owner";
+case UNDER_WAY -> "in progress";
       case DONE -> "sent for sign-off";
       case CANNOT -> "cannot be completed";
     };

@@ -1,4 +1,11 @@
 package org.candour.application.contacts;
+import java.time.Duration;
+import org.candour.application.mail.MailItem;
+import org.candour.application.StubPolicyTextService;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.mail.MailOutbox;
+import org.candour.application.store.PersonRow;
+import org.candour.domain.tenancy.PersonId;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -136,4 +143,17 @@ class ContactServiceTest {
     assertThat(scenario.casework().lists().find(officer, scenario.reference(), 1).rows())
         .hasSize(1);
   }
+
+@Test
+void emails_the_person_who_is_named_as_the_lead(TestStore db) {
+new PanelFixture(db, TestStore.NOW).appoint("officer", "police", "agency", Optional.empty());
+PersonId officer = new PersonId("officer");
+db.run(tx -> tx.appointments().upsertPerson(db.here(), new PersonRow(officer, "Officer", Optional.of("officer@example.org"))));
+Scenario scenario = Scenario.on(db);
+
+scenario.execute(new ContactCommand.NameFamilyContact(officer));
+
+MailOutbox outbox = new MailOutbox(db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> TestStore.NOW.plus(Duration.ofHours(1)));
+assertThat(outbox.next(db.here()).orElseThrow().items()).extracting(MailItem::subject).contains("You are the family contact (" + scenario.reference() + ")");
+}
 }

@@ -1,4 +1,6 @@
 package org.candour.config.body;
+import org.candour.domain.body.AgendaItem.Shows;
+import org.candour.config.parser.KeywordSet;
 
 import java.time.Month;
 import java.util.List;
@@ -17,7 +19,9 @@ import org.candour.domain.body.AgendaItem.Publicity;
  * Parses a body's standing agenda items, each for every meeting or for meetings in given months.
  */
 final class AgendaParser {
-  private final FrameworkParseContext context;
+  private static final KeywordSet<Shows> SHOWS = new KeywordSet<>(Shows.OPEN_ACTIONS).and(Shows.OPEN_ACTIONS.keyword(), Shows.OPEN_ACTIONS).and(Shows.OVERDUE_ACTIONS.keyword(), Shows.OVERDUE_ACTIONS);
+
+private final FrameworkParseContext context;
 
   AgendaParser(FrameworkParseContext context) {
     this.context = context;
@@ -44,8 +48,7 @@ final class AgendaParser {
             : exempt ? Publicity.EXEMPT : Publicity.NOT_SET,
         exempt ? Optional.of(section.text("because")) : Optional.empty(),
         section.items("lists").stream()
-            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::listing))
-            .toList());
+            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::listing)).toList(), section.optionalText("shows").map(text -> SHOWS.of(Optional.of(text), context.frameworkErrors())));
   }
 
   private AgendaItem.Listing listing(YamlSection section) {

@@ -42,7 +42,8 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
     PROMISE,
     RECOMMENDATION,
     ACTION,
-    COMPLETED_ACTION,
+    ACCEPTED_ACTION,
+COMPLETED_ACTION,
     IMPROVED_RESULT,
     UNCHANGED_RESULT;
 
@@ -77,7 +78,8 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
                   Map.of(ContactFields.PROMISE, INVENTED)));
       case RECOMMENDATION -> recommend();
       case ACTION -> agreeAction();
-      case COMPLETED_ACTION -> completeAction();
+      case ACCEPTED_ACTION -> submit(new ActionReported(first(each -> each.acceptedAt().isEmpty()).orElseGet(this::agreeAction), ActionReported.Progress.COMMITTED, Map.of(ActionReported.TEXT, INVENTED)));
+case COMPLETED_ACTION -> completeAction();
       case IMPROVED_RESULT -> check(ImpactChecked.Result.IMPROVED);
       case UNCHANGED_RESULT -> check(ImpactChecked.Result.UNCHANGED);
     }
@@ -132,7 +134,7 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
             "recommendation-" + (count(Recommended.class) + 1),
             runner.review(action),
             Optional.empty(),
-            Map.of(Recommended.TEXT, INVENTED)));
+            Map.of(Recommended.TEXT, INVENTED, Recommended.HOW, INVENTED)));
   }
 
   private String agreeAction() {

@@ -1,4 +1,5 @@
 package org.candour.config.parser;
+import org.candour.domain.pathway.PlanRules;
 
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -15,7 +16,7 @@ record StepItemsParser(FrameworkParseContext context) {
           .and("family member", ForEach.FAMILY_MEMBER)
           .and("practitioner", ForEach.PRACTITIONER)
           .and("promise", ForEach.PROMISE)
-          .and("completed action", ForEach.COMPLETED_ACTION)
+          .and("action", ForEach.ACTION).and("completed action", ForEach.COMPLETED_ACTION)
           .and("unchanged result", ForEach.UNCHANGED_RESULT);
   private static final KeywordSet<Makes> MADE =
       new KeywordSet<>(Makes.ACTIONS)
@@ -36,7 +37,8 @@ record StepItemsParser(FrameworkParseContext context) {
         step.flag("reports on actions", false),
         keyword(step, "check after", MONTHS),
         keyword(step, "makes", MADE),
-        step.texts("in place of").stream().map(YamlNode.Text::text).collect(Collectors.toSet()));
+        step.texts("in place of").stream().map(YamlNode.Text::text).collect(Collectors.toSet()),
+new PlanRules(new FieldParser(context).options(step, "action types"), step.optionalText("for actions of type").map(YamlNode.Text::text), step.flag("each says how", false)));
   }
 
   private <T> Optional<T> keyword(YamlSection step, String key, KeywordSet<T> keywords) {

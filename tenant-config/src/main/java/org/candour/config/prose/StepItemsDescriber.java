@@ -1,4 +1,6 @@
 package org.candour.config.prose;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.pathway.PlanRules;
 
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
@@ -30,7 +32,9 @@ record StepItemsDescriber(Step step, ClauseCollector clauses) {
                         + (months == 1 ? " month" : " months")
                         + " after the action was done, unless another date is booked."));
     items.makes().ifPresent(list -> add("makes", "Responsibility", made(list)));
-    step.asks().stream()
+    addPlanRules(items.plan());
+step.choiceOfCandidate().ifPresent(question -> add("asks", "Responsibility", "Only the candidate named under " + FrameworkDisplayNames.quoted(question.field().label()) + " can be appointed."));
+step.asks().stream()
         .filter(question -> !items.shows(question))
         .forEach(
             question ->
@@ -42,13 +46,24 @@ record StepItemsDescriber(Step step, ClauseCollector clauses) {
                         + ", so the form does not ask it."));
   }
 
-  private static String repeated(StepItems.ForEach list) {
+  private void addPlanRules(PlanRules plan) {
+if (!plan.actionTypes().isEmpty()) {
+add("action types", "Responsibility", "Each action has one of these types, the first unless another is chosen: " + Sentence.or(plan.actionTypes().stream().map(type -> FrameworkDisplayNames.quoted(type.label())).toList()) + ".");
+}
+plan.forType().ifPresent(type -> add("for actions of type", "When", "This covers the actions of the type " + FrameworkDisplayNames.quoted(Sentence.ofId(type)) + ". It is needed whenever there is one, whatever its other conditions."));
+if (plan.sayHow()) {
+add("each says how", "Responsibility", "Each recommendation must say what practice needs to change, and how.");
+}
+}
+
+private static String repeated(StepItems.ForEach list) {
     return switch (list) {
       case FAMILY_MEMBER ->
           "This is recorded for each member of the family, or the reason why not.";
       case PRACTITIONER -> "This is recorded for each practitioner, or the reason why not.";
       case PROMISE -> "This is needed for each promise to the family, by the date promised.";
-      case COMPLETED_ACTION ->
+      case ACTION -> "This is completed when the owner of every action has accepted it or reported on it.";
+case COMPLETED_ACTION ->
           "This is needed for each completed action that has a measure of success.";
       case UNCHANGED_RESULT ->
           "This is needed whenever an impact check finds that practice is unchanged.";

@@ -76,7 +76,7 @@ public record ActionPage(
         address,
         String.join(": ", view.came()),
         words,
-        view.reports() && !view.caller().closed() ? progress(formData) : List.of(),
+        view.reports() && !view.caller().closed() ? progress(view.action(), formData) : List.of(),
         manages && view.action().state().waits(),
         manages && !open,
         manages && open
@@ -132,7 +132,7 @@ public record ActionPage(
                 .map(
                     update ->
                         new Update(
-                            update.came().words(),
+                            update.came() == ActionStatus.State.AGREED ? "Accepted by the owner" : update.came().words(),
                             update.when().words(),
                             view.name(update.by()),
                             update.text().map(text -> text.words()).orElse("")))
@@ -141,14 +141,14 @@ public record ActionPage(
     return all;
   }
 
-  private static List<Pick> progress(FormData formData) {
-    return Arrays.stream(Progress.values())
+  private static List<Pick> progress(ActionStatus action, FormData formData) { return Arrays.stream(Progress.values()).filter(progress -> progress != Progress.COMMITTED || action.acceptedAt().isEmpty())
         .map(
             progress ->
                 new Pick(
                     ActionForm.code(progress),
                     switch (progress) {
-                      case UNDER_WAY -> "In progress";
+                      case COMMITTED -> "We accept this action";
+case UNDER_WAY -> "In progress";
                       case DONE -> "Completed";
                       case CANNOT -> "Cannot be completed";
                     },

@@ -1,4 +1,6 @@
 package org.candour.web.actions;
+import org.candour.domain.form.Option;
+import org.candour.domain.pathway.PlanRules;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +33,7 @@ public record AddActionsPage(
     String back,
     List<Pick> from,
     List<Pick> recommendations,
-    String recommends,
+    String recommends, boolean asksHow, String how,
     List<Entry> actions,
     CommandOptionFields terms,
     ErrorSummary errors) {
@@ -44,7 +46,7 @@ public record AddActionsPage(
       List<ActionOwner.Group> owners,
       Question.Parts by,
       String measure,
-      boolean needsMeasure) {}
+      boolean needsMeasure, List<Pick> types) {}
 
   /** Returns the slots that are initially collapsed. */
   public List<Entry> more() {
@@ -65,7 +67,7 @@ public record AddActionsPage(
         view.assessment().plan().recommendations().stream()
             .map(recommendation -> pick(recommendation, formData))
             .toList(),
-        formData.text(AddActionsForm.RECOMMENDS),
+        formData.text(AddActionsForm.RECOMMENDS), view.assessment().reviews().stream().anyMatch(review -> PlanRules.mustSayHow(review.type())), formData.text(AddActionsForm.HOW),
         IntStream.rangeClosed(1, AddActionsForm.ROOM)
             .mapToObj(
                 number ->
@@ -74,14 +76,14 @@ public record AddActionsPage(
                         agencies,
                         formData,
                         view.assessment().reviews().stream()
-                            .anyMatch(review -> ActionValidator.needsMeasures(review.type()))))
+                            .anyMatch(review -> ActionValidator.needsMeasures(review.type())), types(view, number, formData)))
             .toList(),
         CommandOptionFields.of(formData, false, "", wrong),
         ErrorSummary.of(wrong));
   }
 
   private static Entry entry(
-      int number, List<AgencyRepresentatives> agencies, FormData formData, boolean needsMeasure) {
+      int number, List<AgencyRepresentatives> agencies, FormData formData, boolean needsMeasure, List<Pick> types) {
     String measure = formData.text(AddActionsForm.MEASURE + number);
     String owner = formData.text(AddActionsForm.OWNER + number);
     String what = formData.text(AddActionsForm.WHAT + number);
@@ -91,11 +93,16 @@ public record AddActionsPage(
         what,
         ActionOwner.groups(agencies, owner),
         Question.Parts.of(AddActionsForm.BY + number, formData),
-        measure,
-        needsMeasure);
+        measure, needsMeasure, types);
   }
 
-  private static Pick pick(ActionPlan.Recommendation recommendation, FormData formData) {
+  /** The first type has no value, because it is the default and suits a review without types too. */
+private static List<Pick> types(CaseView view, int number, FormData formData) {
+List<Option> types = view.assessment().reviews().stream().flatMap(review -> PlanRules.actionTypesOf(review.type()).stream()).distinct().toList();
+return types.stream().map(type -> new Pick(type.equals(types.get(0)) ? "" : type.id(), type.label(), formData.is(AddActionsForm.TYPE + number, type.id()))).toList();
+}
+
+private static Pick pick(ActionPlan.Recommendation recommendation, FormData formData) {
     String text = recommendation.text().words();
     return new Pick(
         recommendation.recommendation(),

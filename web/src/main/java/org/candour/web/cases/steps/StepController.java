@@ -131,7 +131,7 @@ public class StepController {
         .flatMap(status -> status.step(step))
         .map(status -> status.step().items())
         .filter(
-            items -> items.concernsContacts() || items.isFor(StepItems.ForEach.COMPLETED_ACTION))
+            items -> items.concernsContacts() || items.concernsEachAction())
         .map(
             items ->
                 CaseHeader.url(view.caller(), reference)

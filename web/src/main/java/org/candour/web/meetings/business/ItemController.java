@@ -1,4 +1,7 @@
 package org.candour.web.meetings.business;
+import org.candour.application.actions.ActionSearchCriteria.ProgressFilter;
+import org.candour.application.actions.ActionSearchCriteria;
+import org.candour.domain.body.AgendaItem;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -134,8 +137,13 @@ public class ItemController extends AbstractBusinessController {
                 view.caller().who(), new AttachmentTarget.AtMeeting(body, meeting, Optional.of(id)))
             .map(FilesView::files)
             .orElse(List.of());
-    return ItemPage.of(view, item(view), papers, form, wrong);
-  }
+    return ItemPage.of(view, item(view), papers, item(view).item().standing().flatMap(AgendaItem::shows).map(shows -> monitored(view, shows)).stream().toList(), form, wrong);
+}
+
+private ItemPage.Monitored monitored(BusinessView view, AgendaItem.Shows shows) {
+ProgressFilter which = shows == AgendaItem.Shows.OVERDUE_ACTIONS ? ProgressFilter.OVERDUE : ProgressFilter.OPEN;
+return new ItemPage.Monitored(which.label() + " actions", casework.actions().listAll(view.caller().who(), new ActionSearchCriteria("", "", which, "")));
+}
 
   @GET
   @Path("change")

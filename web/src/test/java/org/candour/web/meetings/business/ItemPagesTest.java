@@ -36,7 +36,7 @@ class ItemPagesTest {
           TestPageRenderer.page(
               "meetings/business/item.vm",
               layout,
-              ItemPage.of(view, item, List.of(), FormData.empty(), List.of()));
+              ItemPage.of(view, item, List.of(), List.of(), FormData.empty(), List.of()));
       String motion =
           TestPageRenderer.page("meetings/business/motion.vm", layout, form.page(form.validate()));
 
