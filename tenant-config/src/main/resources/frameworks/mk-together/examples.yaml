@@ -975,17 +975,28 @@ examples:
       - { when: { choose: bob }, then: { steps: { reviewer: met } } }
 
   candidates-are-independent:
-    name: A candidate who works for a partner agency, or is not independent, cannot be appointed
+    name: An independent candidate can be appointed
     rules: [MK-B-09]
     from: child-review-decided
-    given:
-      - { candidate: ann, amount: 5000 }
-      - { candidate: bob, amount: 5000, answers: { reviewer-independent: no } }
-      - { candidate: tvp, amount: 5000 }
-    rows:
-      - { given: [{ do: best-value, answers: { chosen-candidate: ann } }], when: { choose: ann }, then: { steps: { reviewer: met } } }
-      - { given: [{ do: best-value, answers: { chosen-candidate: bob } }], when: { choose: bob, reason: He is free next week. }, then: { refused: [MK-B-09] } }
-      - { given: [{ do: best-value, answers: { chosen-candidate: tvp } }], when: { choose: tvp }, then: { refused: [MK-B-09] } }
+    given: [{ candidate: ann, amount: 5000 }, { do: best-value, answers: { chosen-candidate: ann } }]
+    when: { choose: ann }
+    then: { steps: { reviewer: met } }
+
+  a-candidate-who-is-not-independent:
+    name: A candidate who is not independent cannot be appointed, even if chosen
+    rules: [MK-B-09]
+    from: child-review-decided
+    given: [{ candidate: bob, amount: 5000, answers: { reviewer-independent: no } }, { do: best-value, answers: { chosen-candidate: bob } }]
+    when: { choose: bob, reason: He is free next week. }
+    then: { refused: [MK-B-09] }
+
+  a-candidate-from-an-agency:
+    name: A candidate who works for a partner agency cannot be appointed, even if chosen
+    rules: [MK-B-09]
+    from: child-review-decided
+    given: [{ candidate: tvp, amount: 5000 }, { do: best-value, answers: { chosen-candidate: tvp } }]
+    when: { choose: tvp }
+    then: { refused: [MK-B-09] }
 
   over-budget:
     name: With a budget of £8,000, costs of £5,000 and £3,500 must be escalated
