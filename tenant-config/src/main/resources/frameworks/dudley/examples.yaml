@@ -645,6 +645,13 @@ examples:
     when: { at: 2026-07-14, held: {} }
     then: { agenda: { adults-board: [action-plans], childrens-group: [action-plans], sar-panel: [communications] } }
 
+  meeting-by-video:
+    name: A meeting held only by video needs a reason
+    rules: [DU-D-01]
+    from: meeting-day
+    when: { decide: rapid-review, option: cspr, present: { rapid-review-meeting/local-authority: remote, rapid-review-meeting/health: remote, rapid-review-meeting/police: remote } }
+    then: { marked: { note: [DU-C-01, DU-D-01] } }
+
   reviewer-of-this-review:
     name: The reviewer who is commissioned carries out the interviews
     rules: [DU-R-02]

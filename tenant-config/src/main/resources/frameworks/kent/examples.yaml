@@ -315,6 +315,13 @@ examples:
     when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], answers: { more-learning: none } }
     then: { steps: { decision: met } }
 
+  meeting-by-video:
+    name: A meeting held only by video is flagged unless a reason is given
+    rules: [KE-D-02]
+    from: to-decide
+    when: { decide: decision, option: lcspr, present: { director-integrated: remote, detective-superintendent: remote, designated-nurse: remote } }
+    then: { marked: { note: [KE-D-02, KE-J-01] } }
+
   not-minuted:
     name: A meeting without minutes does not decide
     rules: [KE-D-03]

@@ -2241,7 +2241,7 @@ examples:
     name: Once the plan is agreed, the owner of each action accepts it
     rules: [MK-N-11]
     from: report-signed-off
-    given: [{ add: [action, action] }, { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, { add: accepted action }]
+    given: [{ add: [recommendation, action, action] }, { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, { add: accepted action }]
     rows:
       - { then: { steps: { actions-accepted: open } } }
       - { when: { add: accepted action }, then: { steps: { actions-accepted: met } } }

@@ -1,5 +1,4 @@
 package org.candour.api.actions;
-import org.candour.domain.form.Option;
 
 import java.time.LocalDate;
 import java.util.List;
@@ -7,6 +6,7 @@ import java.util.Optional;
 import org.candour.api.json.JsonResponse;
 import org.candour.application.actions.ActionView;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Option;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
@@ -41,7 +41,9 @@ public record ActionResponse(
     boolean awaitsCheck,
     Optional<LocalDate> checkDue,
     Optional<Value> checkMethod,
-    List<ImpactCheckResponse> checks, Optional<String> type, boolean committed)
+    List<ImpactCheckResponse> checks,
+    Optional<String> type,
+    boolean committed)
     implements JsonResponse {
 
   /** The result of a check of whether practice changed. */
@@ -90,6 +92,9 @@ public record ActionResponse(
             .map(
                 check ->
                     new ImpactCheckResponse(
-                        check.place(), check.when(), check.result(), check.evidence())).toList(), view.type().map(Option::id), action.acceptedAt().isPresent());
+                        check.place(), check.when(), check.result(), check.evidence()))
+            .toList(),
+        view.type().map(Option::id),
+        action.acceptedAt().isPresent());
   }
 }

@@ -20,7 +20,8 @@ public record RecommendationsResponse(List<RecommendationResponse> recommendatio
   public record RecommendationResponse(
       String recommendation,
       String review,
-      Value text, Optional<Value> how,
+      Value text,
+      Optional<Value> how,
       boolean answered,
       Optional<ActionPlanEvent.RecommendationAnswered.Response> response,
       Optional<Value> reason,
@@ -36,7 +37,8 @@ public record RecommendationsResponse(List<RecommendationResponse> recommendatio
                     new RecommendationResponse(
                         each.recommendation(),
                         each.review(),
-                        each.text(), each.how(),
+                        each.text(),
+                        each.how(),
                         !unanswered.contains(each),
                         plan.response(each),
                         each.reason(),

@@ -20,7 +20,8 @@ public final class ActionCommandParser {
         json.optionalText("step"),
         json.optionalText("recommendation"),
         json.optionalNarrative("recommends"),
-        actions(json), json.optionalNarrative("how"));
+        actions(json),
+        json.optionalNarrative("how"));
   }
 
   /** Parses the list {@code actions}. */
@@ -34,7 +35,8 @@ public final class ActionCommandParser {
                     jsonRequest.text("agency"),
                     jsonRequest.optionalPerson("person"),
                     jsonRequest.day("by"),
-                    jsonRequest.optionalNarrative("measure"), jsonRequest.optionalText("type"))));
+                    jsonRequest.optionalNarrative("measure"),
+                    jsonRequest.optionalText("type"))));
   }
 
   static CaseCommand change(JsonRequest json, Framework framework) {

@@ -1,5 +1,4 @@
 package org.candour.deploy.demo;
-import org.candour.application.command.ContactCommand;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -23,6 +22,7 @@ import org.candour.application.command.CommissionCommand.RecordCandidate;
 import org.candour.application.command.CommissionCommand.RecordCost;
 import org.candour.application.command.CommissionCommand.RemoveReviewer;
 import org.candour.application.command.CommissionCommand.ReplyAsReviewer;
+import org.candour.application.command.ContactCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.PersonCommand;
 import org.candour.application.command.ProgressCommand;
@@ -72,7 +72,7 @@ class ReviewerAppointmentTest {
   private static final TenantUser MANAGER = who("grace-adeyemi");
   private static final TenantUser REVIEWER = who("miriam-aldous");
   private static final String REVIEW = "review-1";
-private static final String PROMISE = "Keep a promise to the family";
+  private static final String PROMISE = "Keep a promise to the family";
   private static final AtomicLong MILLIS = new AtomicLong();
   private static final InstantSource CLOCK = () -> START.plusMillis(MILLIS.getAndIncrement());
 
@@ -178,16 +178,24 @@ private static final String PROMISE = "Keep a promise to the family";
             Optional.empty(),
             criteria));
     DemoScriptRunner.requireSuccess(choose(name));
-List<Candidate> all = review(MANAGER).commission().candidates();
+    List<Candidate> all = review(MANAGER).commission().candidates();
     return all.get(all.size() - 1).place();
   }
 
   private Outcome<?> choose(String name) {
-Map<String, Value> answers = Map.of("chosen-candidate", new Value.Text(name), "best-value", new Value.Text("Invented."));
-return casework.cases().execute(who("susan-bright"), reference, new ProgressCommand.DoStep(REVIEW, "best-value", Optional.empty(), Optional.empty(), answers), CommandOptions.now());
-}
+    Map<String, Value> answers =
+        Map.of("chosen-candidate", new Value.Text(name), "best-value", new Value.Text("Invented."));
+    return casework
+        .cases()
+        .execute(
+            who("susan-bright"),
+            reference,
+            new ProgressCommand.DoStep(
+                REVIEW, "best-value", Optional.empty(), Optional.empty(), answers),
+            CommandOptions.now());
+  }
 
-private static AppointReviewer appoint(long candidate) {
+  private static AppointReviewer appoint(long candidate) {
     return new AppointReviewer(REVIEW, candidate, Optional.of("Available now."), Map.of(), true);
   }
 
@@ -319,32 +327,42 @@ private static AppointReviewer appoint(long candidate) {
   }
 
   @Test
-void only_the_candidate_whom_the_group_last_chose_is_appointed() {
-removeReviewer();
-long una = addCandidateWithinBudget("una@example.org");
-long ivo = addCandidate("Ivo Lane", "ivo.lane@example.org", 400_000);
+  void only_the_candidate_whom_the_group_last_chose_is_appointed() {
+    removeReviewer();
+    long una = addCandidateWithinBudget("una@example.org");
+    long ivo = addCandidate("Ivo Lane", "ivo.lane@example.org", 400_000);
 
-assertThat(refusal(choose("Ivo"))).contains("one of this review’s candidates");
-assertThat(refusal(execute(MANAGER, appoint(una)))).contains("not the candidate chosen");
-done(MANAGER, appoint(ivo));
-}
+    assertThat(refusal(choose("Ivo"))).contains("one of this review’s candidates");
+    assertThat(refusal(execute(MANAGER, appoint(una)))).contains("not the candidate chosen");
+    done(MANAGER, appoint(ivo));
+  }
 
-@Test
-void an_open_promise_moves_to_the_work_list_of_whoever_is_named_as_the_family_contact() {
-TenantUser lead = who("nina-calloway");
-assertThat(ownTasks(lead)).doesNotContain(PROMISE);
+  @Test
+  void an_open_promise_moves_to_the_work_list_of_whoever_is_named_as_the_family_contact() {
+    TenantUser lead = who("nina-calloway");
+    assertThat(ownTasks(lead)).doesNotContain(PROMISE);
 
-DemoScriptRunner.requireSuccess(casework.cases().execute(MANAGER, reference, new ContactCommand.NameFamilyContact(lead.person()), CommandOptions.now()));
+    DemoScriptRunner.requireSuccess(
+        casework
+            .cases()
+            .execute(
+                MANAGER,
+                reference,
+                new ContactCommand.NameFamilyContact(lead.person()),
+                CommandOptions.now()));
 
-assertThat(ownTasks(lead)).contains(PROMISE);
-assertThat(ownTasks(MANAGER)).doesNotContain(PROMISE);
-}
+    assertThat(ownTasks(lead)).contains(PROMISE);
+    assertThat(ownTasks(MANAGER)).doesNotContain(PROMISE);
+  }
 
-private List<String> ownTasks(TenantUser user) {
-return casework.lists().work(user, true, 1).due().rows().stream().filter(row -> row.reference().equals(reference)).map(ListRows.WorkRow::stepName).toList();
-}
+  private List<String> ownTasks(TenantUser user) {
+    return casework.lists().work(user, true, 1).due().rows().stream()
+        .filter(row -> row.reference().equals(reference))
+        .map(ListRows.WorkRow::stepName)
+        .toList();
+  }
 
-@Test
+  @Test
   void reporting_an_appointment_that_breaks_a_rule_invites_no_one() {
     done(MANAGER, cost(CostKind.CREDIT, 500_000, Optional.empty()));
     long notIndependent = review(MANAGER).commission().candidates().get(1).place();

@@ -73,15 +73,15 @@ class PublicationTest {
   }
 
   @Test
-void a_matter_such_as_an_annual_report_is_published_in_the_same_way() throws IOException {
-PublishingCase report = PublishingCase.matter(installation);
-report.published();
+  void a_matter_such_as_an_annual_report_is_published_in_the_same_way() throws IOException {
+    PublishingCase report = PublishingCase.matter(installation);
+    report.published();
 
-assertThat(report.reference).startsWith("ANNUAL-");
-assertThat(report.download(report.publicRow().files().get(0))).isEqualTo("Child A was seven.");
-}
+    assertThat(report.reference).startsWith("ANNUAL-");
+    assertThat(report.download(report.publicRow().files().get(0))).isEqualTo("Child A was seven.");
+  }
 
-@Test
+  @Test
   void the_checklist_says_what_is_missing_and_the_waiting_period_is_enforced() {
     assertThat(missing()).contains("Review report signed off");
     review.confirmed("Child A", review.signedOff("Child A", "whole"));

@@ -86,12 +86,16 @@ public final class PublishingCase {
   }
 
   /** Opens the case, in a partnership whose id ends as given. */
-  public PublishingCase(InstallationFixture installation, String suffix) { this(installation, suffix, false); }
+  public PublishingCase(InstallationFixture installation, String suffix) {
+    this(installation, suffix, false);
+  }
 
-/** Opens a matter with the same steps in place of the case. */
-public static PublishingCase matter(InstallationFixture installation) { return new PublishingCase(installation, "", true); }
+  /** Opens a matter with the same steps in place of the case. */
+  public static PublishingCase matter(InstallationFixture installation) {
+    return new PublishingCase(installation, "", true);
+  }
 
-private PublishingCase(InstallationFixture installation, String suffix, boolean matter) {
+  private PublishingCase(InstallationFixture installation, String suffix, boolean matter) {
     partnership = new PartnershipId("north-" + PARTNERSHIPS.incrementAndGet() + suffix);
     store = installation.store();
     InstantSource clock = () -> now;
@@ -103,7 +107,16 @@ private PublishingCase(InstallationFixture installation, String suffix, boolean 
     publications = new PublicationService(store, cache, clock, storage);
     publicPage = new PublicPageService(store, cache, clock, storage);
     maintenance = new FileMaintenanceService(store, storage, clock);
-    ByteString text = matter ? ByteString.utf8(policy().utf8().replace("    referral:", "    matter: yes\n    reference prefix: ANNUAL\n    register: Annual reports\n    referral:").replace("      facts: [child-name, born]\n", "")) : policy();
+    ByteString text =
+        matter
+            ? ByteString.utf8(
+                policy()
+                    .utf8()
+                    .replace(
+                        "    referral:",
+                        "    matter: yes\n    reference prefix: ANNUAL\n    register: Annual reports\n    referral:")
+                    .replace("      facts: [child-name, born]\n", ""))
+            : policy();
     store.inTransactionWithRetry(
         tx -> {
           TenantProvisioner.open(
@@ -129,16 +142,27 @@ private PublishingCase(InstallationFixture installation, String suffix, boolean 
             new Value.Text("Nia Alder"),
             "born",
             new Value.Moment(new OnDate(LocalDate.of(2019, 6, 10))));
-    reference = done(matter ? casework.matters().open(who("mo"), "appraisal", Map.of("title", new Value.Text("The year")), CommandOptions.now()) : casework.cases().refer(
-                    who("mo"),
-                    new ReferralCommand.Refer(
+    reference =
+        done(matter
+                ? casework
+                    .matters()
+                    .open(
+                        who("mo"),
                         "appraisal",
-                        "council",
-                        facts,
-                        Map.of(
-                            "what-happened",
-                            new Value.Text("She did not arrive at Millbrook Primary School."))),
-                    CommandOptions.now()))
+                        Map.of("title", new Value.Text("The year")),
+                        CommandOptions.now())
+                : casework
+                    .cases()
+                    .refer(
+                        who("mo"),
+                        new ReferralCommand.Refer(
+                            "appraisal",
+                            "council",
+                            facts,
+                            Map.of(
+                                "what-happened",
+                                new Value.Text("She did not arrive at Millbrook Primary School."))),
+                        CommandOptions.now()))
             .reference();
   }
 

@@ -1,5 +1,4 @@
 package org.candour.application.actions;
-import org.candour.domain.form.Option;
 
 import java.time.LocalDate;
 import java.util.List;
@@ -7,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.request.Caller;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Option;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ActionStatus.State;
@@ -35,7 +35,8 @@ public record ActionView(
     List<String> evidence,
     boolean reports,
     Map<String, String> names,
-    Optional<LocalDate> checkDue, Optional<Option> type) {
+    Optional<LocalDate> checkDue,
+    Optional<Option> type) {
 
   /** Creates the view of an action whose impact check has no date. */
   public ActionView(
@@ -59,7 +60,9 @@ public record ActionView(
         came,
         evidence,
         reports,
-        names, Optional.empty(), Optional.empty());
+        names,
+        Optional.empty(),
+        Optional.empty());
   }
 
   public ActionView {

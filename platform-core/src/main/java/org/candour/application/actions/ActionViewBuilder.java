@@ -48,7 +48,11 @@ record ActionViewBuilder(RequestContext request) {
         seen.loaded()
             .assessment()
             .review(action.review())
-            .flatMap(review -> action.checkDue(review.type())), seen.loaded().assessment().review(action.review()).flatMap(review -> action.typeIn(review.type())));
+            .flatMap(review -> action.checkDue(review.type())),
+        seen.loaded()
+            .assessment()
+            .review(action.review())
+            .flatMap(review -> action.typeIn(review.type())));
   }
 
   private static List<String> evidence(

@@ -97,9 +97,9 @@ record ActionEventMapper(CommandContext context, PartnershipData.Journal journal
             .map(text -> "recommendation-" + nextNumber(Recommended.class))
             .or(agreeActions::recommendation);
     Map<String, Value> parts = new HashMap<>();
-agreeActions.recommends().ifPresent(what -> parts.putAll(text(Recommended.TEXT, what)));
-agreeActions.how().ifPresent(how -> parts.putAll(text(Recommended.HOW, how)));
-agreeActions
+    agreeActions.recommends().ifPresent(what -> parts.putAll(text(Recommended.TEXT, what)));
+    agreeActions.how().ifPresent(how -> parts.putAll(text(Recommended.HOW, how)));
+    agreeActions
         .recommends()
         .ifPresent(
             text ->
@@ -114,7 +114,7 @@ agreeActions
       agreed.person().ifPresent(context::requireKnownPerson);
       Map<String, Value> answers = new HashMap<>(text(ActionAgreed.TEXT, agreed.what()));
       agreed.measure().ifPresent(measure -> answers.putAll(text(ActionAgreed.MEASURE, measure)));
-agreed.type().ifPresent(type -> answers.put(ActionAgreed.TYPE, new Value.Choice(type)));
+      agreed.type().ifPresent(type -> answers.put(ActionAgreed.TYPE, new Value.Choice(type)));
       all.add(
           new ActionAgreed(
               "action-" + number++,

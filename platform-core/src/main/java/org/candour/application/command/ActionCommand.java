@@ -24,11 +24,18 @@ public sealed interface ActionCommand extends CaseCommand {
       Optional<String> step,
       Optional<String> recommendation,
       Optional<String> recommends,
-      List<Agreed> actions, Optional<String> how) implements ActionCommand {
-/** Creates the command for a recommendation that does not say how. */
-public AgreeActions(String review, Optional<String> step, Optional<String> recommendation, Optional<String> recommends, List<Agreed> actions) {
-this(review, step, recommendation, recommends, actions, Optional.empty());
-}
+      List<Agreed> actions,
+      Optional<String> how)
+      implements ActionCommand {
+    /** Creates the command for a recommendation that does not say how. */
+    public AgreeActions(
+        String review,
+        Optional<String> step,
+        Optional<String> recommendation,
+        Optional<String> recommends,
+        List<Agreed> actions) {
+      this(review, step, recommendation, recommends, actions, Optional.empty());
+    }
 
     public AgreeActions {
       actions = List.copyOf(actions);
@@ -47,11 +54,17 @@ this(review, step, recommendation, recommends, actions, Optional.empty());
         String agency,
         Optional<PersonId> person,
         LocalDate by,
-        Optional<String> measure, Optional<String> type) {
-/** Creates an action of the default type. */
-public Agreed(String what, String agency, Optional<PersonId> person, LocalDate by, Optional<String> measure) {
-this(what, agency, person, by, measure, Optional.empty());
-}
+        Optional<String> measure,
+        Optional<String> type) {
+      /** Creates an action of the default type. */
+      public Agreed(
+          String what,
+          String agency,
+          Optional<PersonId> person,
+          LocalDate by,
+          Optional<String> measure) {
+        this(what, agency, person, by, measure, Optional.empty());
+      }
 
       /** Creates an action without a measure. */
       public Agreed(String what, String agency, Optional<PersonId> person, LocalDate by) {

@@ -123,7 +123,8 @@ public final class JournalFormat {
             .addMixIn(FileEvent.FileAttached.class, FileAttachedMixin.class)
             .addMixIn(PersonCommand.NamePerson.class, NamePersonMixin.class)
             .addMixIn(ReferralCommand.Refer.class, ReferMixin.class)
-            .addMixIn(ActionCommand.AgreeActions.Agreed.class, NewActionMixin.class).addMixIn(ActionCommand.AgreeActions.class, AgreeActionsMixin.class)
+            .addMixIn(ActionCommand.AgreeActions.Agreed.class, NewActionMixin.class)
+            .addMixIn(ActionCommand.AgreeActions.class, AgreeActionsMixin.class)
             .build();
     subtypes(mapper, JournalEvent.class);
     subtypes(mapper, Value.class);
@@ -209,18 +210,18 @@ public final class JournalFormat {
   }
 
   /** Omits an absent second part, to match requests serialised before the field existed. */
-interface AgreeActionsMixin {
-@JsonInclude(JsonInclude.Include.NON_ABSENT)
-Optional<String> how();
-}
+  interface AgreeActionsMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<String> how();
+  }
 
-/** Omits an absent measure or type, to match requests serialised before the fields existed. */
+  /** Omits an absent measure or type, to match requests serialised before the fields existed. */
   interface NewActionMixin {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<String> measure();
 
-@JsonInclude(JsonInclude.Include.NON_ABSENT)
-Optional<String> type();
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<String> type();
   }
 
   /** Omits an absent family, to match requests serialised before the field existed. */

@@ -74,8 +74,10 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
     if (ReviewerNotifier.handles(row.about())) {
       return ReviewerNotifier.render(row, caseRow.reference(), loaded);
     }
-    if (FamilyContactNotifier.handles(row.about())) { return FamilyContactNotifier.render(row, caseRow.reference(), loaded); }
-if (ReportNotifier.handles(row.about())) {
+    if (FamilyContactNotifier.handles(row.about())) {
+      return FamilyContactNotifier.render(row, caseRow.reference(), loaded);
+    }
+    if (ReportNotifier.handles(row.about())) {
       return ReportNotifier.render(row, caseRow.reference(), loaded);
     }
     if (PrivateNote.isNoteKey(row.about())) {

@@ -233,7 +233,7 @@ public record WorkListQueries(RequestContext request) {
     Set<String> ownerCodes = new HashSet<>();
     request.caller().agencies().forEach(a -> ownerCodes.add("agency:" + a));
     ownerCodes.add(Owner.FamilyContact.of(request.person()).code());
-if (request.caller().inBusinessUnit()) {
+    if (request.caller().inBusinessUnit()) {
       ownerCodes.add(JournalWriter.UNIT);
     }
     request.data().history().versions().stream()

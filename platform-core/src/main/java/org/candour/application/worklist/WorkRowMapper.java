@@ -119,7 +119,11 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
   }
 
   private ListRows.WorkRow inCase(DueItem item, Optional<Step> step) {
-    String owes = Owner.FamilyContact.withCode(item.row().responsibleParty()).or(() -> step.map(Step::owner)).map(Owner::name).orElse("");
+    String owes =
+        Owner.FamilyContact.withCode(item.row().responsibleParty())
+            .or(() -> step.map(Step::owner))
+            .map(Owner::name)
+            .orElse("");
     return new ListRows.WorkRow(
         item.caseReference().orElse(""),
         item.caseReference().map(r -> "Case " + r).orElse(""),

@@ -23,14 +23,18 @@ public record AgendaItem(
     Set<Month> months,
     Publicity publicity,
     Optional<String> because,
-    List<Listing> lists, Optional<Shows> shows) {
-/** The actions that are taken under an item. Each member sees those that they may read. */
-public enum Shows { OPEN_ACTIONS, OVERDUE_ACTIONS;
+    List<Listing> lists,
+    Optional<Shows> shows) {
+  /** The actions that are taken under an item. Each member sees those that they may read. */
+  public enum Shows {
+    OPEN_ACTIONS,
+    OVERDUE_ACTIONS;
 
-/** Returns its name in the framework language. */
-public String keyword() { return this == OPEN_ACTIONS ? "open actions" : "overdue actions"; }
-}
-
+    /** Returns its name in the framework language. */
+    public String keyword() {
+      return this == OPEN_ACTIONS ? "open actions" : "overdue actions";
+    }
+  }
 
   /**
    * A step whose completion lists its case.
@@ -65,8 +69,10 @@ public String keyword() { return this == OPEN_ACTIONS ? "open actions" : "overdu
    * Returns the name with its publicity, such as "Homicide reviews (exempt: about named people)".
    */
   public String words() {
-    String listed = name + shows.map(list -> ", listing the " + list.keyword() + " and their owners").orElse("");
-return switch (publicity) {
+    String listed =
+        name
+            + shows.map(list -> ", listing the " + list.keyword() + " and their owners").orElse("");
+    return switch (publicity) {
       case PUBLIC -> listed + " (in public)";
       case EXEMPT -> listed + " (exempt: " + because.orElse("no reason given") + ")";
       case NOT_SET -> listed;

@@ -23,8 +23,8 @@ public sealed interface ActionPlanEvent extends JournalEvent {
     /** The answer key for the action's description. */
     public static final String TEXT = "what-is-recommended";
 
-/** The answer key for how practice should change. */
-public static final String HOW = "how-it-should-change";
+    /** The answer key for how practice should change. */
+    public static final String HOW = "how-it-should-change";
 
     public Recommended {
       answers = Map.copyOf(answers);
@@ -62,8 +62,8 @@ public static final String HOW = "how-it-should-change";
     /** The answer key for how the action's success will be measured. */
     public static final String MEASURE = "measure-of-success";
 
-/** The answer key for the action's type, if the framework has types. */
-public static final String TYPE = "type-of-action";
+    /** The answer key for the action's type, if the framework has types. */
+    public static final String TYPE = "type-of-action";
 
     public ActionAgreed {
       answers = Map.copyOf(answers);
@@ -84,8 +84,8 @@ public static final String TYPE = "type-of-action";
 
     /** The reported status. */
     public enum Progress {
-/** The owner accepts the action. Its state does not change. */
-COMMITTED,
+      /** The owner accepts the action. Its state does not change. */
+      COMMITTED,
       UNDER_WAY,
       DONE,
       CANNOT

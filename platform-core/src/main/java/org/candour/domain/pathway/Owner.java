@@ -1,13 +1,13 @@
 package org.candour.domain.pathway;
-import java.nio.charset.StandardCharsets;
-import java.util.UUID;
 
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.candour.domain.body.Agency;
 import org.candour.domain.body.Body;
@@ -246,30 +246,39 @@ public sealed interface Owner {
   }
 
   /** The person who leads contact with the family in one case. A framework cannot name them. */
-record FamilyContact(String code) implements Owner {
-private static final String PREFIX = "family-contact:";
+  record FamilyContact(String code) implements Owner {
+    private static final String PREFIX = "family-contact:";
 
-/** Returns the owner for a person. The code is a digest, because an id may be too long for it. */
-public static FamilyContact of(PersonId person) {
-return new FamilyContact(PREFIX + UUID.nameUUIDFromBytes(person.value().getBytes(StandardCharsets.UTF_8)));
-}
+    /**
+     * Returns the owner for a person. The code is a digest, because an id may be too long for it.
+     */
+    public static FamilyContact of(PersonId person) {
+      return new FamilyContact(
+          PREFIX + UUID.nameUUIDFromBytes(person.value().getBytes(StandardCharsets.UTF_8)));
+    }
 
-/** Returns the owner that a code stands for, if it is a family contact. */
-public static Optional<Owner> withCode(String code) {
-return code.startsWith(PREFIX) ? Optional.of(new FamilyContact(code)) : Optional.empty();
-}
+    /** Returns the owner that a code stands for, if it is a family contact. */
+    public static Optional<Owner> withCode(String code) {
+      return code.startsWith(PREFIX) ? Optional.of(new FamilyContact(code)) : Optional.empty();
+    }
 
-@Override
-public String name() { return "Family contact"; }
+    @Override
+    public String name() {
+      return "Family contact";
+    }
 
-@Override
-public String said() { return "the family contact"; }
+    @Override
+    public String said() {
+      return "the family contact";
+    }
 
-@Override
-public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) { return equals(of(person)); }
-}
+    @Override
+    public boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in) {
+      return equals(of(person));
+    }
+  }
 
-/** The referrer of the case, who can be notified but owes nothing. */
+  /** The referrer of the case, who can be notified but owes nothing. */
   record WhoeverReferred(String name) implements Owner {
     @Override
     public String said() {

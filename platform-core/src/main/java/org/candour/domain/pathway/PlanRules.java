@@ -1,7 +1,8 @@
 package org.candour.domain.pathway;
-import org.candour.domain.form.Option;
-import java.util.Optional;
+
 import java.util.List;
+import java.util.Optional;
+import org.candour.domain.form.Option;
 
 /**
  * What a step adds to the recommendations and actions of its review.
@@ -19,7 +20,9 @@ public record PlanRules(List<Option> actionTypes, Optional<String> forType, bool
 
   /** Returns the types of action in a type of review. */
   public static List<Option> actionTypesOf(ReviewType type) {
-    return type.steps().stream().flatMap(step -> step.items().plan().actionTypes().stream()).toList();
+    return type.steps().stream()
+        .flatMap(step -> step.items().plan().actionTypes().stream())
+        .toList();
   }
 
   /** Whether the recommendations of a type of review must say how. */

@@ -1,5 +1,4 @@
 package org.candour.domain.pathway;
-import org.candour.domain.form.FieldKind;
 
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.criteria.RecordFigure;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.rule.Rule;
@@ -383,8 +383,10 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
     }
   }
 
-/** Returns the question with which a step that considers the candidates chooses one. */
-default Optional<PathwayQuestion> choiceOfCandidate() {
-return asks().stream().filter(ask -> ask.field().kind() == FieldKind.PERSON && dependsOn(RecordFigure.CANDIDATES)).findFirst();
-}
+  /** Returns the question with which a step that considers the candidates chooses one. */
+  default Optional<PathwayQuestion> choiceOfCandidate() {
+    return asks().stream()
+        .filter(ask -> ask.field().kind() == FieldKind.PERSON && dependsOn(RecordFigure.CANDIDATES))
+        .findFirst();
+  }
 }

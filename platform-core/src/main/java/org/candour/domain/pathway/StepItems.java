@@ -22,10 +22,18 @@ public record StepItems(
     boolean reportsOnActions,
     Optional<Integer> checkAfterMonths,
     Optional<Makes> makes,
-    Set<String> replaced, PlanRules plan) {
+    Set<String> replaced,
+    PlanRules plan) {
 
   public static final StepItems NONE =
-      new StepItems(Optional.empty(), false, false, Optional.empty(), Optional.empty(), Set.of(), PlanRules.NONE);
+      new StepItems(
+          Optional.empty(),
+          false,
+          false,
+          Optional.empty(),
+          Optional.empty(),
+          Set.of(),
+          PlanRules.NONE);
 
   public StepItems {
     replaced = Set.copyOf(replaced);
@@ -37,7 +45,7 @@ public record StepItems(
     PRACTITIONER,
     PROMISE,
     ACTION,
-COMPLETED_ACTION,
+    COMPLETED_ACTION,
     UNCHANGED_RESULT;
 
     public boolean isPeople() {
@@ -87,6 +95,8 @@ COMPLETED_ACTION,
         .toList();
   }
 
-/** Whether the step is carried out on the page of each action. */
-public boolean concernsEachAction() { return isFor(ForEach.ACTION) || isFor(ForEach.COMPLETED_ACTION); }
+  /** Whether the step is carried out on the page of each action. */
+  public boolean concernsEachAction() {
+    return isFor(ForEach.ACTION) || isFor(ForEach.COMPLETED_ACTION);
+  }
 }

@@ -1,5 +1,4 @@
 package org.candour.engine.access;
-import org.candour.domain.pathway.StepItems;
 
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +12,7 @@ import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
@@ -125,7 +125,9 @@ final class CaseReader {
             : holds(owner, review);
     return owes
         || mayExtend(review, step)
-        || ((step.step().items().people().isPresent() || step.step().items().isFor(StepItems.ForEach.PROMISE)) && contactHandlers().isLead(person));
+        || ((step.step().items().people().isPresent()
+                || step.step().items().isFor(StepItems.ForEach.PROMISE))
+            && contactHandlers().isLead(person));
   }
 
   /** Whether an agency that they speak for has been asked for a return in any review. */

@@ -1,5 +1,4 @@
 package org.candour.engine.actions;
-import org.candour.domain.pathway.PlanRules;
 
 import java.time.LocalDate;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import org.candour.domain.journal.ActionPlanEvent.MeasureSet;
 import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.PlanRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.rule.Reason;
@@ -62,9 +62,14 @@ public record ActionValidator(
     if (event instanceof Recommended recommended) {
       validateOrigin(recommended.review(), recommended.step());
       requireText(recommended, Recommended.TEXT, "Enter the recommendation.");
-if (now.review(recommended.review()).filter(review -> PlanRules.mustSayHow(review.type())).isPresent() && !hasText(recommended, Recommended.HOW)) {
-result.addNewRequirement(Reason.input(Recommended.HOW, "Enter how practice should change."), "Recorded without saying how practice should change.");
-}
+      if (now.review(recommended.review())
+              .filter(review -> PlanRules.mustSayHow(review.type()))
+              .isPresent()
+          && !hasText(recommended, Recommended.HOW)) {
+        result.addNewRequirement(
+            Reason.input(Recommended.HOW, "Enter how practice should change."),
+            "Recorded without saying how practice should change.");
+      }
     } else if (event instanceof ActionsReminded actionsReminded) {
       validateReminder(actionsReminded);
     } else if (event instanceof ActionAgreed actionAgreed) {
@@ -139,10 +144,13 @@ result.addNewRequirement(Reason.input(Recommended.HOW, "Enter how practice shoul
           Reason.input(ActionAgreed.MEASURE, NO_MEASURE), PlanRequirements.MEASURE_GAP);
     }
     if (actionAgreed.answers().get(ActionAgreed.TYPE) instanceof Value.Choice chosen
-&& now.review(actionAgreed.review()).stream().flatMap(review -> PlanRules.actionTypesOf(review.type()).stream()).noneMatch(type -> type.id().equals(chosen.option()))) {
-result.addViolation(Reason.input(ActionAgreed.TYPE, "Select one of this review’s types of action."));
-}
-validateOwner(actionAgreed.agency(), actionAgreed.person(), actionAgreed.by());
+        && now.review(actionAgreed.review()).stream()
+            .flatMap(review -> PlanRules.actionTypesOf(review.type()).stream())
+            .noneMatch(type -> type.id().equals(chosen.option()))) {
+      result.addViolation(
+          Reason.input(ActionAgreed.TYPE, "Select one of this review’s types of action."));
+    }
+    validateOwner(actionAgreed.agency(), actionAgreed.person(), actionAgreed.by());
   }
 
   private void validateChange(ActionChanged actionChanged, ActionStatus action) {
@@ -182,7 +190,7 @@ validateOwner(actionAgreed.agency(), actionAgreed.person(), actionAgreed.by());
         ActionReported.TEXT,
         switch (actionReported.progress()) {
           case COMMITTED -> "Enter how your organisation will carry out the action.";
-case UNDER_WAY -> "Enter what has been done so far.";
+          case UNDER_WAY -> "Enter what has been done so far.";
           case DONE -> "Enter what was done and what difference it has made.";
           case CANNOT -> "Enter why the action cannot be completed.";
         });

@@ -37,7 +37,9 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
       long place,
       String review,
       Optional<String> step,
-      Value text, Optional<Value> how, Optional<RecommendationAnswered> answer) {
+      Value text,
+      Optional<Value> how,
+      Optional<RecommendationAnswered> answer) {
 
     /** Returns the reason given with the partnership's response. */
     public Optional<Value> reason() {
@@ -74,7 +76,8 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
                 known.place(),
                 recommended.review(),
                 recommended.step(),
-                recommended.answers().getOrDefault(Recommended.TEXT, new Value.NotKnown()), Optional.ofNullable(recommended.answers().get(Recommended.HOW)),
+                recommended.answers().getOrDefault(Recommended.TEXT, new Value.NotKnown()),
+                Optional.ofNullable(recommended.answers().get(Recommended.HOW)),
                 Optional.empty()));
       } else if (event instanceof RecommendationAnswered answered) {
         recommendations.computeIfPresent(
@@ -85,7 +88,8 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
                     made.place(),
                     made.review(),
                     made.step(),
-                    made.text(), made.how(),
+                    made.text(),
+                    made.how(),
                     Optional.of(answered)));
       } else if (event instanceof ActionAgreed actionAgreed) {
         actions.put(
@@ -118,7 +122,8 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
             event instanceof ActionReported actionReported
                 ? before.stateAfter(actionReported.progress())
                 : answered(before.state(), (ActionAnswered) event),
-            Optional.ofNullable(event.answers().get(ActionReported.TEXT))), event instanceof ActionReported);
+            Optional.ofNullable(event.answers().get(ActionReported.TEXT))),
+        event instanceof ActionReported);
   }
 
   private static State answered(State before, ActionAnswered actionAnswered) {

@@ -1,15 +1,15 @@
 package org.candour.engine.assessment;
-import org.candour.domain.form.Option;
-import org.candour.domain.pathway.PlanRules;
 
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Option;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported;
+import org.candour.domain.pathway.PlanRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
@@ -37,7 +37,9 @@ public record ActionStatus(
     EventTime agreed,
     State state,
     List<Update> said,
-    ActionImpact impact, Optional<String> type, Optional<Long> acceptedAt) {
+    ActionImpact impact,
+    Optional<String> type,
+    Optional<Long> acceptedAt) {
   public ActionStatus {
     said = List.copyOf(said);
   }
@@ -96,7 +98,12 @@ public record ActionStatus(
         agreed,
         State.AGREED,
         List.of(),
-        ActionImpact.of(actionAgreed), Optional.ofNullable(actionAgreed.answers().get(ActionAgreed.TYPE)).map(Value::open).filter(Value.Choice.class::isInstance).map(chosen -> ((Value.Choice) chosen).option()), Optional.empty());
+        ActionImpact.of(actionAgreed),
+        Optional.ofNullable(actionAgreed.answers().get(ActionAgreed.TYPE))
+            .map(Value::open)
+            .filter(Value.Choice.class::isInstance)
+            .map(chosen -> ((Value.Choice) chosen).option()),
+        Optional.empty());
   }
 
   /** Returns a copy that is unlinked from its recommendation unless that is one of these. */
@@ -116,7 +123,9 @@ public record ActionStatus(
             agreed,
             state,
             said,
-            impact, type, acceptedAt);
+            impact,
+            type,
+            acceptedAt);
   }
 
   ActionStatus changed(ActionChanged actionChanged) {
@@ -133,7 +142,9 @@ public record ActionStatus(
         agreed,
         state,
         said,
-        impact, type, acceptedAt.filter(earlier -> agency.equals(actionChanged.agency())));
+        impact,
+        type,
+        acceptedAt.filter(earlier -> agency.equals(actionChanged.agency())));
   }
 
   ActionStatus withUpdate(Update update, boolean fromOwner) {
@@ -152,7 +163,9 @@ public record ActionStatus(
         agreed,
         update.came(),
         more,
-        impact, type, fromOwner ? acceptedAt.or(() -> Optional.of(update.place())) : acceptedAt);
+        impact,
+        type,
+        fromOwner ? acceptedAt.or(() -> Optional.of(update.place())) : acceptedAt);
   }
 
   ActionStatus withImpact(ActionImpact changed) {
@@ -168,7 +181,10 @@ public record ActionStatus(
         what,
         agreed,
         state,
-        said, changed, type, acceptedAt);
+        said,
+        changed,
+        type,
+        acceptedAt);
   }
 
   /** Returns the latest check since the action was signed off as completed. */
@@ -225,14 +241,16 @@ public record ActionStatus(
   State stateAfter(ActionReported.Progress progress) {
     return switch (progress) {
       case COMMITTED -> state;
-case UNDER_WAY -> State.UNDER_WAY;
+      case UNDER_WAY -> State.UNDER_WAY;
       case DONE -> State.DONE;
       case CANNOT -> State.CANNOT;
     };
   }
 
-/** Returns its type among those of its review, if the review has types. */
-public Optional<Option> typeIn(ReviewType review) {
-return PlanRules.actionTypesOf(review).stream().filter(each -> type.map(each.id()::equals).orElse(true)).findFirst();
-}
+  /** Returns its type among those of its review, if the review has types. */
+  public Optional<Option> typeIn(ReviewType review) {
+    return PlanRules.actionTypesOf(review).stream()
+        .filter(each -> type.map(each.id()::equals).orElse(true))
+        .findFirst();
+  }
 }

@@ -1,5 +1,4 @@
 package org.candour.engine.assessment;
-import org.candour.domain.pathway.Owner;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -10,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.domain.journal.ActionPlanEvent.ImpactChecked;
 import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
@@ -72,7 +72,7 @@ final class StepItemsReader {
                       .flatMap(promise -> promise.closed().stream())
                       .map(KnownEntry::place));
       case ACTION -> acceptances(step, guarded.get());
-case COMPLETED_ACTION ->
+      case COMPLETED_ACTION ->
           actions().stream().anyMatch(ActionStatus::awaitsCheck)
               ? guarded.get()
               : finished(step, checks().map(ActionImpact.Check::place));
@@ -113,26 +113,37 @@ case COMPLETED_ACTION ->
   }
 
   private StepStatus acceptances(Step step, StepStatus guarded) {
-return guarded.state() != State.OPEN || actions().stream().anyMatch(action -> action.state().isOpen() && action.acceptedAt().isEmpty())
-? guarded : finished(step, actions().stream().flatMap(action -> action.acceptedAt().stream()));
-}
+    return guarded.state() != State.OPEN
+            || actions().stream()
+                .anyMatch(action -> action.state().isOpen() && action.acceptedAt().isEmpty())
+        ? guarded
+        : finished(step, actions().stream().flatMap(action -> action.acceptedAt().stream()));
+  }
 
-/** Returns the actions of the type that a step reports on; none if it names no type. */
-List<ActionStatus> actionsOfItsType(Step step) {
-return step.items().plan().forType().stream()
-.flatMap(id -> actions().stream().filter(action -> action.typeIn(type).filter(own -> own.id().equals(id)).isPresent())).toList();
-}
+  /** Returns the actions of the type that a step reports on; none if it names no type. */
+  List<ActionStatus> actionsOfItsType(Step step) {
+    return step.items().plan().forType().stream()
+        .flatMap(
+            id ->
+                actions().stream()
+                    .filter(
+                        action ->
+                            action.typeIn(type).filter(own -> own.id().equals(id)).isPresent()))
+        .toList();
+  }
 
-/** The first report lets later steps start. The duty ends with a report on the finished plan. */
+  /** The first report lets later steps start. The duty ends with a report on the finished plan. */
   private StepStatus progressReports(StepStatus reported) {
     long place = reported.place().orElse(0L);
     List<ActionStatus> typed = actionsOfItsType(reported.step());
-boolean finished = (typed.isEmpty() ? actions() : typed).stream()
-            .allMatch(
-                action ->
-                    !action.state().isOpen()
-                        && !action.state().waits()
-                        && action.said().stream().allMatch(update -> update.place() < place));
+    boolean finished =
+        (typed.isEmpty() ? actions() : typed)
+            .stream()
+                .allMatch(
+                    action ->
+                        !action.state().isOpen()
+                            && !action.state().waits()
+                            && action.said().stream().allMatch(update -> update.place() < place));
     return finished ? reported : reported.withState(State.OPEN);
   }
 
@@ -180,12 +191,16 @@ boolean finished = (typed.isEmpty() ? actions() : typed).stream()
   List<StepDeadline> deadlines(StepStatus status) {
     Step step = status.step();
     if (status.state() == State.OPEN && step.items().isFor(ForEach.PROMISE)) {
-      Owner owner = Contacts.lead(index.all().stream().map(KnownEntry::entry).toList()).<Owner>map(Owner.FamilyContact::of).orElse(step.owner());
-return contacts().promises().stream()
+      Owner owner =
+          Contacts.lead(index.all().stream().map(KnownEntry::entry).toList())
+              .<Owner>map(Owner.FamilyContact::of)
+              .orElse(step.owner());
+      return contacts().promises().stream()
           .filter(Promise::isOpen)
           .map(
               promise ->
-                  deadline(step, owner, promise.by(), promise.place(), "Promised to the family by "))
+                  deadline(
+                      step, owner, promise.by(), promise.place(), "Promised to the family by "))
           .toList();
     }
     if (status.state() == State.OPEN && step.items().isFor(ForEach.COMPLETED_ACTION)) {
@@ -196,7 +211,10 @@ return contacts().promises().stream()
                       .checkDue(type)
                       .map(
                           day ->
-                              deadline(step, step.owner(), day,
+                              deadline(
+                                  step,
+                                  step.owner(),
+                                  day,
                                   action.place(),
                                   "The impact of a completed action is to be checked by "))
                       .stream())
@@ -205,14 +223,16 @@ return contacts().promises().stream()
     return List.of();
   }
 
-  private StepDeadline deadline(Step step, Owner owner, LocalDate day, long place, String introduction) {
+  private StepDeadline deadline(
+      Step step, Owner owner, LocalDate day, long place, String introduction) {
     Instant end = LondonTime.endOf(day);
     return new StepDeadline(
         review.id(),
         step.id(),
         step.taskName(),
         step.rule(),
-        owner.code(), owner.name(),
+        owner.code(),
+        owner.name(),
         false,
         about.isBefore(end) ? StepDeadline.State.OPEN : StepDeadline.State.OVERDUE,
         Optional.empty(),

@@ -293,10 +293,12 @@ public final class StepReader {
     }
     List<Reason> waits = new ArrayList<>(prohibitions.notKnown(step, Optional.empty()));
     boolean hasItsActions = !items.actionsOfItsType(step).isEmpty();
-if (!hasItsActions && step.items().plan().forType().isPresent() && step.guard().onlyWhen().isEmpty()) {
-return StepStatus.bare(step, State.NOT_ASKED, List.of());
-}
-if (!hasItsActions && step.guard().onlyWhen().isPresent()) {
+    if (!hasItsActions
+        && step.items().plan().forType().isPresent()
+        && step.guard().onlyWhen().isEmpty()) {
+      return StepStatus.bare(step, State.NOT_ASKED, List.of());
+    }
+    if (!hasItsActions && step.guard().onlyWhen().isPresent()) {
       Finding finding = evaluate(step.guard().onlyWhen().get());
       if (finding.answer() == Answer.NO) {
         return StepStatus.bare(step, State.NOT_ASKED, List.of());

@@ -1,7 +1,6 @@
 package org.candour.engine.cases;
-import java.time.Instant;
-import org.candour.engine.validation.KnownEntry;
 
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +30,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Candidate;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.commission.Costs;
+import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates the candidates, appointment, costs and written requests of a review's reviewer. */
@@ -160,7 +160,7 @@ record CommissionValidator(
       result.addViolation(Reason.integrity("candidate", "This candidate is already appointed."));
     }
     requireChosen(candidate);
-// The first appointment also completes the step, which validates these answers itself.
+    // The first appointment also completes the step, which validates these answers itself.
     if (status().state() == StepStatus.State.MET) {
       ReferralValidator.AnswerSetValidator.validate(
           step.asks(),
@@ -177,26 +177,57 @@ record CommissionValidator(
   }
 
   /** The latest choice binds the appointment. */
-private void requireChosen(Candidate candidate) {
-for (StepStatus choosing : roles.review().steps()) {
-choosing.step().choiceOfCandidate()
-.filter(question -> KnownEntry.upTo(Instant.MAX, roles.caseFile().journal()).stream()
-.filter(entry -> choosing.place().equals(Optional.of(entry.place())))
-.flatMap(entry -> Stream.ofNullable(entry.what().answers().get(question.field().id())))
-.anyMatch(chosen -> !candidate.isNamedBy(chosen)))
-.ifPresent(question -> result.addViolation(Reason.of(question.rule().orElse(choosing.step().rule()), "This is not the candidate chosen by " + choosing.step().owner().said() + ".")
-.withRemedy("Appoint that candidate, or record a new choice under “" + choosing.step().taskName() + "”.")));
-}
-}
+  private void requireChosen(Candidate candidate) {
+    for (StepStatus choosing : roles.review().steps()) {
+      choosing
+          .step()
+          .choiceOfCandidate()
+          .filter(
+              question ->
+                  KnownEntry.upTo(Instant.MAX, roles.caseFile().journal()).stream()
+                      .filter(entry -> choosing.place().equals(Optional.of(entry.place())))
+                      .flatMap(
+                          entry ->
+                              Stream.ofNullable(entry.what().answers().get(question.field().id())))
+                      .anyMatch(chosen -> !candidate.isNamedBy(chosen)))
+          .ifPresent(
+              question ->
+                  result.addViolation(
+                      Reason.of(
+                              question.rule().orElse(choosing.step().rule()),
+                              "This is not the candidate chosen by "
+                                  + choosing.step().owner().said()
+                                  + ".")
+                          .withRemedy(
+                              "Appoint that candidate, or record a new choice under “"
+                                  + choosing.step().taskName()
+                                  + "”.")));
+    }
+  }
 
-/** Refuses the choice of a person who is not a candidate. */
-static void checkChoice(Step step, String review, Map<String, Value> answers, CaseFile caseFile, ValidationResult result) {
-step.choiceOfCandidate().map(question -> question.field().id())
-.filter(id -> Stream.ofNullable(answers.get(id)).anyMatch(chosen -> Commission.in(caseFile.journal(), review).candidates().stream().noneMatch(candidate -> candidate.isNamedBy(chosen))))
-.ifPresent(id -> result.addViolation(Reason.input(id, "Enter the name of one of this review’s candidates.")));
-}
+  /** Refuses the choice of a person who is not a candidate. */
+  static void checkChoice(
+      Step step,
+      String review,
+      Map<String, Value> answers,
+      CaseFile caseFile,
+      ValidationResult result) {
+    step.choiceOfCandidate()
+        .map(question -> question.field().id())
+        .filter(
+            id ->
+                Stream.ofNullable(answers.get(id))
+                    .anyMatch(
+                        chosen ->
+                            Commission.in(caseFile.journal(), review).candidates().stream()
+                                .noneMatch(candidate -> candidate.isNamedBy(chosen))))
+        .ifPresent(
+            id ->
+                result.addViolation(
+                    Reason.input(id, "Enter the name of one of this review’s candidates.")));
+  }
 
-private Optional<String> whyReasonIsNeeded(Candidate candidate) {
+  private Optional<String> whyReasonIsNeeded(Candidate candidate) {
     if (Candidate.criteria(step, context.assessment().facts()).stream()
         .anyMatch(candidate::fails)) {
       return Optional.of(

@@ -44,7 +44,7 @@ final class ObligationValidator {
     new StepItemsValidator(context, caseFile, result)
         .validate(stepDone.review(), step, stepDone.answer().orElse(""));
     validateAnswer(stepDone.answer(), step, result);
-CommissionValidator.checkChoice(step, stepDone.review(), stepDone.answers(), caseFile, result);
+    CommissionValidator.checkChoice(step, stepDone.review(), stepDone.answers(), caseFile, result);
     if (step.appoints().isPresent()
         && Commission.in(caseFile.journal(), stepDone.review()).current().isEmpty()) {
       result.addNewRequirement(

@@ -1,9 +1,9 @@
 package org.candour.engine.commission;
-import java.util.Locale;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -119,14 +119,17 @@ public record Candidate(long place, CandidateRecorded recorded) {
     return events;
   }
 
-/** Returns whether an answer names this candidate, with or without an email address. */
-public boolean isNamedBy(Value answer) {
-String own = plain(name());
-String given = plain(answer.open().words());
-return given.equals(own) || (given.startsWith(own + " ") && given.contains("@") && !given.substring(own.length() + 1).contains(" "));
-}
+  /** Returns whether an answer names this candidate, with or without an email address. */
+  public boolean isNamedBy(Value answer) {
+    String own = plain(name());
+    String given = plain(answer.open().words());
+    return given.equals(own)
+        || (given.startsWith(own + " ")
+            && given.contains("@")
+            && !given.substring(own.length() + 1).contains(" "));
+  }
 
-private static String plain(String text) {
-return text.toLowerCase(Locale.UK).replaceAll("[\\s,<>()]+", " ").strip();
-}
+  private static String plain(String text) {
+    return text.toLowerCase(Locale.UK).replaceAll("[\\s,<>()]+", " ").strip();
+  }
 }

@@ -77,8 +77,11 @@ public record PendingTask(
                           due.responsibleParty().substring(AGENCY.length()), due.owesName()),
                       due.dueBefore()));
     }
-    return step.due().stream().flatMap(due -> Owner.FamilyContact.withCode(due.responsibleParty()).stream()).findFirst()
-.or(() -> step.takenBy(assessment.facts())).stream()
+    return step.due().stream()
+        .flatMap(due -> Owner.FamilyContact.withCode(due.responsibleParty()).stream())
+        .findFirst()
+        .or(() -> step.takenBy(assessment.facts()))
+        .stream()
         .map(
             owner ->
                 of(

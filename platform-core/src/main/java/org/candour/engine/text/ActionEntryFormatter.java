@@ -115,7 +115,7 @@ record ActionEntryFormatter(CaseNames names) {
   private static String progressText(ActionReported.Progress progress) {
     return switch (progress) {
       case COMMITTED -> "accepted by its owner";
-case UNDER_WAY -> "in progress";
+      case UNDER_WAY -> "in progress";
       case DONE -> "sent for sign-off";
       case CANNOT -> "cannot be completed";
     };

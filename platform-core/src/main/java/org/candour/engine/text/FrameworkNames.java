@@ -46,8 +46,8 @@ public final class FrameworkNames {
       case AgencyEvent.AgenciesAsked.WORDS -> "Message from the business unit";
       case ActionPlanEvent.Recommended.TEXT -> "Recommendation";
       case ActionPlanEvent.Recommended.HOW -> "How practice should change";
-case ActionPlanEvent.ActionAgreed.TYPE -> "Type of action";
-case ActionPlanEvent.ActionAgreed.TEXT -> "Action to be taken";
+      case ActionPlanEvent.ActionAgreed.TYPE -> "Type of action";
+      case ActionPlanEvent.ActionAgreed.TEXT -> "Action to be taken";
       case ActionPlanEvent.ActionAgreed.MEASURE -> "Measure of success";
       case ActionPlanEvent.ImpactCheckBooked.METHOD -> "How it will be checked";
       case ActionPlanEvent.ImpactChecked.EVIDENCE -> "What the check found";

@@ -1,14 +1,8 @@
 package org.candour.application.contacts;
-import java.time.Duration;
-import org.candour.application.mail.MailItem;
-import org.candour.application.StubPolicyTextService;
-import org.candour.application.request.ReferenceDataCache;
-import org.candour.application.mail.MailOutbox;
-import org.candour.application.store.PersonRow;
-import org.candour.domain.tenancy.PersonId;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +10,7 @@ import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.PanelFixture;
 import org.candour.application.RequestedReturnsFixture;
+import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
@@ -24,8 +19,13 @@ import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
+import org.candour.application.mail.MailItem;
+import org.candour.application.mail.MailOutbox;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.PersonRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.Contacts;
@@ -144,16 +144,27 @@ class ContactServiceTest {
         .hasSize(1);
   }
 
-@Test
-void emails_the_person_who_is_named_as_the_lead(TestStore db) {
-new PanelFixture(db, TestStore.NOW).appoint("officer", "police", "agency", Optional.empty());
-PersonId officer = new PersonId("officer");
-db.run(tx -> tx.appointments().upsertPerson(db.here(), new PersonRow(officer, "Officer", Optional.of("officer@example.org"))));
-Scenario scenario = Scenario.on(db);
+  @Test
+  void emails_the_person_who_is_named_as_the_lead(TestStore db) {
+    new PanelFixture(db, TestStore.NOW).appoint("officer", "police", "agency", Optional.empty());
+    PersonId officer = new PersonId("officer");
+    db.run(
+        tx ->
+            tx.appointments()
+                .upsertPerson(
+                    db.here(),
+                    new PersonRow(officer, "Officer", Optional.of("officer@example.org"))));
+    Scenario scenario = Scenario.on(db);
 
-scenario.execute(new ContactCommand.NameFamilyContact(officer));
+    scenario.execute(new ContactCommand.NameFamilyContact(officer));
 
-MailOutbox outbox = new MailOutbox(db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> TestStore.NOW.plus(Duration.ofHours(1)));
-assertThat(outbox.next(db.here()).orElseThrow().items()).extracting(MailItem::subject).contains("You are the family contact (" + scenario.reference() + ")");
-}
+    MailOutbox outbox =
+        new MailOutbox(
+            db.store(),
+            new ReferenceDataCache(new StubPolicyTextService()),
+            () -> TestStore.NOW.plus(Duration.ofHours(1)));
+    assertThat(outbox.next(db.here()).orElseThrow().items())
+        .extracting(MailItem::subject)
+        .contains("You are the family contact (" + scenario.reference() + ")");
+  }
 }

@@ -1,12 +1,11 @@
 package org.candour.config.body;
-import org.candour.domain.body.AgendaItem.Shows;
-import org.candour.config.parser.KeywordSet;
 
 import java.time.Month;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.config.parser.FrameworkParseContext;
+import org.candour.config.parser.KeywordSet;
 import org.candour.config.parser.MonthListParser;
 import org.candour.config.parser.SymbolKind;
 import org.candour.config.yaml.YamlNode;
@@ -14,14 +13,18 @@ import org.candour.config.yaml.YamlSection;
 import org.candour.domain.body.Agenda;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.AgendaItem.Publicity;
+import org.candour.domain.body.AgendaItem.Shows;
 
 /**
  * Parses a body's standing agenda items, each for every meeting or for meetings in given months.
  */
 final class AgendaParser {
-  private static final KeywordSet<Shows> SHOWS = new KeywordSet<>(Shows.OPEN_ACTIONS).and(Shows.OPEN_ACTIONS.keyword(), Shows.OPEN_ACTIONS).and(Shows.OVERDUE_ACTIONS.keyword(), Shows.OVERDUE_ACTIONS);
+  private static final KeywordSet<Shows> SHOWS =
+      new KeywordSet<>(Shows.OPEN_ACTIONS)
+          .and(Shows.OPEN_ACTIONS.keyword(), Shows.OPEN_ACTIONS)
+          .and(Shows.OVERDUE_ACTIONS.keyword(), Shows.OVERDUE_ACTIONS);
 
-private final FrameworkParseContext context;
+  private final FrameworkParseContext context;
 
   AgendaParser(FrameworkParseContext context) {
     this.context = context;
@@ -48,7 +51,11 @@ private final FrameworkParseContext context;
             : exempt ? Publicity.EXEMPT : Publicity.NOT_SET,
         exempt ? Optional.of(section.text("because")) : Optional.empty(),
         section.items("lists").stream()
-            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::listing)).toList(), section.optionalText("shows").map(text -> SHOWS.of(Optional.of(text), context.frameworkErrors())));
+            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::listing))
+            .toList(),
+        section
+            .optionalText("shows")
+            .map(text -> SHOWS.of(Optional.of(text), context.frameworkErrors())));
   }
 
   private AgendaItem.Listing listing(YamlSection section) {

@@ -43,7 +43,7 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
     RECOMMENDATION,
     ACTION,
     ACCEPTED_ACTION,
-COMPLETED_ACTION,
+    COMPLETED_ACTION,
     IMPROVED_RESULT,
     UNCHANGED_RESULT;
 
@@ -78,8 +78,13 @@ COMPLETED_ACTION,
                   Map.of(ContactFields.PROMISE, INVENTED)));
       case RECOMMENDATION -> recommend();
       case ACTION -> agreeAction();
-      case ACCEPTED_ACTION -> submit(new ActionReported(first(each -> each.acceptedAt().isEmpty()).orElseGet(this::agreeAction), ActionReported.Progress.COMMITTED, Map.of(ActionReported.TEXT, INVENTED)));
-case COMPLETED_ACTION -> completeAction();
+      case ACCEPTED_ACTION ->
+          submit(
+              new ActionReported(
+                  first(each -> each.acceptedAt().isEmpty()).orElseGet(this::agreeAction),
+                  ActionReported.Progress.COMMITTED,
+                  Map.of(ActionReported.TEXT, INVENTED)));
+      case COMPLETED_ACTION -> completeAction();
       case IMPROVED_RESULT -> check(ImpactChecked.Result.IMPROVED);
       case UNCHANGED_RESULT -> check(ImpactChecked.Result.UNCHANGED);
     }

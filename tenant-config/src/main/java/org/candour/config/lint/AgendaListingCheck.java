@@ -29,9 +29,13 @@ final class AgendaListingCheck implements SemanticChecks.Check {
                       new Violation(List.of(path), Kind.NOT_TOGETHER, List.of("lists", "in")));
                 }
                 if (item.shows().isPresent() && (item.isPublic() || !item.lists().isEmpty())) {
-found.add(new Violation(List.of("bodies." + body + ".agenda." + item.id() + ".shows"), Kind.NOT_TOGETHER, List.of("shows", item.isPublic() ? "public: yes" : "lists")));
-}
-for (AgendaItem.Listing listing : item.lists()) {
+                  found.add(
+                      new Violation(
+                          List.of("bodies." + body + ".agenda." + item.id() + ".shows"),
+                          Kind.NOT_TOGETHER,
+                          List.of("shows", item.isPublic() ? "public: yes" : "lists")));
+                }
+                for (AgendaItem.Listing listing : item.lists()) {
                   Optional.ofNullable(framework.reviews().get(listing.review()))
                       .flatMap(type -> unknown(type, listing))
                       .ifPresent(

@@ -1,5 +1,4 @@
 package org.candour.config.lint;
-import org.candour.domain.pathway.PlanRules;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.PlanRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
@@ -21,7 +21,7 @@ final class StepItemsCheck implements SemanticChecks.Check {
   private static final String REPORTS = "reports on actions";
   private static final String ANY_NUMBER = "any number of times";
   private static final String FOR_TYPE = "for actions of type";
-private static final String IN_PLACE = "in place of";
+  private static final String IN_PLACE = "in place of";
 
   private record Conflict(String key, String with) {}
 
@@ -55,8 +55,10 @@ private static final String IN_PLACE = "in place of";
       return Optional.of(new Conflict(IN_PLACE, "a question that the step does not ask"));
     }
     Optional<Conflict> inPlan = planConflict(review, items);
-if (inPlan.isPresent()) { return inPlan; }
-List<String> keys = keys(items);
+    if (inPlan.isPresent()) {
+      return inPlan;
+    }
+    List<String> keys = keys(items);
     if (keys.size() > 1) {
       return Optional.of(new Conflict(keys.get(0), keys.get(1)));
     }
@@ -66,21 +68,23 @@ List<String> keys = keys(items);
   }
 
   private static Optional<Conflict> planConflict(ReviewType review, StepItems items) {
-PlanRules plan = items.plan();
-if (!plan.actionTypes().isEmpty() && !items.fills(Makes.ACTIONS)) {
-return Optional.of(new Conflict("action types", "a step that makes no actions"));
-}
-if (plan.sayHow() && !items.fills(Makes.RECOMMENDATIONS)) {
-return Optional.of(new Conflict("each says how", "a step that makes no recommendations"));
-}
-if (plan.forType().isPresent() && !items.reportsOnActions()) {
-return Optional.of(new Conflict(FOR_TYPE, "a step that does not report on actions"));
-}
-return plan.forType().filter(id -> PlanRules.actionTypesOf(review).stream().noneMatch(type -> type.id().equals(id)))
-.map(id -> new Conflict(FOR_TYPE, "a type that is not under action types"));
-}
+    PlanRules plan = items.plan();
+    if (!plan.actionTypes().isEmpty() && !items.fills(Makes.ACTIONS)) {
+      return Optional.of(new Conflict("action types", "a step that makes no actions"));
+    }
+    if (plan.sayHow() && !items.fills(Makes.RECOMMENDATIONS)) {
+      return Optional.of(new Conflict("each says how", "a step that makes no recommendations"));
+    }
+    if (plan.forType().isPresent() && !items.reportsOnActions()) {
+      return Optional.of(new Conflict(FOR_TYPE, "a step that does not report on actions"));
+    }
+    return plan.forType()
+        .filter(
+            id -> PlanRules.actionTypesOf(review).stream().noneMatch(type -> type.id().equals(id)))
+        .map(id -> new Conflict(FOR_TYPE, "a type that is not under action types"));
+  }
 
-private static List<String> keys(StepItems items) {
+  private static List<String> keys(StepItems items) {
     List<String> keys = new ArrayList<>();
     items.forEach().ifPresent(list -> keys.add(FOR_EACH));
     items.makes().ifPresent(list -> keys.add(MAKES));

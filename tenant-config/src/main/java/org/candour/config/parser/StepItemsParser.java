@@ -1,10 +1,10 @@
 package org.candour.config.parser;
-import org.candour.domain.pathway.PlanRules;
 
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
+import org.candour.domain.pathway.PlanRules;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.StepItems.ForEach;
 import org.candour.domain.pathway.StepItems.Makes;
@@ -16,7 +16,8 @@ record StepItemsParser(FrameworkParseContext context) {
           .and("family member", ForEach.FAMILY_MEMBER)
           .and("practitioner", ForEach.PRACTITIONER)
           .and("promise", ForEach.PROMISE)
-          .and("action", ForEach.ACTION).and("completed action", ForEach.COMPLETED_ACTION)
+          .and("action", ForEach.ACTION)
+          .and("completed action", ForEach.COMPLETED_ACTION)
           .and("unchanged result", ForEach.UNCHANGED_RESULT);
   private static final KeywordSet<Makes> MADE =
       new KeywordSet<>(Makes.ACTIONS)
@@ -38,7 +39,10 @@ record StepItemsParser(FrameworkParseContext context) {
         keyword(step, "check after", MONTHS),
         keyword(step, "makes", MADE),
         step.texts("in place of").stream().map(YamlNode.Text::text).collect(Collectors.toSet()),
-new PlanRules(new FieldParser(context).options(step, "action types"), step.optionalText("for actions of type").map(YamlNode.Text::text), step.flag("each says how", false)));
+        new PlanRules(
+            new FieldParser(context).options(step, "action types"),
+            step.optionalText("for actions of type").map(YamlNode.Text::text),
+            step.flag("each says how", false)));
   }
 
   private <T> Optional<T> keyword(YamlSection step, String key, KeywordSet<T> keywords) {

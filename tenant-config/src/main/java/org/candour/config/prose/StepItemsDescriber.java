@@ -1,9 +1,9 @@
 package org.candour.config.prose;
-import org.candour.domain.rule.Sentence;
-import org.candour.domain.pathway.PlanRules;
 
+import org.candour.domain.pathway.PlanRules;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
+import org.candour.domain.rule.Sentence;
 
 /** Describes how a step is repeated, and the list that it fills. */
 record StepItemsDescriber(Step step, ClauseCollector clauses) {
@@ -33,8 +33,16 @@ record StepItemsDescriber(Step step, ClauseCollector clauses) {
                         + " after the action was done, unless another date is booked."));
     items.makes().ifPresent(list -> add("makes", "Responsibility", made(list)));
     addPlanRules(items.plan());
-step.choiceOfCandidate().ifPresent(question -> add("asks", "Responsibility", "Only the candidate named under " + FrameworkDisplayNames.quoted(question.field().label()) + " can be appointed."));
-step.asks().stream()
+    step.choiceOfCandidate()
+        .ifPresent(
+            question ->
+                add(
+                    "asks",
+                    "Responsibility",
+                    "Only the candidate named under "
+                        + FrameworkDisplayNames.quoted(question.field().label())
+                        + " can be appointed."));
+    step.asks().stream()
         .filter(question -> !items.shows(question))
         .forEach(
             question ->
@@ -47,23 +55,43 @@ step.asks().stream()
   }
 
   private void addPlanRules(PlanRules plan) {
-if (!plan.actionTypes().isEmpty()) {
-add("action types", "Responsibility", "Each action has one of these types, the first unless another is chosen: " + Sentence.or(plan.actionTypes().stream().map(type -> FrameworkDisplayNames.quoted(type.label())).toList()) + ".");
-}
-plan.forType().ifPresent(type -> add("for actions of type", "When", "This covers the actions of the type " + FrameworkDisplayNames.quoted(Sentence.ofId(type)) + ". It is needed whenever there is one, whatever its other conditions."));
-if (plan.sayHow()) {
-add("each says how", "Responsibility", "Each recommendation must say what practice needs to change, and how.");
-}
-}
+    if (!plan.actionTypes().isEmpty()) {
+      add(
+          "action types",
+          "Responsibility",
+          "Each action has one of these types, the first unless another is chosen: "
+              + Sentence.or(
+                  plan.actionTypes().stream()
+                      .map(type -> FrameworkDisplayNames.quoted(type.label()))
+                      .toList())
+              + ".");
+    }
+    plan.forType()
+        .ifPresent(
+            type ->
+                add(
+                    "for actions of type",
+                    "When",
+                    "This covers the actions of the type "
+                        + FrameworkDisplayNames.quoted(Sentence.ofId(type))
+                        + ". It is needed whenever there is one, whatever its other conditions."));
+    if (plan.sayHow()) {
+      add(
+          "each says how",
+          "Responsibility",
+          "Each recommendation must say what practice needs to change, and how.");
+    }
+  }
 
-private static String repeated(StepItems.ForEach list) {
+  private static String repeated(StepItems.ForEach list) {
     return switch (list) {
       case FAMILY_MEMBER ->
           "This is recorded for each member of the family, or the reason why not.";
       case PRACTITIONER -> "This is recorded for each practitioner, or the reason why not.";
       case PROMISE -> "This is needed for each promise to the family, by the date promised.";
-      case ACTION -> "This is completed when the owner of every action has accepted it or reported on it.";
-case COMPLETED_ACTION ->
+      case ACTION ->
+          "This is completed when the owner of every action has accepted it or reported on it.";
+      case COMPLETED_ACTION ->
           "This is needed for each completed action that has a measure of success.";
       case UNCHANGED_RESULT ->
           "This is needed whenever an impact check finds that practice is unchanged.";

@@ -91,9 +91,15 @@ final class ListsCase {
   }
 
   /** Decided on Monday 2 March 2026. The manager acts next. */
-  static CaseDriver decided(String option) { return decided(PARSED, option); }
+  static CaseDriver decided(String option) {
+    return decided(PARSED, option);
+  }
 
-static CaseDriver decided(Framework framework, String option) { CaseDriver c = CaseDriver.of(framework).post("manager", "director", "inspector").worksFor("officer", "force");
+  static CaseDriver decided(Framework framework, String option) {
+    CaseDriver c =
+        CaseDriver.of(framework)
+            .post("manager", "director", "inspector")
+            .worksFor("officer", "force");
     c.by("manager").refers("appraisal", "council", Map.of(), Map.of());
     return c.by("director").does(c.decides("decide", option, Map.of())).by("manager");
   }

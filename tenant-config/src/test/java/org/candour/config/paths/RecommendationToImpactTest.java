@@ -1,7 +1,4 @@
 package org.candour.config.paths;
-import org.candour.domain.journal.ActionPlanEvent;
-import org.candour.engine.assessment.ActionStatus;
-import org.candour.engine.assessment.StepStatus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.config.paths.CaseDriver.REVIEW;
@@ -13,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionAnswered;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported;
@@ -25,8 +23,10 @@ import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered.Respons
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.documents.Gaps;
 import org.junit.jupiter.api.Test;
@@ -220,53 +220,82 @@ class RecommendationToImpactTest {
     }
   }
 
-private static CaseDriver withTypes() {
-String yaml = ListsCase.FRAMEWORK
-.replace("in place of: [smart]", "in place of: [smart]\n        action types: { own: One agency, joint: Joint }")
-.replace("      board: {", """
+  private static CaseDriver withTypes() {
+    String yaml =
+        ListsCase.FRAMEWORK
+            .replace(
+                "in place of: [smart]",
+                "in place of: [smart]\n        action types: { own: One agency, joint: Joint }")
+            .replace(
+                "      board: {",
+                """
       accepted: { duty: Accepted, who: manager, after: [plan], rule: NS-G-01, for each: action }
       listed: { duty: Listed, who: manager, rule: NS-G-01, makes: recommendations, each says how: yes }
       joint: { duty: Joint work reported, who: manager, after: [plan], rule: NS-G-01, reports on actions: yes, for actions of type: joint }
-      board: {""".indent(6).stripTrailing());
-return ListsCase.decided(ListsCase.read(yaml).framework().orElseThrow(), "review");
-}
+      board: {"""
+                    .indent(6)
+                    .stripTrailing());
+    return ListsCase.decided(ListsCase.read(yaml).framework().orElseThrow(), "review");
+  }
 
-private static JournalEvent with(JournalEvent event, String key, Value value) {
-Map<String, Value> answers = new HashMap<>(event.answers());
-answers.put(key, value);
-return event.withAnswers(answers);
-}
+  private static JournalEvent with(JournalEvent event, String key, Value value) {
+    Map<String, Value> answers = new HashMap<>(event.answers());
+    answers.put(key, value);
+    return event.withAnswers(answers);
+  }
 
-private static CaseDriver agreed(String type) {
-CaseDriver typed = withTypes().does(with(recommendation(1), Recommended.HOW, text("In teams.")), with(action("40 trained."), ActionAgreed.TYPE, CaseDriver.choice(type)));
-return typed.by("director").does(typed.decides("plan", "agreed", Map.of())).by("manager");
-}
+  private static CaseDriver agreed(String type) {
+    CaseDriver typed =
+        withTypes()
+            .does(
+                with(recommendation(1), Recommended.HOW, text("In teams.")),
+                with(action("40 trained."), ActionAgreed.TYPE, CaseDriver.choice(type)));
+    return typed.by("director").does(typed.decides("plan", "agreed", Map.of())).by("manager");
+  }
 
-@Test
-void a_recommendation_says_how_if_the_policy_asks_unless_it_is_from_an_older_client() {
-CaseDriver typed = withTypes();
+  @Test
+  void a_recommendation_says_how_if_the_policy_asks_unless_it_is_from_an_older_client() {
+    CaseDriver typed = withTypes();
 
-assertThat(typed.refused(recommendation(1))).contains("Enter how practice should change");
-assertThat(ListsCase.fromOlderClient(typed, "manager", recommendation(1))).hasSize(1);
-}
+    assertThat(typed.refused(recommendation(1))).contains("Enter how practice should change");
+    assertThat(ListsCase.fromOlderClient(typed, "manager", recommendation(1))).hasSize(1);
+  }
 
-@Test
-void a_report_on_one_type_of_action_is_owed_only_if_there_is_one() {
-assertThat(agreed("own").step("joint").state()).isEqualTo(StepStatus.State.NOT_ASKED);
-assertThat(agreed("joint").step("joint").state()).isEqualTo(StepStatus.State.OPEN);
-assertThat(agreed("own").refused(with(action("More."), ActionAgreed.TYPE, CaseDriver.choice("other")))).contains("types of action");
-}
+  @Test
+  void a_report_on_one_type_of_action_is_owed_only_if_there_is_one() {
+    assertThat(agreed("own").step("joint").state()).isEqualTo(StepStatus.State.NOT_ASKED);
+    assertThat(agreed("joint").step("joint").state()).isEqualTo(StepStatus.State.OPEN);
+    assertThat(
+            agreed("own")
+                .refused(with(action("More."), ActionAgreed.TYPE, CaseDriver.choice("other"))))
+        .contains("types of action");
+  }
 
-@Test
-void an_owner_accepts_an_action_and_a_new_owner_must_accept_it_again() {
-CaseDriver typed = agreed("own");
-assertThat(typed.step("accepted").state()).isEqualTo(StepStatus.State.OPEN);
+  @Test
+  void an_owner_accepts_an_action_and_a_new_owner_must_accept_it_again() {
+    CaseDriver typed = agreed("own");
+    assertThat(typed.step("accepted").state()).isEqualTo(StepStatus.State.OPEN);
 
-typed.by("officer").does(new ActionReported(ACTION, ActionReported.Progress.COMMITTED, Map.of(ActionReported.TEXT, text("In May."))));
-assertThat(typed.step("accepted").state()).isEqualTo(StepStatus.State.MET);
-assertThat(typed.assessment().plan().actions().get(0).state()).isEqualTo(ActionStatus.State.AGREED);
+    typed
+        .by("officer")
+        .does(
+            new ActionReported(
+                ACTION,
+                ActionReported.Progress.COMMITTED,
+                Map.of(ActionReported.TEXT, text("In May."))));
+    assertThat(typed.step("accepted").state()).isEqualTo(StepStatus.State.MET);
+    assertThat(typed.assessment().plan().actions().get(0).state())
+        .isEqualTo(ActionStatus.State.AGREED);
 
-typed.by("manager").does(new ActionPlanEvent.ActionChanged(ACTION, "council", Optional.empty(), LocalDate.parse("2026-09-01"), Map.of("reason", text("Theirs."))));
-assertThat(typed.step("accepted").state()).isEqualTo(StepStatus.State.OPEN);
-}
+    typed
+        .by("manager")
+        .does(
+            new ActionPlanEvent.ActionChanged(
+                ACTION,
+                "council",
+                Optional.empty(),
+                LocalDate.parse("2026-09-01"),
+                Map.of("reason", text("Theirs."))));
+    assertThat(typed.step("accepted").state()).isEqualTo(StepStatus.State.OPEN);
+  }
 }

@@ -32,7 +32,8 @@ public record ActionLine(
     String recommendation,
     String type,
     String measure,
-    String check, String ownership) {
+    String check,
+    String ownership) {
 
   static ActionLine of(ActionView view, LocalDate today) {
     ActionStatus action = view.action();
@@ -52,17 +53,23 @@ public record ActionLine(
         view.recommendation().orElse(""),
         view.came().stream().findFirst().orElse(""),
         view.measure(),
-        view.checkResult(), ownership(view));
+        view.checkResult(),
+        ownership(view));
   }
 
   /** Gives the action's type, and whether its owner has accepted it before starting. */
-private static String ownership(ActionView view) {
-ActionStatus action = view.action();
-String acceptance = action.acceptedAt().isPresent() ? "Accepted by the owner." : "Not yet accepted by the owner.";
-return (view.type().map(type -> type.label() + ". ").orElse("") + (action.state().isOpen() ? acceptance : "")).strip();
-}
+  private static String ownership(ActionView view) {
+    ActionStatus action = view.action();
+    String acceptance =
+        action.acceptedAt().isPresent()
+            ? "Accepted by the owner."
+            : "Not yet accepted by the owner.";
+    return (view.type().map(type -> type.label() + ". ").orElse("")
+            + (action.state().isOpen() ? acceptance : ""))
+        .strip();
+  }
 
-private static Badge badge(ActionView view, LocalDate today) {
+  private static Badge badge(ActionView view, LocalDate today) {
     ActionStatus action = view.action();
     if (action.awaitsCheck()) {
       return view.checkDue()

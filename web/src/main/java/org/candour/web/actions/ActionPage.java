@@ -132,7 +132,9 @@ public record ActionPage(
                 .map(
                     update ->
                         new Update(
-                            update.came() == ActionStatus.State.AGREED ? "Accepted by the owner" : update.came().words(),
+                            update.came() == ActionStatus.State.AGREED
+                                ? "Accepted by the owner"
+                                : update.came().words(),
                             update.when().words(),
                             view.name(update.by()),
                             update.text().map(text -> text.words()).orElse("")))
@@ -141,14 +143,16 @@ public record ActionPage(
     return all;
   }
 
-  private static List<Pick> progress(ActionStatus action, FormData formData) { return Arrays.stream(Progress.values()).filter(progress -> progress != Progress.COMMITTED || action.acceptedAt().isEmpty())
+  private static List<Pick> progress(ActionStatus action, FormData formData) {
+    return Arrays.stream(Progress.values())
+        .filter(progress -> progress != Progress.COMMITTED || action.acceptedAt().isEmpty())
         .map(
             progress ->
                 new Pick(
                     ActionForm.code(progress),
                     switch (progress) {
                       case COMMITTED -> "We accept this action";
-case UNDER_WAY -> "In progress";
+                      case UNDER_WAY -> "In progress";
                       case DONE -> "Completed";
                       case CANNOT -> "Cannot be completed";
                     },

@@ -53,7 +53,8 @@ public record ActionPlanPage(
       parts.add(
           new Part(
               "Recommendation " + ActionView.number(id),
-              recommendation.text().words() + recommendation.how().map(how -> " How: " + how.words()).orElse(""),
+              recommendation.text().words()
+                  + recommendation.how().map(how -> " How: " + how.words()).orElse(""),
               lines(actions, Optional.of(id), today),
               add.isEmpty() || recommendation.needsNoAction() ? "" : add + "?recommendation=" + id,
               List.of(status(view.assessment().plan(), recommendation)),

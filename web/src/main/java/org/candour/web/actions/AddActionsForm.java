@@ -24,7 +24,7 @@ import org.candour.web.form.FormData;
 record AddActionsForm(FormData formData) {
   static final String RECOMMENDATION = "recommendation";
   static final String RECOMMENDS = "recommends";
-static final String HOW = "how";
+  static final String HOW = "how";
 
   /** The field that holds the source review, optionally followed by a slash and the step. */
   static final String FROM = "from";
@@ -35,7 +35,7 @@ static final String HOW = "how";
   static final String OWNER = "owner-";
   static final String BY = "by-";
   static final String MEASURE = "measure-";
-static final String TYPE = "type-";
+  static final String TYPE = "type-";
 
   /** The number of action slots on the page. */
   static final int ROOM = 6;
@@ -59,8 +59,10 @@ static final String TYPE = "type-";
   List<FieldError> errors() {
     List<FieldError> wrong = new ArrayList<>(CommandOptionFields.validate(formData));
     wrong.addAll(CommandOptionFields.checkLength(RECOMMENDS, formData));
-wrong.addAll(CommandOptionFields.checkLength(HOW, formData));
-if (text(HOW).isPresent() && text(RECOMMENDS).isEmpty()) { wrong.add(FieldError.input(RECOMMENDS, "Enter the recommendation")); }
+    wrong.addAll(CommandOptionFields.checkLength(HOW, formData));
+    if (text(HOW).isPresent() && text(RECOMMENDS).isEmpty()) {
+      wrong.add(FieldError.input(RECOMMENDS, "Enter the recommendation"));
+    }
     if (formData.text(RECOMMENDS).isEmpty() && filledSlots().findAny().isEmpty()) {
       wrong.add(FieldError.input(WHAT + 1, "Enter a recommendation or an action"));
     }
@@ -95,7 +97,8 @@ if (text(HOW).isPresent() && text(RECOMMENDS).isEmpty()) { wrong.add(FieldError.
         end < 0 ? Optional.empty() : Optional.of(from.substring(end + 1)),
         text(RECOMMENDATION),
         text(RECOMMENDS),
-        filledSlots().boxed().flatMap(this::agreed).toList(), text(HOW));
+        filledSlots().boxed().flatMap(this::agreed).toList(),
+        text(HOW));
   }
 
   private Optional<String> text(String name) {
@@ -112,7 +115,8 @@ if (text(HOW).isPresent() && text(RECOMMENDS).isEmpty()) { wrong.add(FieldError.
                     owner.agency(),
                     owner.person(),
                     day,
-                    text(MEASURE + number), text(TYPE + number)));
+                    text(MEASURE + number),
+                    text(TYPE + number)));
   }
 
   /**
@@ -136,8 +140,8 @@ if (text(HOW).isPresent() && text(RECOMMENDS).isEmpty()) { wrong.add(FieldError.
                       .findFirst()
                       .orElse(first);
           case ActionPlanEvent.Recommended.HOW -> HOW;
-case ActionPlanEvent.ActionAgreed.TYPE -> TYPE + first;
-case "review", "step" -> FROM;
+          case ActionPlanEvent.ActionAgreed.TYPE -> TYPE + first;
+          case "review", "step" -> FROM;
           case RECOMMENDATION -> RECOMMENDATION;
           case "why", "happened" -> field;
           default -> WHAT + first;

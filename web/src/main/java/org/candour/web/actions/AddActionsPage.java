@@ -1,6 +1,4 @@
 package org.candour.web.actions;
-import org.candour.domain.form.Option;
-import org.candour.domain.pathway.PlanRules;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +6,8 @@ import java.util.stream.IntStream;
 import org.candour.application.access.AccessView.AgencyRepresentatives;
 import org.candour.application.actions.ActionView;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.form.Option;
+import org.candour.domain.pathway.PlanRules;
 import org.candour.engine.actions.ActionValidator;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ReviewStatus;
@@ -33,7 +33,9 @@ public record AddActionsPage(
     String back,
     List<Pick> from,
     List<Pick> recommendations,
-    String recommends, boolean asksHow, String how,
+    String recommends,
+    boolean asksHow,
+    String how,
     List<Entry> actions,
     CommandOptionFields terms,
     ErrorSummary errors) {
@@ -46,7 +48,8 @@ public record AddActionsPage(
       List<ActionOwner.Group> owners,
       Question.Parts by,
       String measure,
-      boolean needsMeasure, List<Pick> types) {}
+      boolean needsMeasure,
+      List<Pick> types) {}
 
   /** Returns the slots that are initially collapsed. */
   public List<Entry> more() {
@@ -67,7 +70,10 @@ public record AddActionsPage(
         view.assessment().plan().recommendations().stream()
             .map(recommendation -> pick(recommendation, formData))
             .toList(),
-        formData.text(AddActionsForm.RECOMMENDS), view.assessment().reviews().stream().anyMatch(review -> PlanRules.mustSayHow(review.type())), formData.text(AddActionsForm.HOW),
+        formData.text(AddActionsForm.RECOMMENDS),
+        view.assessment().reviews().stream()
+            .anyMatch(review -> PlanRules.mustSayHow(review.type())),
+        formData.text(AddActionsForm.HOW),
         IntStream.rangeClosed(1, AddActionsForm.ROOM)
             .mapToObj(
                 number ->
@@ -76,14 +82,19 @@ public record AddActionsPage(
                         agencies,
                         formData,
                         view.assessment().reviews().stream()
-                            .anyMatch(review -> ActionValidator.needsMeasures(review.type())), types(view, number, formData)))
+                            .anyMatch(review -> ActionValidator.needsMeasures(review.type())),
+                        types(view, number, formData)))
             .toList(),
         CommandOptionFields.of(formData, false, "", wrong),
         ErrorSummary.of(wrong));
   }
 
   private static Entry entry(
-      int number, List<AgencyRepresentatives> agencies, FormData formData, boolean needsMeasure, List<Pick> types) {
+      int number,
+      List<AgencyRepresentatives> agencies,
+      FormData formData,
+      boolean needsMeasure,
+      List<Pick> types) {
     String measure = formData.text(AddActionsForm.MEASURE + number);
     String owner = formData.text(AddActionsForm.OWNER + number);
     String what = formData.text(AddActionsForm.WHAT + number);
@@ -93,16 +104,31 @@ public record AddActionsPage(
         what,
         ActionOwner.groups(agencies, owner),
         Question.Parts.of(AddActionsForm.BY + number, formData),
-        measure, needsMeasure, types);
+        measure,
+        needsMeasure,
+        types);
   }
 
-  /** The first type has no value, because it is the default and suits a review without types too. */
-private static List<Pick> types(CaseView view, int number, FormData formData) {
-List<Option> types = view.assessment().reviews().stream().flatMap(review -> PlanRules.actionTypesOf(review.type()).stream()).distinct().toList();
-return types.stream().map(type -> new Pick(type.equals(types.get(0)) ? "" : type.id(), type.label(), formData.is(AddActionsForm.TYPE + number, type.id()))).toList();
-}
+  /**
+   * The first type has no value, because it is the default and suits a review without types too.
+   */
+  private static List<Pick> types(CaseView view, int number, FormData formData) {
+    List<Option> types =
+        view.assessment().reviews().stream()
+            .flatMap(review -> PlanRules.actionTypesOf(review.type()).stream())
+            .distinct()
+            .toList();
+    return types.stream()
+        .map(
+            type ->
+                new Pick(
+                    type.equals(types.get(0)) ? "" : type.id(),
+                    type.label(),
+                    formData.is(AddActionsForm.TYPE + number, type.id())))
+        .toList();
+  }
 
-private static Pick pick(ActionPlan.Recommendation recommendation, FormData formData) {
+  private static Pick pick(ActionPlan.Recommendation recommendation, FormData formData) {
     String text = recommendation.text().words();
     return new Pick(
         recommendation.recommendation(),

@@ -26,7 +26,6 @@ import org.candour.application.publication.PublicationView;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.pathway.StepItems;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.http.MaxBodySize;
@@ -130,8 +129,7 @@ public class StepController {
         .review(review)
         .flatMap(status -> status.step(step))
         .map(status -> status.step().items())
-        .filter(
-            items -> items.concernsContacts() || items.concernsEachAction())
+        .filter(items -> items.concernsContacts() || items.concernsEachAction())
         .map(
             items ->
                 CaseHeader.url(view.caller(), reference)

@@ -1,7 +1,4 @@
 package org.candour.web.meetings.business;
-import org.candour.application.actions.ActionSearchCriteria.ProgressFilter;
-import org.candour.application.actions.ActionSearchCriteria;
-import org.candour.domain.body.AgendaItem;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -21,6 +18,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.candour.application.actions.ActionSearchCriteria;
+import org.candour.application.actions.ActionSearchCriteria.ProgressFilter;
 import org.candour.application.business.BusinessView;
 import org.candour.application.command.BusinessCommand;
 import org.candour.application.command.CommandOptions;
@@ -28,6 +27,7 @@ import org.candour.application.files.AttachmentService;
 import org.candour.application.files.AttachmentTarget;
 import org.candour.application.files.FileView;
 import org.candour.application.files.FilesView;
+import org.candour.domain.body.AgendaItem;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
 import org.candour.domain.rule.Reason;
 import org.candour.http.MaxBodySize;
@@ -137,13 +137,30 @@ public class ItemController extends AbstractBusinessController {
                 view.caller().who(), new AttachmentTarget.AtMeeting(body, meeting, Optional.of(id)))
             .map(FilesView::files)
             .orElse(List.of());
-    return ItemPage.of(view, item(view), papers, item(view).item().standing().flatMap(AgendaItem::shows).map(shows -> monitored(view, shows)).stream().toList(), form, wrong);
-}
+    return ItemPage.of(
+        view,
+        item(view),
+        papers,
+        item(view)
+            .item()
+            .standing()
+            .flatMap(AgendaItem::shows)
+            .map(shows -> monitored(view, shows))
+            .stream()
+            .toList(),
+        form,
+        wrong);
+  }
 
-private ItemPage.Monitored monitored(BusinessView view, AgendaItem.Shows shows) {
-ProgressFilter which = shows == AgendaItem.Shows.OVERDUE_ACTIONS ? ProgressFilter.OVERDUE : ProgressFilter.OPEN;
-return new ItemPage.Monitored(which.label() + " actions", casework.actions().listAll(view.caller().who(), new ActionSearchCriteria("", "", which, "")));
-}
+  private ItemPage.Monitored monitored(BusinessView view, AgendaItem.Shows shows) {
+    ProgressFilter which =
+        shows == AgendaItem.Shows.OVERDUE_ACTIONS ? ProgressFilter.OVERDUE : ProgressFilter.OPEN;
+    return new ItemPage.Monitored(
+        which.label() + " actions",
+        casework
+            .actions()
+            .listAll(view.caller().who(), new ActionSearchCriteria("", "", which, "")));
+  }
 
   @GET
   @Path("change")

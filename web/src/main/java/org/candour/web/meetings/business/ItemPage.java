@@ -1,11 +1,11 @@
 package org.candour.web.meetings.business;
-import org.candour.application.actions.ActionView;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.candour.application.actions.ActionView;
 import org.candour.application.business.BusinessPassages;
 import org.candour.application.business.BusinessView;
 import org.candour.application.files.FileView;
@@ -41,7 +41,8 @@ public record ItemPage(
     List<Link> about,
     List<Paper> papers,
     List<Motion> motions,
-    List<Action> actions, List<Monitored> monitored,
+    List<Action> actions,
+    List<Monitored> monitored,
     List<String> interests,
     List<ReasonView> obstacles,
     List<Pick> outcomes,
@@ -55,22 +56,28 @@ public record ItemPage(
   public record Paper(long place, String name, String size, String href) {}
 
   /** The actions from reviews that a standing item takes, as far as the user may read them. */
-public record Monitored(String heading, List<ActionView> actions) {
-/** Formats an action's due date. */
-public String due(ActionView action) { return LondonTime.format(action.action().by()); }
+  public record Monitored(String heading, List<ActionView> actions) {
+    /** Formats an action's due date. */
+    public String due(ActionView action) {
+      return LondonTime.format(action.action().by());
+    }
 
-/** Returns the URL of an action. */
-public String href(ActionView action) { return CaseHeader.url(action.caller(), action.reference()) + Urls.of("actions", action.number()); }
-}
+    /** Returns the URL of an action. */
+    public String href(ActionView action) {
+      return CaseHeader.url(action.caller(), action.reference())
+          + Urls.of("actions", action.number());
+    }
+  }
 
-public record Motion(BusinessView.Motion motion, List<String> votes) {}
+  public record Motion(BusinessView.Motion motion, List<String> votes) {}
 
   public record Action(BusinessView.Action action, String due, String href) {}
 
   static ItemPage of(
       BusinessView view,
       BusinessView.Item item,
-      List<FileView> papers, List<Monitored> monitored,
+      List<FileView> papers,
+      List<Monitored> monitored,
       FormData form,
       List<FieldError> wrong) {
     Caller caller = view.caller();
@@ -117,7 +124,8 @@ public record Motion(BusinessView.Motion motion, List<String> votes) {}
                         LondonTime.format(action.by()),
                         CaseHeader.url(caller, action.reference()) + "/actions"))
             .toList(),
-        monitored, item.item().interests().stream().map(view::name).sorted().toList(),
+        monitored,
+        item.item().interests().stream().map(view::name).sorted().toList(),
         ReasonView.of(item.sitting().obstacles()),
         outcomes(view, item, form),
         caller.framework().bodies().values().stream()
