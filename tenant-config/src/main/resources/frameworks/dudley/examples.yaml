@@ -1,14 +1,14 @@
-# What Dudley's framework has to come to. Each example names the rules it speaks for. People are called as their post, as
-# their agency, or as body/seat; whatever an example does not speak of is done as it should be.
+# Expected results for Dudley's policy. Each example lists the rules it tests. People are identified by role, by agency
+# or as group/member. Anything an example does not mention is assumed to have been done correctly.
 
 partnership: dudley
 
 examples:
 
-# Bodies
+# Panels, groups and boards
 
   who-is-appointed:
-    name: A partner's place is for its own people, and only the meeting and the SAR Panel know deputies
+    name: A partner's places are for its own staff, and only the Rapid Review meeting and the SAR Panel allow deputies
     rules: [DU-A-01, DU-A-03, DU-A-04, DU-A-05, DU-A-07]
     rows:
       - { when: { appoint: ann, agency: housing, seat: police, body: rapid-review-meeting }, then: { refused: [DU-A-01] } }
@@ -20,7 +20,7 @@ examples:
       - { when: { appoint: ann, agency: housing, deputy for: members, body: quality-assurance-group }, then: { refused: [DU-A-07] } }
 
   seats:
-    name: Three places for each safeguarding partner at the Rapid Review meeting, with deputies, and others without a vote
+    name: The Rapid Review meeting has three members from each safeguarding partner, with deputies, and other members who do not vote
     rules: [DU-A-06]
     then:
       seats:
@@ -34,7 +34,7 @@ examples:
         learning-group: [members x20]
 
   quorum-of-the-rapid-review:
-    name: The Rapid Review meeting is quorate with one each of health, the police and the council, and never without one of them
+    name: The Rapid Review meeting is quorate only with one member each from health, the police and the council
     rules: [DU-C-01]
     rows:
       - { when: { meet: rapid-review-meeting, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { quorum: quorate, missing: none, vote: not set, chair: not set } }
@@ -46,7 +46,7 @@ examples:
       - { when: { meet: rapid-review-meeting, present: { rapid-review-meeting/local-authority: in the room, rapid-review-meeting/health/deputy: deputy, rapid-review-meeting/police: in the room } }, then: { quorum: quorate } }
 
   who-chairs:
-    name: The SAR Panel and the Quality Assurance and Performance Sub Group have chairs, and the other bodies' chairs and quorums are not set
+    name: The SAR Panel and the Quality Assurance and Performance Sub Group have chairs; the other groups have no chair or quorum set
     rules: [DU-B-01]
     rows:
       - { when: { meet: sar-panel, present: [sar-panel/members] }, then: { chair: [sar-panel-chair], quorum: not set, vote: not set } }
@@ -57,7 +57,7 @@ examples:
       - { when: { meet: dspp-executive, present: [dspp-executive/members] }, then: { chair: not set, quorum: not set, vote: not set } }
       - { when: { meet: learning-group, present: [learning-group/members] }, then: { chair: not set, quorum: not set, vote: not set } }
 
-# A child's case: the tests and the referral
+# A child's case: criteria and referral
 
   serious-incident:
     name: A child under 18 died or was seriously harmed, and abuse or neglect is known or suspected
@@ -66,15 +66,15 @@ examples:
     facts: { born: 2008-03-02, incident-on: 2026-03-01, abuse: suspected, died: no, seriously-harmed: yes }
     rows:
       - { name: Seriously harmed the day before the 18th birthday, then: { tests: { DU-E-01: yes } } }
-      - { name: On the 18th birthday it is no child, facts: { incident-on: 2026-03-02 }, then: { tests: { DU-E-01: no } } }
+      - { name: No longer a child on their 18th birthday, facts: { incident-on: 2026-03-02 }, then: { tests: { DU-E-01: no } } }
       - { facts: { abuse: known }, then: { tests: { DU-E-01: yes } } }
       - { name: No abuse or neglect is suspected, facts: { abuse: neither }, then: { tests: { DU-E-01: no } } }
       - { facts: { abuse: not known }, then: { tests: { DU-E-01: not known } } }
       - { facts: { died: yes, seriously-harmed: no }, then: { tests: { DU-E-01: yes } } }
-      - { name: Neither died nor seriously harmed, facts: { seriously-harmed: no }, then: { tests: { DU-E-01: no } } }
+      - { name: The child did not die and was not seriously harmed, facts: { seriously-harmed: no }, then: { tests: { DU-E-01: no } } }
 
   death-in-care:
-    name: The death of a looked-after child counts with or without abuse
+    name: The death of a looked-after child meets the criteria with or without abuse
     rules: [DU-E-03]
     review: child-rapid-review
     facts: { died: yes, looked-after: yes, abuse: neither }
@@ -94,7 +94,7 @@ examples:
       steps: { national-notification: open, care-death-notice: not asked, scoping-sent: open, rapid-review: waits, template-to-panel: waits, national-panel: waits, reviewer-commissioned: waits }
 
   what-the-form-holds:
-    name: A referral says why, and that the organisation's safeguarding lead agrees
+    name: A referral must give a reason and confirm that the organisation's safeguarding lead agrees
     rules: [DU-F-01, DU-F-02]
     review: child-rapid-review
     rows:
@@ -105,7 +105,7 @@ examples:
       - { when: { at: 2026-03-02, by: housing, refer: child-rapid-review } }
 
   who-refers-a-child:
-    name: Any organisation of the partnership may refer, and nobody from outside it
+    name: Only organisations in the partnership can make a referral
     rules: [DU-F-02]
     review: child-rapid-review
     rows:
@@ -113,7 +113,7 @@ examples:
       - { when: { at: 2026-03-02, by: neighbour, agency: housing, refer: child-rapid-review }, then: { refused: [DU-F-02, authority] } }
 
   what-is-notified:
-    name: The national Panel is told where abuse is known or suspected, and a death in care is told in any case
+    name: The national Panel is notified where abuse is known or suspected, and a death in care is always notified
     rules: [DU-E-02, DU-E-03, DU-K-01, DU-K-02]
     review: child-rapid-review
     facts: { died: no, seriously-harmed: yes, looked-after: no }
@@ -129,7 +129,7 @@ examples:
       - { facts: { abuse: neither, looked-after: yes }, when: { at: 2026-03-02, refer: child-rapid-review }, then: { steps: { care-death-notice: not asked } } }
 
   who-notifies:
-    name: The local authority notifies, and the police do not do it for it
+    name: The local authority makes the notification; the police cannot make it on its behalf
     rules: [DU-E-02]
     from: child-referred
     rows:
@@ -139,7 +139,7 @@ examples:
 # A child's case: scoping
 
   scoping-sent:
-    name: Scoping goes out on the second working day, and returns are due five working days after it
+    name: Scoping requests go out on the second working day, and returns are due five working days later
     rules: [DU-H-02, DU-H-03]
     from: child-referred
     when: { at: 2026-03-04, do: scoping-sent }
@@ -149,7 +149,7 @@ examples:
       steps: { scoping-sent: met, meeting-date-set: open, pack-shared: open, rapid-review: open }
 
   scoping-letter:
-    name: The letter asks every agency to secure its records, and is late on the third day
+    name: The scoping letter asks every agency to secure its records, and is late if sent on the third day
     rules: [DU-H-02, DU-L-04, DU-L-09]
     from: child-referred
     rows:
@@ -160,7 +160,7 @@ examples:
       - { when: { at: 2026-03-04, do: scoping-sent, without: letter-outline }, then: { marked: { note: [DU-L-09] } } }
 
   before-scoping:
-    name: What comes after scoping takes a reason to be done sooner, and nothing is decided before it
+    name: Starting later tasks before scoping needs a reason, and no decision can be made before scoping
     rules: [DU-G-01]
     from: child-referred
     given: [{ involve: [housing] }]
@@ -169,10 +169,10 @@ examples:
       - { when: { do: pack-shared }, then: { refused: [DU-M-01] } }
       - { when: { by: housing, do: scoping-returned, answer: return }, then: { refused: [DU-L-01] } }
       - { when: { at: 2026-03-12, decide: rapid-review, option: none, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { refused: [DU-I-01] } }
-      - { name: Not with a reason either, when: { at: 2026-03-12, decide: rapid-review, option: none, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], why: There is no time to wait. }, then: { refused: [DU-I-01] } }
+      - { name: Refused even if a reason is given, when: { at: 2026-03-12, decide: rapid-review, option: none, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], why: There is no time to wait. }, then: { refused: [DU-I-01] } }
 
   returns:
-    name: An agency returns its template, or says that it holds nothing or was not involved
+    name: An agency returns its template, sends a nil return or confirms that it was not involved
     rules: [DU-H-03, DU-L-01, DU-L-02, DU-L-03]
     from: scoping-sent
     given: [{ involve: [housing, education] }]
@@ -187,7 +187,7 @@ examples:
       - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return, without: records-keeper }, then: { marked: { note: [DU-L-03] } } }
 
   pack:
-    name: A pack without one of its three kinds of document is noted
+    name: A pack is flagged if any of its three types of document is missing
     rules: [DU-M-01]
     from: scoping-sent
     rows:
@@ -199,7 +199,7 @@ examples:
 # A child's case: the Rapid Review
 
   when-the-meeting-is:
-    name: The meeting is from the 7th to the 13th working day, or there is a reason
+    name: The meeting must be between the 7th and 13th working days, unless a reason is given
     rules: [DU-H-04]
     from: scoping-sent
     rows:
@@ -209,10 +209,10 @@ examples:
       - { name: The 13th working day, when: { plan: rapid-review, for: 2026-03-19 } }
       - { name: The 14th working day is too late, when: { plan: rapid-review, for: 2026-03-20 }, then: { refused: [DU-H-04] } }
       - { name: Held on the 6th working day, when: { at: 2026-03-10, decide: rapid-review, option: none, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { refused: [DU-H-04] } }
-      - { name: Held on the 14th working day it is late and counts, when: { at: 2026-03-20, decide: rapid-review, option: none, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { marked: { late: [DU-H-04] }, steps: { rapid-review: met } } }
+      - { name: A meeting held on the 14th working day is valid but marked late, when: { at: 2026-03-20, decide: rapid-review, option: none, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { marked: { late: [DU-H-04] }, steps: { rapid-review: met } } }
 
   aware-long-before:
-    name: Fifteen working days from becoming aware end before the meeting's own window where the referral came late
+    name: After a late referral, the 15 working days from becoming aware run out before the last date allowed for the meeting
     rules: [DU-H-01]
     review: child-rapid-review
     facts: { council-aware: 2026-02-20, abuse: known, died: no, looked-after: no }
@@ -228,7 +228,7 @@ examples:
     then: { options: { rapid-review: [cspr, alternative, none] }, steps: { rapid-review: open } }
 
   outcome-of-the-rapid-review:
-    name: The meeting decides on a practice review, an alternative or none, and nobody decides for it
+    name: Only the meeting can decide on a practice review, an alternative review or no review
     rules: [DU-I-01]
     from: meeting-day
     rows:
@@ -236,17 +236,17 @@ examples:
       - { when: { decide: rapid-review, option: alternative, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { steps: { fuller-information: waits, reviewer-commissioned: not asked, method-agreed: not asked } } }
       - { when: { decide: rapid-review, option: none, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { steps: { fuller-information: not asked, reviewer-commissioned: not asked, national-panel: waits } } }
       - { when: { decide: rapid-review, option: cspr, by: partnership-chair }, then: { refused: [DU-I-01] } }
-      - { name: Two from the council and two from the police without health decide nothing, when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/local-authority/2, rapid-review-meeting/police, rapid-review-meeting/police/2] }, then: { refused: [DU-C-01] } }
+      - { name: No decision can be made by two council and two police members without health, when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/local-authority/2, rapid-review-meeting/police, rapid-review-meeting/police/2] }, then: { refused: [DU-C-01] } }
 
   without-a-quorum:
-    name: Without health an outcome cannot be recorded
+    name: An outcome cannot be recorded without the health partner
     rules: [DU-C-01]
     from: meeting-day
     when: { decide: rapid-review, option: none, present: [rapid-review-meeting/local-authority, rapid-review-meeting/local-authority/2, rapid-review-meeting/police, rapid-review-meeting/police/2] }
     then: { refused: [DU-C-01], says: the health partner }
 
   record-of-the-meeting:
-    name: The record holds the facts, immediate action, what could improve and the decision, on a template agreed at the meeting
+    name: The record covers the facts, immediate action, possible improvements and the decision, on a template agreed at the meeting
     rules: [DU-G-03, DU-G-04, DU-E-10]
     from: meeting-day
     rows:
@@ -259,7 +259,7 @@ examples:
       - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], answers: { template-agreed: no } }, then: { refused: [DU-G-04] } }
 
   alternative-considered:
-    name: Without a practice review it is answered whether an alternative fits
+    name: If there is no practice review, the meeting must record whether an alternative is suitable
     rules: [DU-E-08, DU-I-12]
     from: meeting-day
     rows:
@@ -280,7 +280,7 @@ examples:
       steps: { template-to-panel: open, independent-chair: open, national-panel: waits, reviewer-commissioned: waits }
 
   on-the-last-day:
-    name: After a meeting on the 13th working day, awareness governs what goes to the national Panel
+    name: After a meeting on the 13th working day, the deadline for the national Panel runs from the date the council became aware
     rules: [DU-H-05]
     from: scoping-sent
     given: [{ at: 2026-03-19, do: pack-shared }]
@@ -297,17 +297,17 @@ examples:
       - { when: { at: 2026-03-16, by: housing, do: template-to-panel }, then: { refused: [DU-K-03] } }
 
   nothing-to-send-yet:
-    name: Without an outcome nothing is sent, and telling others takes a reason
+    name: Nothing can be sent before there is an outcome, and notifying others early needs a reason
     rules: [DU-G-01]
     from: meeting-day
     rows:
       - { when: { do: template-to-panel }, then: { refused: [DU-K-03] } }
-      - { name: Not with a reason either, when: { do: template-to-panel, why: There is no time to wait. }, then: { refused: [DU-K-03] } }
+      - { name: Refused even if a reason is given, when: { do: template-to-panel, why: There is no time to wait. }, then: { refused: [DU-K-03] } }
       - { when: { do: others-informed }, then: { refused: [DU-K-04] } }
       - { when: { do: fuller-information }, then: { refused: [DU-G-05] } }
 
   independent-chair:
-    name: The Independent Chair is asked, and holds nothing up
+    name: The Independent Chair is consulted, but this does not delay the review
     from: practice-review
     rows:
       - { when: { endorse: independent-chair, outcome: endorses, answers: { comment: The scope is right. } }, then: { steps: { rapid-review: met } } }
@@ -315,30 +315,30 @@ examples:
       - { when: { endorse: independent-chair, outcome: endorses, by: dudley-council }, then: { refused: [DU-B-02] } }
 
   template-sent:
-    name: The national Panel has the template
+    name: The template has been sent to the national Panel
     from: practice-review
     when: { at: 2026-03-16, do: template-to-panel }
 
   national-panel:
-    name: Commissioning waits for the national Panel, or for a reason
+    name: Commissioning a reviewer before the national Panel responds needs a reason
     rules: [DU-I-02]
     from: template-sent
     rows:
       - { when: { do: reviewer-commissioned }, then: { refused: [DU-I-02] } }
       - { when: { do: reviewer-commissioned, why: The decision to review is the partners' own in law. }, then: { marked: { overridden: [DU-I-02] } } }
       - { when: { endorse: national-panel, outcome: endorses }, then: { steps: { reviewer-commissioned: open, fuller-information: open, method-agreed: waits } } }
-      - { name: "Once it is accepted as complete it ends, and only others are told", when: { endorse: national-panel, outcome: accepts-as-complete }, then: { steps: { rapid-review: met, reviewer-commissioned: not asked, fuller-information: not asked, meeting-date-set: not asked, others-informed: open } } }
+      - { name: "If the Panel accepts the review as complete, it ends and all that remains is to notify others", when: { endorse: national-panel, outcome: accepts-as-complete }, then: { steps: { rapid-review: met, reviewer-commissioned: not asked, fuller-information: not asked, meeting-date-set: not asked, others-informed: open } } }
       - { when: { endorse: national-panel, outcome: does-not-endorse }, then: { steps: { rapid-review: returned } } }
 
   no-answer-before-the-template:
-    name: The national Panel answers what it has been sent
+    name: The national Panel cannot respond before it has been sent the template
     rules: [DU-I-02]
     from: practice-review
     when: { endorse: national-panel, outcome: endorses }
     then: { refused: [DU-I-02] }
 
   alternative-commissions-nobody:
-    name: An alternative review that the national Panel endorses commissions no reviewer
+    name: No reviewer is commissioned for an alternative review endorsed by the national Panel
     rules: [DU-I-02]
     from: meeting-day
     given:
@@ -348,18 +348,18 @@ examples:
     then: { steps: { reviewer-commissioned: not asked } }
 
   method:
-    name: The partners agree the method with the reviewer, once there is one
+    name: The partners agree the method with the reviewer once one is commissioned
     from: template-sent
     given: [{ endorse: national-panel, outcome: endorses }]
     rows:
       - { when: { do: method-agreed }, then: { refused: [DU-G-06] } }
-      - { name: Not with a reason either, when: { do: method-agreed, why: There is no time to wait. }, then: { refused: [DU-G-06] } }
+      - { name: Refused even if a reason is given, when: { do: method-agreed, why: There is no time to wait. }, then: { refused: [DU-G-06] } }
       - { when: { do: reviewer-commissioned }, then: { steps: { method-agreed: open } } }
 
-# An adult's case: the tests and the referral
+# An adult's case: criteria and referral
 
   duty-after-a-death:
-    name: An adult's death is reviewed where abuse or neglect lay behind it and agencies could have worked together better
+    name: An adult's death is reviewed if it resulted from abuse or neglect and agencies could have worked together better
     rules: [DU-E-05]
     review: safeguarding-adult-review
     facts: { born: 2008-02-26, incident-on: 2026-02-26, in-area: yes, adult-died: yes, adult-abuse: suspected, working-concern: yes }
@@ -374,13 +374,13 @@ examples:
       - { facts: { adult-died: no }, then: { tests: { DU-E-05: no } } }
 
   duty-to-the-living:
-    name: Serious abuse or neglect of an adult who is alive is reviewed, whatever is thought of the work together
+    name: Serious abuse or neglect of a living adult is reviewed, with or without concerns about joint working
     rules: [DU-E-06]
     review: safeguarding-adult-review
     facts: { born: 2008-02-26, incident-on: 2026-02-26, in-area: yes, adult-died: no, adult-abuse: suspected, adult-abuse-serious: yes, working-concern: no }
     rows:
-      - { name: Suffered on the 18th birthday, then: { tests: { DU-E-06: yes, DU-E-05: no } } }
-      - { name: Suffered at 17, facts: { incident-on: 2026-02-25 }, then: { tests: { DU-E-06: no } } }
+      - { name: Harmed on their 18th birthday, then: { tests: { DU-E-06: yes, DU-E-05: no } } }
+      - { name: Harmed at 17, facts: { incident-on: 2026-02-25 }, then: { tests: { DU-E-06: no } } }
       - { facts: { adult-abuse: known }, then: { tests: { DU-E-06: yes } } }
       - { facts: { adult-abuse: neither }, then: { tests: { DU-E-06: no } } }
       - { facts: { adult-abuse-serious: no }, then: { tests: { DU-E-06: no } } }
@@ -399,7 +399,7 @@ examples:
       steps: { screening: open, panel-chair-screening: waits, scoping-sign-off: waits, scoping-sent: waits, scoping-returned: waits, sar-recommendation: waits, sar-decision: waits }
 
   the-public-goes-to-the-worker:
-    name: A member of the public cannot refer, and the worker does it for them
+    name: A member of the public cannot refer directly; a worker refers on their behalf
     rules: [DU-F-03]
     review: safeguarding-adult-review
     rows:
@@ -410,7 +410,7 @@ examples:
       - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, without: evidence }, then: { refused: [DU-F-03] } }
 
   talked-over-and-authorised:
-    name: A referral was talked over with the safeguarding lead, and that lead or a senior manager authorised it
+    name: A referral must be discussed with the safeguarding lead and authorised by that lead or a senior manager
     rules: [DU-F-04, DU-F-06]
     review: safeguarding-adult-review
     rows:
@@ -423,7 +423,7 @@ examples:
       - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, without: authoriser }, then: { refused: [DU-F-06] } }
 
   sent-securely:
-    name: A referral comes through the service or by secure e-mail, and in no other way
+    name: A referral must be sent through the service or by secure email
     rules: [DU-F-09]
     review: safeguarding-adult-review
     rows:
@@ -433,7 +433,7 @@ examples:
       - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, without: sent-how }, then: { refused: [DU-F-09] } }
 
   asked-and-only-warned:
-    name: An adult without care needs, or a case without concern about joint work, is warned of and not turned away
+    name: A referral is accepted with a warning if the adult has no care needs or there is no concern about joint working
     rules: [DU-E-05, DU-E-06]
     review: safeguarding-adult-review
     rows:
@@ -445,7 +445,7 @@ examples:
 # An adult's case: intake and scoping
 
   incomplete:
-    name: An incomplete referral goes back to its sender with what is missing
+    name: An incomplete referral is returned to the referrer, stating what is missing
     rules: [DU-F-08]
     from: adult-referred
     rows:
@@ -488,14 +488,14 @@ examples:
       - { when: { decide: scoping-sign-off, option: not-agreed }, then: { steps: { scoping-sent: not asked, sar-recommendation: not asked, sar-decision: not asked } } }
 
   who-screens:
-    name: Nobody screens for the Business Manager
+    name: No one can screen a referral in place of the Business Manager
     rules: [DU-F-07]
     from: adult-referred
     when: { decide: screening, option: complete, by: sar-panel-chair }
     then: { refused: [DU-F-07] }
 
   scoping-out:
-    name: Scoping is asked for on Monday 9 March
+    name: Scoping is requested on Monday 9 March
     rules: [DU-H-09]
     from: adult-referred
     given: [{ at: 2026-03-09, reach: scoping-sent }]
@@ -503,7 +503,7 @@ examples:
     then: { due: { DU-H-09: 2026-04-08 }, steps: { scoping-returned: open, sar-recommendation: open } }
 
   scoping-in:
-    name: Each agency returns its scoping, or says that it holds nothing or was not involved
+    name: Each agency sends a scoping return or a nil return, or confirms that it was not involved
     rules: [DU-H-09, DU-L-06]
     from: scoping-out
     given: [{ involve: [housing, education] }]
@@ -513,19 +513,19 @@ examples:
       - { when: { at: 2026-04-08, by: housing, do: scoping-returned, answer: not-involved }, then: { marked: { late: none } } }
 
   no-scoping-before-it-is-asked-for:
-    name: Nothing is returned or recommended before scoping was asked for
+    name: No return or recommendation can be made before scoping is requested
     rules: [DU-G-02]
     from: screened
     given: [{ involve: [housing] }]
     rows:
       - { when: { by: housing, do: scoping-returned, answer: return }, then: { refused: [DU-L-06] } }
-      - { name: Not with a reason either, when: { by: housing, do: scoping-returned, answer: return, why: There is no time to wait. }, then: { refused: [DU-L-06] } }
+      - { name: Refused even if a reason is given, when: { by: housing, do: scoping-returned, answer: return, why: There is no time to wait. }, then: { refused: [DU-L-06] } }
       - { when: { decide: sar-recommendation, option: sar, present: [sar-panel/members] }, then: { refused: [DU-I-04] } }
 
 # An adult's case: recommendation and decision
 
   panel-recommends:
-    name: The panel recommends with its reasons, under its chair, and the case waits for the Independent Chair
+    name: The panel, led by its chair, makes a recommendation with reasons, and the case goes to the Independent Chair
     rules: [DU-I-04, DU-I-05]
     from: scoping-out
     given: [{ at: 2026-04-10, involve: [housing] }]
@@ -540,7 +540,7 @@ examples:
       - { when: { decide: sar-decision, option: sar }, then: { refused: [DU-I-04] } }
 
   eight-weeks:
-    name: Six weeks are the aim and eight the limit
+    name: The target is six weeks and the limit is eight
     rules: [DU-H-08]
     from: scoping-out
     rows:
@@ -576,7 +576,7 @@ examples:
 # An adult's case: the review
 
   commissioned:
-    name: A review is commissioned on Monday 31 August 2026, and its months end where the months do
+    name: A review is commissioned on Monday 31 August 2026, so deadlines counted in months fall on the last day of the month
     rules: [DU-H-06, DU-H-12, DU-H-15, DU-H-16, DU-H-17, DU-H-20, DU-H-21]
     review: safeguarding-adult-review
     facts: { born: 1950-01-01, incident-on: 2026-06-20, in-area: yes, adult-died: yes, adult-abuse: known, care-needs: yes, working-concern: yes }
@@ -598,7 +598,7 @@ examples:
       steps: { reviewers-commissioned: open, first-meeting: waits, imrs-asked: waits, draft-report: waits, final-draft: waits, committee-considers: waits, actions-agreed: waits, sab-sign-off: waits, publication-agreed: waits, publication: waits }
 
   said-at-the-decision:
-    name: The family and the referrer are told of the decision, the family by the Independent Chair
+    name: The family and the referrer are informed of the decision, and the Independent Chair informs the family
     from: commissioned
     rows:
       - { when: { do: family-told }, then: { tells: { family-told: [the family], referrer-told: [the agency that referred] } } }
@@ -606,14 +606,14 @@ examples:
       - { when: { do: referrer-told } }
 
   nothing-told-before-the-decision:
-    name: Telling the referrer or the family before the decision takes a reason, and no terms are drafted
+    name: Informing the referrer or family before the decision needs a reason, and terms of reference cannot be drafted yet
     rules: [DU-G-02]
     from: recommended
     rows:
       - { when: { do: referrer-told }, then: { refused: [DU-K-05] } }
       - { when: { do: family-told }, then: { refused: [DU-H-11] } }
       - { when: { do: terms-of-reference }, then: { refused: [DU-G-08] } }
-      - { name: Not with a reason either, when: { do: terms-of-reference, why: There is no time to wait. }, then: { refused: [DU-G-08] } }
+      - { name: Refused even if a reason is given, when: { do: terms-of-reference, why: There is no time to wait. }, then: { refused: [DU-G-08] } }
       - { when: { do: reviewers-commissioned }, then: { refused: [DU-G-02] } }
 
   reviewers:
@@ -662,32 +662,32 @@ examples:
       - { name: Another reviewer cannot, when: { do: interviews, by: sar-reviewer }, then: { refused: [DU-H-14], opens for: [ann], closed to: [sar-reviewer] } }
 
   reviewers-in-place:
-    name: The first meeting is four weeks from the day on which reviewers were really commissioned
+    name: The first meeting is due four weeks after the reviewers were actually commissioned
     rules: [DU-H-13]
     from: commissioned
     when: { at: 2026-09-14, do: reviewers-commissioned }
     then: { due: { DU-H-13: 2026-10-12 }, steps: { first-meeting: open, imrs-asked: waits, interviews: waits } }
 
   no-meeting-without-reviewers:
-    name: There is no first meeting before there are reviewers
+    name: The first meeting cannot be held until reviewers are commissioned
     rules: [DU-G-02]
     from: commissioned
     when: { at: 2026-09-14, do: first-meeting }
     then: { refused: [DU-G-02] }
 
   first-meeting:
-    name: Reviews by the agencies and interviews follow the first meeting
+    name: Individual management reviews and interviews follow the first meeting
     rules: [DU-H-14]
     from: reviewers-in-place
     rows:
       - { when: { do: imrs-asked }, then: { refused: [DU-H-14] } }
-      - { name: Not with a reason either, when: { do: imrs-asked, why: There is no time to wait. }, then: { refused: [DU-H-14] } }
+      - { name: Refused even if a reason is given, when: { do: imrs-asked, why: There is no time to wait. }, then: { refused: [DU-H-14] } }
       - { when: { do: interviews }, then: { refused: [DU-H-14] } }
       - { when: { at: 2026-10-12, do: first-meeting }, then: { marked: { late: none }, steps: { imrs-asked: open, interviews: open } } }
       - { when: { at: 2026-10-13, do: first-meeting }, then: { marked: { late: [DU-H-13] } } }
 
   panel-meets-monthly:
-    name: The SAR Panel meets each month and says each time whether the review will be late
+    name: The SAR Panel meets monthly and records each time whether the review will be late
     from: commissioned
     rows:
       - { when: { at: 2026-09-28, do: panel-meets, answers: { sar-delayed: yes } }, then: { steps: { panel-meets: open, delay-notice: open }, tells: { delay-notice: [the adult or their advocate, others who are concerned] } } }
@@ -696,7 +696,7 @@ examples:
       - { when: { at: 2026-09-28, facts: { in-area: yes } }, then: { due: { DU-D-02: 2026-09-30 } } }
 
   no-delay-without-a-review:
-    name: There is no delay to tell where no review is held
+    name: No notice of delay is needed if there is no review
     from: recommended
     given: [{ facts: { sar-delayed: yes } }]
     rows:
@@ -705,14 +705,14 @@ examples:
       - { when: { do: delay-notice }, then: { refused: [DU-H-07] } }
 
   imrs-asked:
-    name: The agencies' own reviews are asked for
+    name: Individual management reviews are requested
     from: reviewers-in-place
     given: [{ involve: [housing, education] }, { at: 2026-10-12, do: first-meeting }]
     when: { at: 2026-10-13, do: imrs-asked }
     then: { steps: { imrs-returned: open }, tells: { imrs-asked: [each agency involved] } }
 
   imrs:
-    name: An agency's own review is by somebody independent of the case and has every part of the format, written here or attached
+    name: An individual management review needs an author independent of the case and every required section, on the form or attached
     rules: [DU-L-07, DU-L-08]
     from: imrs-asked
     rows:
@@ -725,13 +725,13 @@ examples:
       - { when: { by: housing, do: imrs-returned, without: people-interviewed }, then: { refused: [DU-L-08] } }
       - { when: { by: housing, do: imrs-returned, answers: { terms-answered: none, imr-chronology: none, records-reviewed: none, people-interviewed: none } } }
       - { when: { by: housing, do: imrs-returned, answers: { format-kept: yes } } }
-      - { name: Covered by a review that is not attached, when: { by: housing, do: imrs-returned, answers: { records-reviewed: none }, without: management-review }, then: { refused: [DU-L-08] } }
-      - { name: Every part on the form, when: { by: housing, do: imrs-returned, without: management-review } }
+      - { name: A section is left to a review that has not been attached, when: { by: housing, do: imrs-returned, answers: { records-reviewed: none }, without: management-review }, then: { refused: [DU-L-08] } }
+      - { name: Every section is completed on the form, when: { by: housing, do: imrs-returned, without: management-review } }
       - { when: { by: housing, do: imrs-returned, answers: { format-kept: no } }, then: { refused: [DU-L-08] } }
       - { when: { by: housing, do: imrs-returned, without: format-kept }, then: { refused: [DU-L-08] } }
 
   no-imr-before-it-is-asked-for:
-    name: No agency returns its own review before it is asked for
+    name: An agency cannot return its management review before it is requested
     rules: [DU-G-02]
     from: reviewers-in-place
     given: [{ involve: [housing] }, { at: 2026-10-12, do: first-meeting }]
@@ -739,12 +739,12 @@ examples:
     then: { refused: [DU-L-07] }
 
   what-the-draft-waits-for:
-    name: The draft waits for the terms of reference, and not for an agency that says nothing
+    name: The draft needs the terms of reference, but is not held up by an outstanding agency return
     rules: [DU-G-09]
     from: imrs-asked
     rows:
-      - { name: Without either, when: { do: draft-report }, then: { refused: [DU-G-09] } }
-      - { name: Not with a reason either, when: { do: draft-report, why: There is no time to wait. }, then: { refused: [DU-G-09] } }
+      - { name: With no terms of reference and no returns, when: { do: draft-report }, then: { refused: [DU-G-09] } }
+      - { name: Refused even if a reason is given, when: { do: draft-report, why: There is no time to wait. }, then: { refused: [DU-G-09] } }
       - { when: { do: terms-of-reference }, then: { steps: { imrs-returned: open, draft-report: open } } }
 
   without-terms:
@@ -763,7 +763,7 @@ examples:
     then: { steps: { draft-report: open, final-draft: waits } }
 
   draft-presented:
-    name: The reviewer presents the draft to the panel after five months, and nobody else does
+    name: Only the reviewer presents the draft to the panel, with a target of five months
     rules: [DU-H-15, DU-M-09]
     from: draft-written
     rows:
@@ -793,7 +793,7 @@ examples:
       - { when: { decide: final-draft, option: recommended, present: [sar-panel/members] }, then: { steps: { committee-considers: open, actions-agreed: waits } } }
 
   what-the-report-is-like:
-    name: The panel asks whether the report is sound, in plain English and of practical value, and a no is noted
+    name: The panel considers whether the report is sound, in plain English and of practical value, and any "no" is flagged
     rules: [DU-M-08]
     from: with-the-panel
     rows:
@@ -821,7 +821,7 @@ examples:
     then: { steps: { actions-agreed: open, executive-oversight: waits } }
 
   actions:
-    name: The Board agrees the actions before the partnership sees to them
+    name: The Board agrees the actions before the partnership takes them forward
     rules: [DU-I-06, DU-N-01]
     from: with-the-board
     rows:
@@ -833,7 +833,7 @@ examples:
       - { when: { decide: sab-sign-off, option: signed-off, present: [adults-board/members] }, then: { refused: [DU-G-02] } }
 
   sign-off:
-    name: The Board signs off within six months and says then whether the full report or a summary is published
+    name: The Board signs off within six months and decides then whether to publish the full report or a summary
     rules: [DU-H-18, DU-I-08, DU-H-06]
     from: with-the-board
     given: [{ decide: actions-agreed, option: agreed, present: [adults-board/members] }]
@@ -852,18 +852,18 @@ examples:
     then: { due: { DU-H-19: 2027-03-17 } }
 
   not-before-the-sign-off:
-    name: Nothing is shared, agreed, published or taught before the sign-off
+    name: Sharing the report, agreeing publication, publishing and the learning event all come after sign-off
     rules: [DU-G-02]
     from: with-the-board
     rows:
       - { when: { do: shared-with-family }, then: { refused: [DU-G-02] } }
       - { when: { decide: publication-agreed, option: agreed, present: [dspp-executive/members] }, then: { refused: [DU-I-09] } }
-      - { name: Not with a reason either, when: { decide: publication-agreed, option: agreed, present: [dspp-executive/members], why: There is no time to wait. }, then: { refused: [DU-I-09] } }
+      - { name: Refused even if a reason is given, when: { decide: publication-agreed, option: agreed, present: [dspp-executive/members], why: There is no time to wait. }, then: { refused: [DU-I-09] } }
       - { when: { do: learning-event }, then: { refused: [DU-G-02] } }
       - { when: { do: reported }, then: { refused: [DU-A-08] } }
 
   family:
-    name: The family sees the report within two weeks, or it is said why nobody does
+    name: The report is shared with the family within two weeks, or the reason for not sharing it is recorded
     rules: [DU-H-19, DU-P-06]
     from: signed-off
     rows:
@@ -883,7 +883,7 @@ examples:
       - { when: { do: publication }, then: { refused: [DU-I-09] } }
 
   family-has-seen-it:
-    name: The family's view alone publishes nothing
+    name: Sharing the report with the family is not enough to publish it
     rules: [DU-I-09]
     from: signed-off
     given: [{ do: shared-with-family }]
@@ -892,7 +892,7 @@ examples:
       - { when: { decide: publication-agreed, option: agreed, present: [dspp-executive/members] }, then: { steps: { publication: open } } }
 
   not-shared-yet:
-    name: The partnership's agreement alone publishes nothing
+    name: The partnership's agreement alone is not enough to publish the report
     rules: [DU-I-09]
     from: signed-off
     given: [{ decide: publication-agreed, option: agreed, present: [dspp-executive/members] }]
@@ -900,7 +900,7 @@ examples:
     then: { refused: [DU-I-09] }
 
   published-and-taught:
-    name: Publication is aimed at seven months and the learning event at nine
+    name: The target is seven months for publication and nine for the learning event
     rules: [DU-H-20, DU-H-21]
     from: signed-off
     given: [{ do: shared-with-family }, { decide: publication-agreed, option: agreed, present: [dspp-executive/members] }]
@@ -922,7 +922,7 @@ examples:
     then: { steps: { tool-sent: open, returns: waits, learning-event: waits, audit-report: waits, ratified-for-a-child: waits, ratified-for-an-adult: not asked, executive-told: waits, plan-agreed: waits, on-website: waits } }
 
   what-an-audit-says:
-    name: An audit says whom it is about, its scope, its time and its deadline
+    name: An audit must state who it is about, its scope, its timescale and its deadline
     rules: [DU-A-06]
     review: case-file-audit
     rows:
@@ -940,25 +940,25 @@ examples:
     given: [{ involve: [housing] }]
     rows:
       - { when: { by: housing, do: returns, answer: return }, then: { refused: [DU-T-06] } }
-      - { name: Not with a reason either, when: { by: housing, do: returns, answer: return, why: There is no time to wait. }, then: { refused: [DU-T-06] } }
+      - { name: Refused even if a reason is given, when: { by: housing, do: returns, answer: return, why: There is no time to wait. }, then: { refused: [DU-T-06] } }
       - { when: { do: learning-event }, then: { refused: [DU-G-11] } }
       - { when: { do: audit-report }, then: { refused: [DU-T-11] } }
       - { when: { decide: ratified-for-a-child, option: ratified, present: [childrens-group/members] }, then: { refused: [DU-A-06] } }
       - { when: { do: executive-told }, then: { refused: [DU-I-10] } }
-      - { name: Not with a reason either, when: { do: executive-told, why: There is no time to wait. }, then: { refused: [DU-I-10] } }
+      - { name: Refused even if a reason is given, when: { do: executive-told, why: There is no time to wait. }, then: { refused: [DU-I-10] } }
       - { when: { decide: plan-agreed, option: agreed, present: [quality-assurance-group/members] }, then: { refused: [DU-I-11] } }
-      - { name: Not with a reason either, when: { decide: plan-agreed, option: agreed, present: [quality-assurance-group/members], why: There is no time to wait. }, then: { refused: [DU-I-11] } }
+      - { name: Refused even if a reason is given, when: { decide: plan-agreed, option: agreed, present: [quality-assurance-group/members], why: There is no time to wait. }, then: { refused: [DU-I-11] } }
       - { when: { do: on-website }, then: { refused: [DU-G-11] } }
 
   tool-sent:
-    name: The agencies have the tool
+    name: The audit tool has been sent to the agencies
     from: audit-opened
     given: [{ involve: [housing] }]
     when: { do: tool-sent }
     then: { steps: { returns: open } }
 
   audit-returns:
-    name: An agency returns the form with what shows its effect and what was urgent, or says that it holds nothing
+    name: An agency returns the form with evidence of impact and any urgent concerns, or sends a nil return
     rules: [DU-T-06, DU-T-07, DU-T-09]
     from: tool-sent
     rows:
@@ -970,7 +970,7 @@ examples:
       - { when: { extend: returns, limit: DU-T-06, until: 2026-04-20 }, then: { due: { DU-T-06: 2026-04-20 } } }
 
   same-questions:
-    name: Every agency answers the same questions, each of them and by more than yes or no
+    name: Every agency must answer all of the same questions, with more than a yes or no
     rules: [DU-T-03, DU-T-05]
     from: audit-opened
     given:
@@ -990,7 +990,7 @@ examples:
     then: { refused: [DU-T-03] }
 
   audit-reported:
-    name: The report is with the sub group and the agencies
+    name: The report goes to the sub group and the agencies
     rules: [DU-N-04, DU-T-11]
     from: audit-opened
     given: [{ at: 2026-05-11, reach: audit-report }]
@@ -1014,7 +1014,7 @@ examples:
     then: { steps: { ratified-for-an-adult: open, ratified-for-a-child: not asked, executive-told: waits } }
 
   ratified:
-    name: The Children's Partnership Group ratifies on a child, and the Board does not
+    name: The Children's Partnership Group, not the Board, ratifies the audit of a child's case
     rules: [DU-A-06, DU-I-10]
     from: reported-on-a-child
     rows:
@@ -1024,7 +1024,7 @@ examples:
       - { when: { do: executive-told }, then: { refused: [DU-I-10] } }
 
   ratified-on-an-adult:
-    name: The Board ratifies on an adult, and the Children's Partnership Group does not
+    name: The Board, not the Children's Partnership Group, ratifies the audit of an adult's case
     rules: [DU-A-06, DU-I-10]
     from: reported-on-an-adult
     rows:
@@ -1043,7 +1043,7 @@ examples:
       - { when: { do: executive-told }, then: { steps: { on-website: open } } }
 
   audit-plan:
-    name: The Quality Assurance and Performance Sub Group agrees the plan under its chair, before anybody begins with it
+    name: The Quality Assurance and Performance Sub Group, led by its chair, agrees the plan before work on it starts
     rules: [DU-I-11]
     from: reported-on-a-child
     rows:
@@ -1053,7 +1053,7 @@ examples:
       - { when: { decide: plan-agreed, option: agreed, present: [quality-assurance-group/members] }, then: { steps: { plan-begun: open }, tells: { plan-begun: [the leads of the sub groups] } } }
 
   audit-plan-followed:
-    name: The leads report on the plan to the sub group's chair, and whoever ratified the findings hears it
+    name: The leads report on the plan to the sub group's chair and to the group or board that ratified the findings
     rules: [DU-N-02, DU-N-03]
     from: reported-on-a-child
     given: [{ decide: plan-agreed, option: agreed, present: [quality-assurance-group/members] }]
@@ -1064,7 +1064,7 @@ examples:
 # Courses
 
   course:
-    name: Those who took part in a course that ended on 30 November 2026 are surveyed by the end of February
+    name: Participants in a course that ended on 30 November 2026 are surveyed by the end of February
     rules: [DU-H-22]
     review: course-follow-up
     people: { lena: { agency: dudley-council, post: learning-coordinator } }
@@ -1073,7 +1073,7 @@ examples:
     then: { due: { DU-H-22: "2027-02-28, not before 2027-02-28" }, steps: { participants-survey: open, managers-survey: waits } }
 
   course-entered:
-    name: A course is entered by the Learning and Development Co-ordinator, with the day on which it was completed
+    name: The Learning and Development Co-ordinator records a course and its completion date
     rules: [DU-H-22]
     review: course-follow-up
     rows:
@@ -1081,7 +1081,7 @@ examples:
       - { when: { at: 2026-12-01, by: housing, refer: course-follow-up }, then: { refused: [DU-O-06] } }
 
   course-surveys:
-    name: A survey before three months have passed is flagged, and that of the managers comes after it
+    name: A survey sent before three months have passed is flagged, and managers are surveyed after participants
     rules: [DU-H-22]
     from: course
     rows:
@@ -1092,16 +1092,16 @@ examples:
 # Confidentiality
 
   papers-for-those-who-attend:
-    name: The papers of the Rapid Review are for the members of the meeting, their deputies and the Business Manager
+    name: Rapid Review papers are restricted to members of the meeting, their deputies and the Business Manager
     rules: [DU-M-03]
     review: child-rapid-review
     given: [{ at: 2026-03-02 10:00, refer: child-rapid-review }]
     then: { sees: { rapid-review-papers: [rapid-review-meeting/police, rapid-review-meeting/health/deputy, business-manager, not education, not west-midlands-police, not partnership-chair] } }
 
-# Who is a child, and a death that no review follows
+# Age limits, and deaths that do not lead to a review
 
   children-and-adults-apart:
-    name: An adult's case is no Rapid Review, and one of whom no date of birth is known is taken
+    name: An adult cannot be referred for a Rapid Review, but a referral with no date of birth is accepted
     rules: [DU-E-04]
     review: child-rapid-review
     facts: { born: 2008-03-02, incident-on: 2026-03-01 }
@@ -1111,7 +1111,7 @@ examples:
       - { facts: { incident-on: 2026-03-02 }, when: { at: 2026-03-02, refer: child-rapid-review }, then: { refused: [DU-E-04], says: Refer an adult's case for a Safeguarding Adult Review } }
 
   adults-and-children-apart:
-    name: A child's case is no Safeguarding Adult Review
+    name: A child cannot be referred for a Safeguarding Adult Review
     rules: [DU-G-02]
     review: safeguarding-adult-review
     facts: { born: 2008-03-02, incident-on: 2026-03-02 }
@@ -1121,7 +1121,7 @@ examples:
       - { facts: { incident-on: 2026-03-01 }, when: { at: 2026-03-02, refer: safeguarding-adult-review }, then: { refused: [DU-G-02], says: Refer a child's case for a Rapid Review } }
 
   death-in-care-alone:
-    name: The death of a looked-after child is entered by itself, and the notice is all that is owed
+    name: The death of a looked-after child can be recorded on its own, and only the notification is required
     rules: [DU-E-03]
     review: death-in-care
     facts: { died: yes, looked-after: yes, abuse: neither }
@@ -1131,7 +1131,7 @@ examples:
       - { facts: { died: no }, when: { at: 2026-03-02, by: dudley-council, refer: death-in-care }, then: { refused: [DU-E-03] } }
 
   no-draft-before-imrs-are-asked-for:
-    name: No draft is presented before the agencies were asked for their own reviews
+    name: The draft cannot be presented before individual management reviews are requested
     rules: [DU-G-09]
     from: reviewers-in-place
     given: [{ at: 2026-10-12, do: terms-of-reference }]
@@ -1139,7 +1139,7 @@ examples:
     then: { refused: [DU-G-09] }
 
   notice-after-the-end:
-    name: The notice is owed even when the national Panel has accepted the rapid review as complete
+    name: A death in care must still be notified after the national Panel accepts the rapid review as complete
     rules: [DU-E-03]
     from: template-sent
     given: [{ facts: { died: yes, looked-after: yes } }, { endorse: national-panel, outcome: accepts-as-complete }]
@@ -1155,7 +1155,7 @@ examples:
     then: { steps: { practice-draft: open, practice-report: waits, practice-published: waits } }
 
   practice-draft:
-    name: The draft is attached before it is submitted, and is not for practitioners
+    name: The draft must be attached before it is submitted, and practitioners cannot see it
     rules: [DU-M-05, DU-M-06]
     from: reviewer-at-work
     when: { do: practice-draft, without: review-report }
@@ -1180,7 +1180,7 @@ examples:
     when: { do: practice-report, answers: { report-says: Invented. } }
 
   published-in-full:
-    name: It is published in full, or it is said why not
+    name: The report is published in full, or the reason for not doing so is recorded
     rules: [DU-P-01]
     from: report-written
     rows:
@@ -1189,7 +1189,7 @@ examples:
       - { when: { do: practice-published, answer: in-part, without: why-in-part }, then: { refused: [DU-P-01] } }
 
   a-draft-until-published:
-    name: Until then it is a draft, for the partners and the Business Manager alone
+    name: Until it is published, the report is a draft that only the partners and the Business Manager can see
     rules: [DU-M-04, DU-M-05]
     from: report-written
     given: [{ involve: [housing] }]
@@ -1219,17 +1219,17 @@ examples:
       - { when: { add: unchanged result }, then: { steps: { impact-checked: met, recommendation-reconsidered: open } } }
 
   open-once-published:
-    name: Afterwards the agencies may read it
+    name: Agencies can read the report once it is published
     rules: [DU-M-05]
     from: report-written
     given: [{ involve: [housing] }]
     when: { do: practice-published, answer: in-full }
     then: { drafts: none, sees: { practice-review-report: [housing] } }
 
-# What comes round
+# Recurring tasks
 
   annual-report:
-    name: The annual report comes once a year
+    name: The annual report is due once a year
     rules: [DU-P-05]
     rows:
       - { when: { at: 2022-08-01, fulfil: { annual-report: 2021-09-01 } }, then: { duties: { annual-report: by 2022-12-31 } } }

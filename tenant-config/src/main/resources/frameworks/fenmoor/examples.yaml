@@ -1,11 +1,11 @@
-# What the invented partnership's framework has to come to.
+# Expected results for the invented partnership's policy.
 
 partnership: fenmoor
 
 examples:
   # --- when a case is reviewed -------------------------------------------------------------------------------------
   serious-harm:
-    name: Which harm is serious enough
+    name: Which harm meets the threshold
     rules: [FM-E-01]
     review: joint-review
     facts: { died: no, lasting-harm: yes, place: moor, in-our-care: no }
@@ -13,12 +13,12 @@ examples:
       - { name: Lasting harm on the moor, then: { tests: { FM-E-01: yes } } }
       - { name: A death on the coast, facts: { died: yes, lasting-harm: no, place: coast }, then: { tests: { FM-E-01: yes } } }
       - { name: Harm that heals, facts: { lasting-harm: no }, then: { tests: { FM-E-01: no } } }
-      - { name: Away and not in care, facts: { place: away }, then: { tests: { FM-E-01: no } } }
-      - { name: Away but in the partnership's care, facts: { place: away, in-our-care: yes }, then: { tests: { FM-E-01: yes } } }
-      - { name: Nobody knows yet whether it lasts, facts: { lasting-harm: not known }, then: { tests: { FM-E-01: not known } } }
+      - { name: Outside the area and not in care, facts: { place: away }, then: { tests: { FM-E-01: no } } }
+      - { name: Outside the area but in the partnership's care, facts: { place: away, in-our-care: yes }, then: { tests: { FM-E-01: yes } } }
+      - { name: Not yet known whether the harm is lasting, facts: { lasting-harm: not known }, then: { tests: { FM-E-01: not known } } }
 
   young:
-    name: Who is a young person
+    name: Who counts as a young person
     rules: [FM-E-02]
     review: joint-review
     facts: { harmed-on: 2026-06-20 }
@@ -27,7 +27,7 @@ examples:
       - { name: On the 25th birthday, facts: { born: 2001-06-20 }, then: { tests: { FM-E-02: no } } }
 
   who-refers:
-    name: Partners refer, others do not
+    name: Only partners can make a referral
     rules: [FM-F-01]
     review: joint-review
     facts: { known-on: 2026-06-22 09:00, harmed-on: 2026-06-20, died: yes, place: moor }
@@ -35,7 +35,7 @@ examples:
       - { when: { at: 2026-06-23 10:00, by: schools, refer: joint-review }, then: {} }
       - { when: { at: 2026-06-23 10:00, by: examiner, refer: joint-review }, then: { refused: [FM-F-01, authority] } }
 
-  # --- times -------------------------------------------------------------------------------------------------------
+  # --- deadlines ---------------------------------------------------------------------------------------------------
   referred:
     name: A case is known on Monday 22 June 2026 and referred a day later
     rules: [FM-F-02, FM-H-01]
@@ -45,7 +45,7 @@ examples:
     then: { due: { FM-F-02: 2026-06-24 10:00, FM-H-01: 2026-07-20 }, steps: { acknowledged: open, accepted: waits } }
 
   acknowledged:
-    name: The Compact Office acknowledges it and tells whoever referred
+    name: The Compact Office acknowledges the referral and notifies the referrer
     rules: [FM-F-02]
     from: referred
     when: { at: 2026-06-24 09:00, do: acknowledged }
@@ -59,7 +59,7 @@ examples:
     then: { marked: { late: [FM-F-02] } }
 
   acknowledged-by:
-    name: Nobody else acknowledges it
+    name: Only the Compact Office can acknowledge a referral
     rules: [FM-F-02]
     from: referred
     when: { at: 2026-06-24 09:00, by: schools, do: acknowledged }
@@ -81,16 +81,16 @@ examples:
     when: { at: 2026-07-15 10:00, decide: accepted, option: review, present: [case-committee/county, case-committee/police, case-committee/health] }
     then: { refused: [FM-E-03], options: { accepted: [no-review] } }
 
-  # --- what is owed in every case ----------------------------------------------------------------------------------
+  # --- what every case requires ------------------------------------------------------------------------------------
   family-contact:
-    name: The family has a contact within three working days of the referral, and is heard within ten days of that
+    name: The family has a named contact within three working days of the referral, and their views are heard within ten days of that
     rules: [FM-S-01, FM-S-02]
     from: referred
     when: { at: 2026-06-25 10:00, do: family-contact }
     then: { steps: { family-contact: met, family-heard: open }, due: { FM-S-01: 2026-06-26, FM-S-02: 2026-07-05 } }
 
   family-first-has-a-contact:
-    name: Nobody is heard before there is a contact, and nobody else names one
+    name: The family's views cannot be recorded until they have a contact, and other agencies cannot name one
     rules: [FM-S-01, FM-S-02]
     from: referred
     rows:
@@ -98,38 +98,38 @@ examples:
       - { when: { at: 2026-06-25 10:00, do: family-heard }, then: { refused: [FM-S-02] } }
       - { when: { at: 2026-06-29 10:00, do: family-contact }, then: { marked: { late: [FM-S-01] } } }
 
-  # --- extensions with a ceiling -----------------------------------------------------------------------------------
+  # --- limits on extensions ----------------------------------------------------------------------------------------
   extended:
-    name: The registrar gives two weeks, the Lead Commissioner six in all, nobody more
+    name: The registrar can extend by two weeks and the Lead Commissioner by six in total, which is the maximum
     rules: [FM-H-02, FM-H-03]
     from: to-review
     rows:
       - { name: Two weeks by the registrar, when: { at: 2026-09-21, by: registrar, extend: harm-findings, limit: FM-G-01, until: 2026-10-10 }, then: {} }
-      - { name: A day beyond, when: { at: 2026-09-21, by: registrar, extend: harm-findings, limit: FM-G-01, until: 2026-10-11 }, then: { refused: [FM-H-03] } }
+      - { name: One day over the registrar's limit, when: { at: 2026-09-21, by: registrar, extend: harm-findings, limit: FM-G-01, until: 2026-10-11 }, then: { refused: [FM-H-03] } }
       - { name: Six weeks by the Lead Commissioner, when: { at: 2026-09-21, by: commissioner, extend: practice-findings, limit: FM-G-01, until: 2026-11-07 }, then: {} }
-      - { name: A day beyond all, when: { at: 2026-09-21, by: commissioner, extend: practice-findings, limit: FM-G-01, until: 2026-11-08 }, then: { refused: [FM-H-03] } }
+      - { name: One day over the maximum, when: { at: 2026-09-21, by: commissioner, extend: practice-findings, limit: FM-G-01, until: 2026-11-08 }, then: { refused: [FM-H-03] } }
 
-  # --- bodies ------------------------------------------------------------------------------------------------------
+  # --- panels and groups -------------------------------------------------------------------------------------------
   conference-quorum:
-    name: Both classes of partners have to be there, by shares of the seats that are filled
+    name: The quorum needs a set share of the appointed members from both the lead partners and the wider partners
     rules: [FM-C-01]
     review: joint-review
     rows:
-      - { name: Four of six and two of six, when: { at: 2026-09-30, meet: conference, present: [conference/county, conference/county/2, conference/police, conference/health, conference/schools, conference/housing] }, then: { quorum: quorate, missing: none } }
+      - { name: Four of six lead partner members and two of six wider partner members, when: { at: 2026-09-30, meet: conference, present: [conference/county, conference/county/2, conference/police, conference/health, conference/schools, conference/housing] }, then: { quorum: quorate, missing: none } }
       - { name: Only half of the lead partners, when: { at: 2026-09-30, meet: conference, present: [conference/county, conference/police, conference/health, conference/schools, conference/housing] }, then: { quorum: not quorate } }
       - { name: Too few of the wider partners, when: { at: 2026-09-30, meet: conference, present: [conference/county, conference/county/2, conference/police, conference/health, conference/schools] }, then: { quorum: not quorate } }
 
   conference-votes:
-    name: A motion passes by weight and by the wider partners' heads
+    name: A motion must pass both the weighted vote and a head count of the wider partners
     rules: [FM-C-02]
     review: joint-review
     rows:
       - { name: All in favour, when: { at: 2026-09-30, meet: conference, present: [conference/county, conference/county/2, conference/police, conference/health, conference/schools, conference/housing, conference/probation] }, then: { vote: carried } }
-      - { name: The weight is there but half of the wider partners are not, when: { at: 2026-09-30, meet: conference, present: [conference/county, conference/county/2, conference/police, conference/health, conference/schools, conference/housing], against: [conference/housing] }, then: { vote: not carried } }
+      - { name: "The weighted vote passes, but only half of the wider partners are in favour", when: { at: 2026-09-30, meet: conference, present: [conference/county, conference/county/2, conference/police, conference/health, conference/schools, conference/housing], against: [conference/housing] }, then: { vote: not carried } }
       - { name: Eight of thirteen is less than two thirds, when: { at: 2026-09-30, meet: conference, present: [conference/county, conference/police, conference/health, conference/schools, conference/housing, conference/schools/2, conference/probation], against: [conference/county, conference/schools/2] }, then: { vote: carried } }
 
   who-chairs:
-    name: The chair of the Case Committee passes on each year
+    name: The chair of the Case Committee rotates each year
     rules: [FM-B-02]
     review: joint-review
     rows:
@@ -138,7 +138,7 @@ examples:
       - { when: { at: 2028-01-05, meet: case-committee, present: [case-committee/health] }, then: { chair: [health] } }
 
   interest-passes-the-chair-on:
-    name: A partner with an interest in the case does not chair it, and the next in turn does
+    name: If the partner due to chair has an interest in the case, the next in the rotation chairs
     rules: [FM-B-02]
     from: acknowledged
     rows:
@@ -147,7 +147,7 @@ examples:
       - { when: { at: 2026-07-15 10:00, decide: accepted, option: no-review, present: [case-committee/county, case-committee/police, case-committee/health], chair: case-committee/police }, then: { refused: [FM-B-02] } }
 
   committee-quorum:
-    name: Three of the Case Committee have to be in the room
+    name: Three members of the Case Committee must attend in person
     rules: [FM-C-03]
     review: joint-review
     rows:
@@ -155,7 +155,7 @@ examples:
       - { when: { at: 2026-07-15, meet: case-committee, present: { case-committee/county: in the room, case-committee/police: in the room, case-committee/wider: remote } }, then: { quorum: not quorate } }
 
   a-tie:
-    name: The chair's second vote breaks a tie
+    name: The chair's casting vote breaks a tie
     rules: [FM-C-04]
     from: acknowledged
     rows:
@@ -163,7 +163,7 @@ examples:
       - { name: The chair is against, when: { at: 2026-07-15 10:00, decide: accepted, option: review, present: [case-committee/county, case-committee/police, case-committee/health, case-committee/wider], chair: case-committee/county, against: [case-committee/county, case-committee/health] }, then: { refused: [FM-C-04] } }
 
   a-tie-in-our-care:
-    name: The chair has no second vote where the person was in the partnership's care
+    name: The chair has no casting vote if the person was in the partnership's care
     rules: [FM-C-04]
     from: acknowledged
     given: [{ at: 2026-07-14 09:00, facts: { in-our-care: yes } }]
@@ -172,42 +172,42 @@ examples:
 
   # --- after the findings ------------------------------------------------------------------------------------------
   found:
-    name: Both panels report and the Conference settles what was learned
+    name: Both panels report and the Conference agrees the learning
     rules: [FM-G-01, FM-I-01, FM-C-06, FM-C-07]
     from: to-review
     given: [{ at: 2026-09-18 10:00, reach: findings }]
     then: { steps: { findings: open, family-told: waits }, due: { FM-I-01: 2026-10-18 } }
 
   a-panel-of-one:
-    name: One member of a panel finds nothing alone
+    name: One panel member cannot make a finding alone
     rules: [FM-C-06]
     from: to-review
     when: { at: 2026-09-18 10:00, decide: harm-findings, option: preventable, present: [harm-panel/health] }
     then: { refused: [FM-C-06] }
 
   panels-agree:
-    name: A panel of two minds finds nothing
+    name: A panel cannot make a finding if its members disagree
     rules: [FM-C-07]
     from: to-review
     when: { at: 2026-09-18 10:00, decide: harm-findings, option: preventable, present: [harm-panel/health, harm-panel/police], against: [harm-panel/police] }
     then: { refused: [FM-C-07] }
 
   to-publish:
-    name: Findings are published by three months from the Conference
+    name: Findings are published within three months of the Conference
     rules: [FM-H-05, FM-G-02]
     from: found
     given: [{ at: 2026-10-14 10:00, reach: published, taking: { findings: learning } }]
     then: { due: { FM-H-05: 2027-01-14 } }
 
   blackout:
-    name: No publication near the funeral, over Christmas, or too soon after the family was told
+    name: No publication close to the funeral, over Christmas or too soon after the family was informed
     rules: [FM-H-04, FM-H-05, FM-H-06, FM-H-07]
     from: to-publish
     rows:
       - { name: The fifth working day before the funeral, when: { at: 2026-11-02, plan: published, for: 2026-12-09 }, then: { refused: [FM-H-06] } }
       - { name: The day before that, when: { at: 2026-11-02, plan: published, for: 2026-12-08 }, then: { due: { FM-H-04: "2026-11-24, not before 2026-11-16" } } }
       - { name: Christmas, when: { at: 2026-11-02, plan: published, for: 2026-12-29 }, then: { refused: [FM-H-07] } }
-      - { name: "Christmas, with a reason of the Compact Office's own", when: { at: 2026-11-02, plan: published, for: 2026-12-29, why: The printer is free then. }, then: { refused: [FM-H-07] } }
+      - { name: "Over Christmas, with a reason given by the Compact Office", when: { at: 2026-11-02, plan: published, for: 2026-12-29, why: The printer is free then. }, then: { refused: [FM-H-07] } }
       - { name: The third of January, when: { at: 2026-11-02, plan: published, for: 2027-01-04 }, then: {} }
       - { name: A day too late, when: { at: 2026-11-02, plan: published, for: 2027-01-15 }, then: { refused: [FM-H-05] } }
 
@@ -218,9 +218,9 @@ examples:
     given: [{ at: 2026-12-08, do: family-told }]
     rows:
       - { name: Without a reason, when: { at: 2026-12-29, do: published }, then: { refused: [FM-H-07] } }
-      - { name: "With a reason of the Compact Office's own", when: { at: 2026-12-29, do: published, why: The printer is free. }, then: { refused: [FM-H-07] } }
-      - { name: "As the Lead Commissioner said, which is reported", when: { at: 2026-12-29, happened: 2026-12-29, do: published, why: The Lead Commissioner said that the family wants it before the new year. }, then: { marked: { overridden: [FM-H-07], breach: none } } }
-      - { name: Reported without a reason, when: { at: 2026-12-29, happened: 2026-12-29, do: published }, then: { marked: { breach: [FM-H-07] } } }
+      - { name: With a reason given by the Compact Office, when: { at: 2026-12-29, do: published, why: The printer is free. }, then: { refused: [FM-H-07] } }
+      - { name: Recorded afterwards as the Lead Commissioner's decision, when: { at: 2026-12-29, happened: 2026-12-29, do: published, why: The Lead Commissioner said that the family wants it before the new year. }, then: { marked: { overridden: [FM-H-07], breach: none } } }
+      - { name: Recorded afterwards without a reason, when: { at: 2026-12-29, happened: 2026-12-29, do: published }, then: { marked: { breach: [FM-H-07] } } }
 
   draft-report:
     name: The report is a draft until it is published
@@ -228,12 +228,12 @@ examples:
     from: to-publish
     given: [{ at: 2026-12-01, do: family-told }]
     rows:
-      - { name: Before, when: { at: 2027-01-06, plan: published, for: 2027-01-07 }, then: { drafts: [findings-report], drawn: { findings-report: findings } } }
-      - { name: Then, when: { at: 2027-01-07, do: published }, then: { drafts: none } }
+      - { name: Before publication, when: { at: 2027-01-06, plan: published, for: 2027-01-07 }, then: { drafts: [findings-report], drawn: { findings-report: findings } } }
+      - { name: After publication, when: { at: 2027-01-07, do: published }, then: { drafts: none } }
 
-  # --- who sits, and how ---------------------------------------------------------------------------------------------
+  # --- membership and meetings ---------------------------------------------------------------------------------------
   seats:
-    name: Who sits where
+    name: Membership of each group
     rules: [FM-A-01, FM-A-02, FM-A-03, FM-A-04]
     review: joint-review
     then:
@@ -245,30 +245,30 @@ examples:
         learning-forum: [county x3, police x3, schools x3]
 
   conference-online:
-    name: Whoever joins the Conference online counts
+    name: Members who join the Conference online count towards the quorum
     rules: [FM-C-01]
     review: joint-review
     rows:
       - { when: { at: 2026-09-30, meet: conference, present: { conference/county: remote, conference/county/2: remote, conference/police: remote, conference/health: remote, conference/schools: remote, conference/housing: remote } }, then: { quorum: quorate } }
-      - { name: Six of the wider partners' seats are filled and a third of them is two, when: { at: 2026-09-30, meet: conference, present: [conference/county, conference/county/2, conference/police, conference/police/2, conference/schools, conference/probation] }, then: { quorum: quorate } }
+      - { name: "The wider partners have six members, so two make up the third required", when: { at: 2026-09-30, meet: conference, present: [conference/county, conference/county/2, conference/police, conference/police/2, conference/schools, conference/probation] }, then: { quorum: quorate } }
 
   two-thirds:
-    name: Two thirds of the weight are needed, not half
+    name: A motion needs two thirds of the weighted vote, not half
     rules: [FM-C-02]
     review: joint-review
     rows:
-      - { name: Nine and three of twenty-one, when: { at: 2026-09-30, meet: conference, present: [conference/county, conference/county/2, conference/police, conference/police/2, conference/health, conference/health/2, conference/schools, conference/schools/2, conference/housing], against: [conference/county, conference/county/2, conference/police] }, then: { vote: not carried } }
-      - { name: Fifteen and three of twenty-one, when: { at: 2026-09-30, meet: conference, present: [conference/county, conference/county/2, conference/police, conference/police/2, conference/health, conference/health/2, conference/schools, conference/schools/2, conference/housing], against: [conference/county] }, then: { vote: carried } }
+      - { name: Nine lead partner and three wider partner votes out of 21, when: { at: 2026-09-30, meet: conference, present: [conference/county, conference/county/2, conference/police, conference/police/2, conference/health, conference/health/2, conference/schools, conference/schools/2, conference/housing], against: [conference/county, conference/county/2, conference/police] }, then: { vote: not carried } }
+      - { name: Fifteen lead partner and three wider partner votes out of 21, when: { at: 2026-09-30, meet: conference, present: [conference/county, conference/county/2, conference/police, conference/police/2, conference/health, conference/health/2, conference/schools, conference/schools/2, conference/housing], against: [conference/county] }, then: { vote: carried } }
 
   deputies:
-    name: Deputies sit for the lead partners on the Case Committee
+    name: Deputies can attend the Case Committee for the lead partners
     rules: [FM-A-02]
     review: joint-review
     when: { at: 2026-07-15, meet: case-committee, present: { case-committee/county/deputy: deputy, case-committee/police/deputy: deputy, case-committee/health/deputy: deputy } }
     then: { quorum: quorate }
 
   panels-online:
-    name: Panels may meet online, both members there
+    name: Panels can meet online, but both members must attend
     rules: [FM-C-06]
     review: joint-review
     rows:
@@ -277,14 +277,14 @@ examples:
       - { when: { at: 2026-09-01, meet: practice-panel, present: [practice-panel/county] }, then: { quorum: not quorate } }
 
   panels-of-two-minds:
-    name: The Practice Panel finds only what both agree to
+    name: A Practice Panel finding needs both members to agree
     rules: [FM-C-07]
     from: to-review
     when: { at: 2026-09-18 10:00, decide: practice-findings, option: sound, present: [practice-panel/county, practice-panel/wider], against: [practice-panel/wider] }
     then: { refused: [FM-C-07] }
 
   panels-abstaining:
-    name: Whoever abstains has not agreed
+    name: An abstention does not count as agreement
     rules: [FM-C-07]
     from: to-review
     rows:
@@ -292,7 +292,7 @@ examples:
       - { when: { at: 2026-09-18 10:00, decide: harm-findings, option: preventable, present: [harm-panel/health, harm-panel/police], abstains: [harm-panel/police] }, then: { refused: [FM-C-07] } }
 
   what-may-be-found:
-    name: What each panel may find, and what follows
+    name: The findings open to each panel, and what follows
     rules: [FM-G-01, FM-I-01]
     from: to-review
     rows:
@@ -331,7 +331,7 @@ examples:
     then: {}
 
   lasting-harm-suffices:
-    name: Lasting harm alone suffices
+    name: Lasting harm alone meets the threshold
     rules: [FM-E-03]
     review: joint-review
     facts: { known-on: 2026-06-22 09:00, died: no, lasting-harm: yes, place: moor }
@@ -339,14 +339,14 @@ examples:
     then: { options: { accepted: [review, no-review] } }
 
   before-the-next-conference:
-    name: Where the Conference takes the case sooner, the decision is due five working days before it
+    name: If the Conference takes the case sooner, the decision is due five working days before it meets
     rules: [FM-H-01]
     from: acknowledged
     when: { at: 2026-06-25, plan: findings, for: 2026-07-16 }
     then: { due: { FM-H-01: 2026-07-09 } }
 
   conference-not-quorate:
-    name: The Conference settles nothing without enough of both classes
+    name: The Conference cannot agree findings without enough lead partners and wider partners
     rules: [FM-C-01]
     from: found
     when: { at: 2026-10-14 10:00, decide: findings, option: learning, chair: commissioner, present: [conference/county, conference/police, conference/health, conference/schools, conference/housing] }
@@ -359,10 +359,10 @@ examples:
     rows:
       - { when: { at: 2026-10-14 10:00, decide: findings, option: learning, chair: commissioner, present: [conference/county, conference/county/2, conference/police, conference/health, conference/schools, conference/housing] }, then: { steps: { findings: met } } }
       - { when: { at: 2026-10-14 10:00, decide: findings, option: learning, chair: conference/police, present: [conference/county, conference/county/2, conference/police, conference/health, conference/schools, conference/housing] }, then: { refused: [FM-B-01] } }
-      - { name: The Independent Examiner when they are away, when: { at: 2026-10-14 10:00, decide: findings, option: learning, chair: examiner, present: [conference/county, conference/county/2, conference/police, conference/health, conference/schools, conference/housing] }, then: { steps: { findings: met } } }
+      - { name: The Independent Examiner chairs in the Lead Commissioner's absence, when: { at: 2026-10-14 10:00, decide: findings, option: learning, chair: examiner, present: [conference/county, conference/county/2, conference/police, conference/health, conference/schools, conference/housing] }, then: { steps: { findings: met } } }
 
   ending:
-    name: A case is ended only with every lead partner there, and without a casting vote
+    name: Closing a case needs every lead partner present, and there is no casting vote
     rules: [FM-C-05, FM-C-04, FM-I-02]
     from: to-publish
     given: [{ at: 2026-11-16 10:00, do: family-told }, { at: 2026-12-07 10:00, reach: ended }]
@@ -371,11 +371,11 @@ examples:
       - { when: { at: 2027-01-04 10:00, decide: ended, option: ended, present: [case-committee/county, case-committee/police, case-committee/wider] }, then: { refused: [FM-C-05] } }
       - { name: Without the county, when: { at: 2027-01-04 10:00, decide: ended, option: ended, present: [case-committee/police, case-committee/health, case-committee/wider] }, then: { refused: [FM-B-02, FM-C-05] } }
       - { name: Without the police, when: { at: 2027-01-04 10:00, decide: ended, option: ended, present: [case-committee/county, case-committee/health, case-committee/wider] }, then: { refused: [FM-C-05] } }
-      - { name: Not online, when: { at: 2027-01-04 10:00, decide: ended, option: ended, present: { case-committee/county: in the room, case-committee/police: in the room, case-committee/health: remote } }, then: { refused: [FM-C-05] } }
-      - { name: A tie keeps it open, when: { at: 2027-01-04 10:00, decide: ended, option: ended, chair: case-committee/county, casting vote: in favour, against: [case-committee/police, case-committee/health], present: [case-committee/county, case-committee/police, case-committee/health, case-committee/wider] }, then: { refused: [FM-C-04] } }
+      - { name: Attending online does not count, when: { at: 2027-01-04 10:00, decide: ended, option: ended, present: { case-committee/county: in the room, case-committee/police: in the room, case-committee/health: remote } }, then: { refused: [FM-C-05] } }
+      - { name: A tied vote keeps the case open, when: { at: 2027-01-04 10:00, decide: ended, option: ended, chair: case-committee/county, casting vote: in favour, against: [case-committee/police, case-committee/health], present: [case-committee/county, case-committee/police, case-committee/health, case-committee/wider] }, then: { refused: [FM-C-04] } }
 
   ending-where-nobody-died:
-    name: Where nobody died a case is ended like anything else
+    name: If no one died, the usual quorum applies to closing the case
     rules: [FM-C-05]
     from: to-publish
     given: [{ at: 2026-11-16 10:00, do: family-told }, { at: 2026-12-07 10:00, reach: ended }, { at: 2026-12-14 09:00, facts: { died: no, lasting-harm: yes } }]
@@ -383,7 +383,7 @@ examples:
     then: { steps: { ended: met } }
 
   ending-where-it-is-not-known:
-    name: While it is not known whether somebody died, it cannot be told who has to be there
+    name: The quorum cannot be worked out until it is known whether the person died
     rules: [FM-I-02]
     from: to-publish
     given: [{ at: 2026-11-16 10:00, do: family-told }, { at: 2026-12-07 10:00, reach: ended }, { at: 2026-12-14 09:00, facts: { died: not known, lasting-harm: yes } }]
@@ -399,7 +399,7 @@ examples:
     then: { steps: { accepted: met } }
 
   reviewers:
-    name: Whoever leads a review works for no lead partner and has said that they have no interest
+    name: A lead reviewer must not work for a lead partner and must declare that they have no interest
     rules: [FM-A-07]
     review: joint-review
     rows:
@@ -417,14 +417,14 @@ examples:
       - { when: { at: 2026-09-11 10:00, decide: practice-findings, option: sound, present: [practice-panel/county, practice-panel/wider] }, then: { unseen: { practice-panel/county: none } } }
 
   apart-the-other-way:
-    name: Nor does the Harm Panel see what the Practice Panel found
+    name: The Harm Panel cannot see the Practice Panel's findings early either
     rules: [FM-G-01]
     from: to-review
     given: [{ at: 2026-09-10 10:00, decide: practice-findings, option: sound, present: [practice-panel/county, practice-panel/wider] }]
     then: { unseen: { harm-panel/health: [practice-findings] } }
 
   in-their-turn:
-    name: Each step waits for those before it, whatever reason somebody has
+    name: Steps must be completed in order, even if a reason is given
     rules: [FM-G-01, FM-G-02, FM-H-04, FM-I-01, FM-I-02]
     from: acknowledged
     rows:
@@ -442,7 +442,7 @@ examples:
     then: { refused: [FM-H-01] }
 
   elsewhere-in-care:
-    name: Where the person was in nobody's care, a panel may find that the harm could not have been prevented
+    name: If the person was not in the partnership's care, a panel may find that the harm was not preventable
     rules: [FM-X-01]
     from: to-review
     given: [{ at: 2026-09-10 09:00, facts: { in-our-care: no } }]
@@ -450,7 +450,7 @@ examples:
     then: { steps: { harm-findings: met } }
 
   in-our-care:
-    name: Harm in the partnership's own care is never found to have been beyond prevention
+    name: Harm in the partnership's own care cannot be found to have been unpreventable
     rules: [FM-X-01]
     from: to-review
     given: [{ at: 2026-09-10 09:00, facts: { in-our-care: yes } }]
@@ -458,7 +458,7 @@ examples:
     then: { refused: [FM-X-01] }
 
   expired:
-    name: The last Joint Review is referred on 31 December 2027
+    name: The last date to refer for a Joint Review is 31 December 2027
     rules: [FM-D-01]
     review: joint-review
     facts: { known-on: 2027-12-30, died: yes, place: moor }
@@ -467,32 +467,32 @@ examples:
       - { when: { at: 2028-01-01 10:00, by: schools, refer: joint-review }, then: { refused: [FM-D-01] } }
 
   by-telephone:
-    name: The Conference settles findings by telephone alone only with a reason
+    name: The Conference needs a reason to agree findings entirely by telephone or video
     rules: [FM-I-05]
     from: found
     rows:
-      - { name: Without one, when: { at: 2026-10-14 10:00, decide: findings, option: learning, chair: commissioner, present: { conference/county: remote, conference/county/2: remote, conference/police: remote, conference/health: remote, conference/schools: remote, conference/housing: remote } }, then: { refused: [FM-I-05] } }
-      - { name: With one, when: { at: 2026-10-14 10:00, why: The roads are closed., decide: findings, option: learning, chair: commissioner, present: { conference/county: remote, conference/county/2: remote, conference/police: remote, conference/health: remote, conference/schools: remote, conference/housing: remote } }, then: { marked: { overridden: [FM-I-05] }, steps: { findings: met } } }
-      - { name: With somebody in the room, when: { at: 2026-10-14 10:00, decide: findings, option: learning, chair: commissioner, present: { conference/county: in the room, conference/county/2: remote, conference/police: remote, conference/health: remote, conference/schools: remote, conference/housing: remote } }, then: { steps: { findings: met } } }
+      - { name: Without a reason, when: { at: 2026-10-14 10:00, decide: findings, option: learning, chair: commissioner, present: { conference/county: remote, conference/county/2: remote, conference/police: remote, conference/health: remote, conference/schools: remote, conference/housing: remote } }, then: { refused: [FM-I-05] } }
+      - { name: With a reason, when: { at: 2026-10-14 10:00, why: The roads are closed., decide: findings, option: learning, chair: commissioner, present: { conference/county: remote, conference/county/2: remote, conference/police: remote, conference/health: remote, conference/schools: remote, conference/housing: remote } }, then: { marked: { overridden: [FM-I-05] }, steps: { findings: met } } }
+      - { name: With one member attending in person, when: { at: 2026-10-14 10:00, decide: findings, option: learning, chair: commissioner, present: { conference/county: in the room, conference/county/2: remote, conference/police: remote, conference/health: remote, conference/schools: remote, conference/housing: remote } }, then: { steps: { findings: met } } }
 
   settled-in-our-care:
-    name: Where the person was in the partnership's care, the Conference says why it settles the findings itself
+    name: If the person was in the partnership's care, the Conference must give a reason for agreeing the findings itself
     rules: [FM-I-06]
     from: found
     given: [{ at: 2026-10-13 10:00, facts: { in-our-care: yes } }]
     rows:
       - { name: Without a reason, when: { at: 2026-10-14 10:00, decide: findings, option: learning, chair: commissioner, present: [conference/county, conference/county/2, conference/police, conference/health, conference/schools, conference/housing] }, then: { refused: [FM-I-06] } }
-      - { name: With one, when: { at: 2026-10-14 10:00, why: Nobody else can., decide: findings, option: learning, chair: commissioner, present: [conference/county, conference/county/2, conference/police, conference/health, conference/schools, conference/housing] }, then: { marked: { overridden: [FM-I-06] } } }
+      - { name: With a reason, when: { at: 2026-10-14 10:00, why: Nobody else can., decide: findings, option: learning, chair: commissioner, present: [conference/county, conference/county/2, conference/police, conference/health, conference/schools, conference/housing] }, then: { marked: { overridden: [FM-I-06] } } }
 
   settled-findings:
-    name: The Conference settles that there is learning
+    name: The Conference agrees that there is learning
     rules: [FM-I-03]
     from: found
     given: [{ at: 2026-10-14 10:00, reach: examined, taking: { findings: learning } }]
     then: { due: { FM-I-03: 2026-10-28 }, steps: { examined: open, regional-view: waits } }
 
   silence:
-    name: Who has not answered by the tenth working day has agreed
+    name: No response by the tenth working day counts as agreement
     rules: [FM-I-03]
     from: settled-findings
     rows:
@@ -500,7 +500,7 @@ examples:
       - { when: { at: 2026-10-29 00:01, by: registrar, facts: {} }, then: { steps: { examined: met, regional-view: open } } }
 
   one-return:
-    name: The Examiner sends the findings back once and no more
+    name: The Examiner can send the findings back only once
     rules: [FM-I-03]
     from: settled-findings
     given:
@@ -511,17 +511,17 @@ examples:
       - { when: { at: 2026-10-21 10:00, endorse: examined, outcome: content }, then: { steps: { examined: met, regional-view: open } } }
 
   learning-after-all:
-    name: Where the Examiner finds learning, that takes the place of what the Conference settled, and counts from that day
+    name: If the Examiner finds learning, this replaces the Conference's decision and the deadline runs from that date
     rules: [FM-I-03, FM-H-05]
     from: found
     given: [{ at: 2026-10-14 10:00, reach: examined, taking: { findings: none } }]
     rows:
-      - { name: Before they answer, when: { at: 2026-10-20 09:00, by: registrar, facts: {} }, then: { steps: { published: not asked } } }
-      - { name: They find learning, when: { at: 2026-10-20 10:00, endorse: examined, outcome: learning }, then: { steps: { findings: met, regional-view: open, published: waits }, due: { FM-H-05: 2027-01-20 } } }
-      - { name: They are content, when: { at: 2026-10-20 10:00, endorse: examined, outcome: content }, then: { steps: { findings: met, published: not asked } } }
+      - { name: Before the Examiner responds, when: { at: 2026-10-20 09:00, by: registrar, facts: {} }, then: { steps: { published: not asked } } }
+      - { name: The Examiner finds learning, when: { at: 2026-10-20 10:00, endorse: examined, outcome: learning }, then: { steps: { findings: met, regional-view: open, published: waits }, due: { FM-H-05: 2027-01-20 } } }
+      - { name: The Examiner is content, when: { at: 2026-10-20 10:00, endorse: examined, outcome: content }, then: { steps: { findings: met, published: not asked } } }
 
   told-again:
-    name: What was told of findings that were sent back is told again of the new ones
+    name: If the findings are sent back, the family must be informed again of the new findings
     rules: [FM-I-03]
     from: settled-findings
     given:
@@ -532,7 +532,7 @@ examples:
       - { when: { at: 2026-10-20 10:00, decide: findings, option: learning, chair: commissioner, present: [conference/county, conference/county/2, conference/police, conference/health, conference/schools, conference/housing] }, then: { steps: { family-told: open } } }
 
   waited-for:
-    name: The Regional Reviewer is waited for however long
+    name: The case waits for the Regional Reviewer, with no time limit
     rules: [FM-I-04]
     from: settled-findings
     given: [{ at: 2026-10-15 10:00, endorse: examined, outcome: content }]
@@ -540,7 +540,7 @@ examples:
     then: { steps: { regional-view: open, published: waits } }
 
   returned:
-    name: What the Regional Reviewer returns begins again with the Conference and them, and the Examiner stays content
+    name: Findings returned by the Regional Reviewer go back to the Conference and then to the Reviewer; the Examiner's agreement still applies
     rules: [FM-I-04]
     from: settled-findings
     given:
@@ -550,24 +550,24 @@ examples:
     then: { steps: { findings: returned, examined: met, family-told: met } }
 
   decided-again:
-    name: Then only the Regional Reviewer answers anew, and no longer returns it
+    name: After the new decision only the Regional Reviewer responds, and cannot return the findings again
     rules: [FM-I-04]
     from: returned
     given: [{ at: 2026-10-26 10:00, decide: findings, option: learning, chair: commissioner, present: [conference/county, conference/county/2, conference/police, conference/health, conference/schools, conference/housing] }]
     rows:
-      - { name: The Examiner has answered, when: { at: 2026-10-27 10:00, endorse: examined, outcome: content }, then: { refused: [integrity] } }
-      - { name: They may not return it again, when: { at: 2026-10-27 10:00, endorse: regional-view, outcome: returned }, then: { refused: [FM-I-04] } }
-      - { name: They take a view, when: { at: 2026-10-27 10:00, endorse: regional-view, outcome: noted }, then: { steps: { examined: met, regional-view: met, published: open } } }
+      - { name: The Examiner has already responded, when: { at: 2026-10-27 10:00, endorse: examined, outcome: content }, then: { refused: [integrity] } }
+      - { name: The Regional Reviewer cannot return the findings again, when: { at: 2026-10-27 10:00, endorse: regional-view, outcome: returned }, then: { refused: [FM-I-04] } }
+      - { name: The Regional Reviewer gives a view, when: { at: 2026-10-27 10:00, endorse: regional-view, outcome: noted }, then: { steps: { examined: met, regional-view: met, published: open } } }
 
   up-the-ladder:
-    name: A disagreement has five working days with the Lead Commissioner before it goes up
+    name: The Lead Commissioner has five working days to resolve a disagreement before it is escalated
     rules: [FM-J-02]
     from: acknowledged
     given: [{ at: 2026-07-15 10:00, disagree: accepted }]
     then: { due: { FM-J-02: 2026-07-22 }, settles: { accepted: commissioner } }
 
   no-skipping:
-    name: The Independent Examiner settles it only once it has come to them
+    name: The Independent Examiner can resolve a disagreement only once it has been escalated to them
     rules: [FM-J-01]
     from: acknowledged
     given: [{ at: 2026-07-15 10:00, disagree: accepted }]
@@ -575,7 +575,7 @@ examples:
     then: { refused: [FM-J-01] }
 
   nothing-else-begins:
-    name: While they disagree no other Joint Review begins in the case
+    name: No other Joint Review can start on the case while a disagreement is open
     rules: [FM-J-03]
     from: acknowledged
     given: [{ at: 2026-07-15 10:00, disagree: accepted }]
@@ -583,14 +583,14 @@ examples:
     then: { refused: [FM-J-03, integrity] }
 
   ended:
-    name: An ended case asks for nothing more, but its family is to have a contact all the same
+    name: A closed case has no further tasks, except that the family must still have a contact
     rules: [FM-I-02, FM-S-01, FM-S-02]
     from: to-publish
     given: [{ at: 2026-11-16 10:00, do: family-told }, { at: 2026-12-07 10:00, reach: ended }, { at: 2026-12-08 10:00, decide: ended, option: ended, present: [case-committee/county, case-committee/police, case-committee/health] }]
     then: { steps: { ended: met, family-contact: open, family-heard: not asked } }
 
   kept-open:
-    name: A case that is kept open is published again
+    name: If a case is kept open, its findings are published again
     rules: [FM-I-02]
     from: to-publish
     given: [{ at: 2026-11-16 10:00, do: family-told }, { at: 2026-12-07 10:00, reach: ended }, { at: 2026-12-08 10:00, decide: ended, option: kept-open, present: [case-committee/county, case-committee/police, case-committee/health] }]
@@ -598,7 +598,7 @@ examples:
 
   # --- a quick look ------------------------------------------------------------------------------------------------
   quick-referred:
-    name: A Quick Look is asked for on a Monday, and looked at by noon
+    name: A Quick Look is requested on a Monday, and the file check has a midday deadline
     rules: [FM-D-02, FM-F-03, FM-K-02, FM-K-03]
     review: quick-look
     people: { ann: { post: registrar }, bob: { post: registrar } }
@@ -607,7 +607,7 @@ examples:
     then: { due: { FM-K-02: 2026-06-25 12:00 }, steps: { sift: open, visit: waits, summary: waits } }
 
   quick-asked-for:
-    name: A Quick Look is asked for within a month of the harm
+    name: A Quick Look is requested within a month of the harm
     rules: [FM-F-04]
     review: quick-look
     facts: { harmed-on: 2026-06-20, last-seen-on: 2026-01-10, died: no }
@@ -615,7 +615,7 @@ examples:
     then: { due: { FM-F-04: 2026-07-20 }, steps: { asked-for: met } }
 
   quick-asked-for-late:
-    name: A day after that month it is late
+    name: A request made a month and a day after the harm is late
     rules: [FM-F-04]
     review: quick-look
     facts: { harmed-on: 2026-06-20, last-seen-on: 2026-01-10, died: no }
@@ -625,23 +625,23 @@ examples:
       - { when: { at: 2026-07-21 11:00, by: schools, do: asked-for }, then: { refused: [FM-F-04] } }
 
   quick-who-refers:
-    name: Partners ask for one, where a partner worked with the person lately
+    name: Partners can request a Quick Look if a partner worked with the person recently
     rules: [FM-D-02, FM-F-03, FM-K-03]
     review: quick-look
     facts: { harmed-on: 2026-06-20, last-seen-on: 2026-01-10, died: yes }
     rows:
       - { name: The person died, when: { at: 2026-06-22 10:00, by: schools, refer: quick-look }, then: { due: { FM-K-03: 2026-06-23 12:00 } } }
-      - { name: The Independent Examiner asks, when: { at: 2026-06-22 10:00, by: examiner, refer: quick-look }, then: { refused: [FM-F-03, authority] } }
-      - { name: More than two years before, facts: { last-seen-on: 2024-06-19 }, when: { at: 2026-06-22 10:00, by: schools, refer: quick-look }, then: { refused: [FM-D-02] } }
+      - { name: Requested by the Independent Examiner, when: { at: 2026-06-22 10:00, by: examiner, refer: quick-look }, then: { refused: [FM-F-03, authority] } }
+      - { name: Last seen more than two years earlier, facts: { last-seen-on: 2024-06-19 }, when: { at: 2026-06-22 10:00, by: schools, refer: quick-look }, then: { refused: [FM-D-02] } }
 
   quick-at-noon:
-    name: Noon is in time and a minute past is late
+    name: Midday is on time and a minute later is late
     rules: [FM-K-02]
     from: quick-referred
     rows:
       - { when: { at: 2026-06-25 12:00, by: ann, decide: sift, option: enough }, then: { steps: { sift: met } } }
       - { when: { at: 2026-06-25 12:01, by: ann, decide: sift, option: enough }, then: { marked: { late: [FM-K-02] } } }
-      - { name: Nobody plans for the day after, when: { at: 2026-06-22 11:00, by: ann, plan: sift, for: 2026-06-26 }, then: { refused: [FM-K-02] } }
+      - { name: It cannot be planned for the following day, when: { at: 2026-06-22 11:00, by: ann, plan: sift, for: 2026-06-26 }, then: { refused: [FM-K-02] } }
 
   quick-enough:
     name: The file is enough, and the summary is due five working days later
@@ -651,21 +651,21 @@ examples:
     then: { steps: { visit: not asked, returns: not asked, summary: open }, due: { FM-K-08: 2026-06-30 } }
 
   quick-not-enough:
-    name: The file is not enough, and a visit is due on the tenth day, counted from that one
+    name: The file is not enough, so a visit is due on day 10, counting the day of that decision as day 1
     rules: [FM-K-04, FM-K-08]
     from: quick-referred
     when: { at: 2026-06-23 10:00, by: ann, decide: sift, option: not-enough }
     then: { steps: { visit: open, summary: waits }, due: { FM-K-04: 2026-07-02 } }
 
   quick-first-the-file:
-    name: The Compact Office looks at the file, and nobody else does
+    name: Only the Compact Office checks the file
     rules: [FM-K-01]
     from: quick-referred
     when: { at: 2026-06-23 10:00, by: schools, decide: sift, option: enough }
     then: { refused: [FM-K-01] }
 
   quick-in-turn:
-    name: Each step of a Quick Look waits for those before it, whatever reason somebody has
+    name: The steps of a Quick Look must be completed in order, even if a reason is given
     rules: [FM-K-04, FM-K-07, FM-K-08, FM-K-10, FM-K-15, FM-K-16, FM-K-17]
     from: quick-referred
     rows:
@@ -678,37 +678,37 @@ examples:
       - { when: { at: 2026-06-23 10:00, by: ann, why: It is urgent., do: to-the-forum }, then: { refused: [FM-K-17] } }
 
   quick-visit:
-    name: Somebody else visits than whoever looked at the file
+    name: The person who checked the file cannot make the visit
     rules: [FM-K-04, FM-K-07, FM-K-08]
     from: quick-not-enough
     rows:
       - { name: The same person, when: { at: 2026-06-26 10:00, by: ann, decide: visit, option: clear }, then: { refused: [FM-K-04] } }
-      - { name: Somebody else, when: { at: 2026-06-26 10:00, by: bob, decide: visit, option: clear }, then: { steps: { second-visit: not asked, summary: open }, due: { FM-K-08: 2026-07-03 } } }
+      - { name: A different person, when: { at: 2026-06-26 10:00, by: bob, decide: visit, option: clear }, then: { steps: { second-visit: not asked, summary: open }, due: { FM-K-08: 2026-07-03 } } }
       - { name: It is still not clear, when: { at: 2026-06-26 10:00, by: bob, decide: visit, option: unclear }, then: { steps: { second-visit: open } } }
 
   quick-returns:
-    name: A partner that answers that it holds a file is asked for a chronology at once, and nobody else is
+    name: Only a partner that confirms it holds a file is asked for a chronology, and it is asked straight away
     rules: [FM-K-15, FM-K-16]
     from: quick-not-enough
     given:
       - { at: 2026-06-24 10:00, by: police, do: returns, agency: police, answer: file }
       - { at: 2026-06-24 11:00, by: schools, do: returns, agency: schools, answer: nothing }
     rows:
-      - { name: It is due, when: { at: 2026-06-24 12:00, by: registrar, facts: {} }, then: { steps: { returns: open, chronology: open }, due: { FM-K-15: 2026-06-30, FM-K-16: 2026-07-14 } } }
+      - { name: The chronology is due, when: { at: 2026-06-24 12:00, by: registrar, facts: {} }, then: { steps: { returns: open, chronology: open }, due: { FM-K-15: 2026-06-30, FM-K-16: 2026-07-14 } } }
       - { name: By the police, when: { at: 2026-06-25 10:00, by: police, do: chronology, agency: police }, then: { steps: { chronology: waits } } }
       - { name: By the schools, when: { at: 2026-06-25 10:00, by: schools, do: chronology, agency: schools }, then: { refused: [FM-K-16] } }
-      - { name: By somebody for the police, when: { at: 2026-06-25 10:00, by: schools, do: chronology, agency: police }, then: { refused: [FM-K-16] } }
-      - { name: An answer for others, when: { at: 2026-06-25 10:00, by: police, do: returns, agency: housing, answer: staff }, then: { refused: [FM-K-15] } }
+      - { name: By another agency on behalf of the police, when: { at: 2026-06-25 10:00, by: schools, do: chronology, agency: police }, then: { refused: [FM-K-16] } }
+      - { name: A return on behalf of another agency, when: { at: 2026-06-25 10:00, by: police, do: returns, agency: housing, answer: staff }, then: { refused: [FM-K-15] } }
 
   quick-nothing-held:
-    name: Where no partner holds anything, nobody gives a chronology
+    name: No chronology is needed if every partner sends a nil return
     rules: [FM-K-16]
     from: quick-not-enough
     when: { at: 2026-06-25 10:00, reach: chronology, taking: { returns: nothing } }
     then: { steps: { returns: met, chronology: not asked } }
 
   quick-second-visit:
-    name: Only the Family Liaison Lead visits again
+    name: Only the Family Liaison Lead makes a second visit
     rules: [FM-K-07]
     from: quick-not-enough
     given: [{ at: 2026-06-26 10:00, by: bob, decide: visit, option: unclear }]
@@ -716,7 +716,7 @@ examples:
     then: { refused: [FM-K-07] }
 
   quick-put-off:
-    name: The Compact Registrar puts the visit off first
+    name: The first postponement of a visit is for the Compact Registrar to agree
     rules: [FM-K-05]
     from: quick-not-enough
     rows:
@@ -724,14 +724,14 @@ examples:
       - { when: { at: 2026-06-24, by: bob, extend: visit, limit: FM-K-04, until: 2026-07-06 }, then: { due: { FM-K-04: 2026-07-06 } } }
 
   quick-put-off-once:
-    name: The Compact Registrar has put the visit off
+    name: The Compact Registrar has postponed the visit
     rules: [FM-K-05]
     from: quick-not-enough
     when: { at: 2026-06-24, by: bob, extend: visit, limit: FM-K-04, until: 2026-07-06 }
     then: { due: { FM-K-04: 2026-07-06 } }
 
   quick-put-off-again:
-    name: Then only the Lead Commissioner may
+    name: Only the Lead Commissioner can postpone the visit a second time
     rules: [FM-K-05, FM-K-06]
     from: quick-put-off-once
     rows:
@@ -739,7 +739,7 @@ examples:
       - { when: { at: 2026-06-25, by: commissioner, extend: visit, limit: FM-K-04, until: 2026-07-10 }, then: { due: { FM-K-04: 2026-07-10 } } }
 
   quick-put-off-a-third-time:
-    name: And after that nobody
+    name: The visit cannot be postponed a third time
     rules: [FM-K-06]
     from: quick-put-off-once
     given: [{ at: 2026-06-25, by: commissioner, extend: visit, limit: FM-K-04, until: 2026-07-10 }]
@@ -761,58 +761,58 @@ examples:
     rows:
       - { when: { at: 2026-06-25 10:00, by: registrar, facts: {} }, then: { due: { FM-K-17: 2026-07-08 }, steps: { to-the-forum: open } } }
       - { name: A day later, when: { at: 2026-07-09 10:00, by: ann, do: to-the-forum }, then: { marked: { late: [FM-K-17] } } }
-      - { name: By somebody else, when: { at: 2026-07-01 10:00, by: schools, do: to-the-forum }, then: { refused: [FM-K-17] } }
+      - { name: By another agency, when: { at: 2026-07-01 10:00, by: schools, do: to-the-forum }, then: { refused: [FM-K-17] } }
 
   quick-summary-by:
-    name: Nobody but the Compact Office writes it
+    name: Only the Compact Office writes the summary
     rules: [FM-K-08]
     from: quick-enough
     when: { at: 2026-06-24 10:00, by: schools, do: summary }
     then: { refused: [FM-K-08] }
 
   quick-read:
-    name: A lead partner reads it that did not ask for it
+    name: The summary is read by a lead partner that did not request the Quick Look
     rules: [FM-K-09]
     from: quick-summary
     rows:
-      - { name: The police asked, when: { at: 2026-06-25 10:00, by: police, do: read }, then: { refused: [FM-K-09] } }
-      - { name: Health did not, when: { at: 2026-06-25 10:00, by: health, do: read }, then: {} }
+      - { name: The police made the request, when: { at: 2026-06-25 10:00, by: police, do: read }, then: { refused: [FM-K-09] } }
+      - { name: Health did not make the request, when: { at: 2026-06-25 10:00, by: health, do: read }, then: {} }
 
   quick-shared:
-    name: On which days the family is given the summary
+    name: Days on which the family can be given the summary
     rules: [FM-K-10, FM-K-11, FM-K-12, FM-K-13, FM-K-14]
     from: quick-summary
     rows:
       - { name: On a Thursday, when: { at: 2026-06-25 10:00, do: shared }, then: {} }
-      - { name: By somebody else, when: { at: 2026-06-25 10:00, by: schools, do: shared }, then: { refused: [FM-K-10] } }
+      - { name: By another agency, when: { at: 2026-06-25 10:00, by: schools, do: shared }, then: { refused: [FM-K-10] } }
       - { name: On a Friday, when: { at: 2026-06-26 10:00, do: shared }, then: { refused: [FM-K-11] } }
       - { name: On a Sunday, when: { at: 2026-06-28 10:00, do: shared }, then: { refused: [FM-K-12] } }
       - { name: On a bank holiday, when: { at: 2026-08-31 10:00, do: shared }, then: { refused: [FM-K-12] } }
       - { name: Before the election, when: { at: 2027-05-06 10:00, do: shared }, then: { refused: [FM-K-13] } }
-      - { name: On the day of the harm a year later, when: { at: 2027-06-21 10:00, do: shared }, then: { refused: [FM-K-14] } }
+      - { name: Within three days of the anniversary of the harm, when: { at: 2027-06-21 10:00, do: shared }, then: { refused: [FM-K-14] } }
 
   forum-quorum:
-    name: Two people of one partner are no quorum of the Learning Forum
+    name: Two members from the same partner do not make the Learning Forum quorate
     rules: [FM-C-08, FM-A-05]
     review: joint-review
     rows:
       - { when: { at: 2026-09-30, meet: learning-forum, present: [learning-forum/county, learning-forum/county/2] }, then: { quorum: not quorate } }
       - { when: { at: 2026-09-30, meet: learning-forum, present: [learning-forum/county, learning-forum/schools] }, then: { quorum: quorate } }
-      - { name: Online too, when: { at: 2026-09-30, meet: learning-forum, present: { learning-forum/county: remote, learning-forum/schools: remote } }, then: { quorum: quorate } }
+      - { name: Attending online counts, when: { at: 2026-09-30, meet: learning-forum, present: { learning-forum/county: remote, learning-forum/schools: remote } }, then: { quorum: quorate } }
 
   # --- an audit ------------------------------------------------------------------------------------------------------
   audit-asked:
-    name: The Independent Examiner settles what this audit asks
+    name: The Independent Examiner sets the audit questions
     rules: [FM-D-03, FM-F-05, FM-L-01]
     review: partner-audit
     given: [{ at: 2026-09-01 10:00, by: schools, refer: partner-audit }]
     rows:
       - { when: { at: 2026-09-02 10:00, by: examiner, do: questions, answers: { audit-questions: [{ question: Who saw the person? }, { question: What was written down? }] } }, then: { steps: { questions: met, audit-return: open }, due: { FM-L-02: 2026-09-30 } } }
       - { name: Without a question, when: { at: 2026-09-02 10:00, by: examiner, do: questions, without: [audit-questions] }, then: { refused: [FM-L-01] } }
-      - { name: By somebody else, when: { at: 2026-09-02 10:00, by: schools, do: questions }, then: { refused: [FM-L-01] } }
+      - { name: By another agency, when: { at: 2026-09-02 10:00, by: schools, do: questions }, then: { refused: [FM-L-01] } }
 
   audit-who-asks:
-    name: Partners ask for an audit, and others do not
+    name: Only partners can request an audit
     rules: [FM-F-05]
     review: partner-audit
     rows:
@@ -820,7 +820,7 @@ examples:
       - { when: { at: 2026-09-01 10:00, by: examiner, refer: partner-audit }, then: { refused: [FM-F-05, authority] } }
 
   audit-answered:
-    name: Every partner answers each of its questions
+    name: Every partner answers every audit question
     rules: [FM-L-02]
     review: partner-audit
     given:

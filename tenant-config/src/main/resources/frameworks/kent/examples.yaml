@@ -1,10 +1,10 @@
-# What Kent's framework has to come to. Each example names the rules it speaks for.
+# Expected results for Kent's policy. Each example lists the rules it tests.
 
 partnership: kent
 
 examples:
   notified:
-    name: A case notified on Wednesday 25 March 2026 is counted over Easter, with the day of receipt as day 1
+    name: Deadlines for a case notified on Wednesday 25 March 2026 allow for Easter, with the day of receipt as day 1
     rules: [KE-H-01, KE-H-02, KE-H-03, KE-H-04, KE-H-05, KE-H-06, KE-H-07]
     review: rapid-review
     facts:
@@ -34,7 +34,7 @@ examples:
     then: { due: { KE-H-07: 2026-04-16 }, steps: { outcome-to-panel: open, decision: met } }
 
   on-a-bank-holiday:
-    name: What is received on Good Friday counts from Tuesday, the next working day
+    name: A notification received on Good Friday counts from Tuesday, the next working day
     rules: [KE-H-02]
     review: rapid-review
     facts: { panel-notified: yes }
@@ -51,8 +51,8 @@ examples:
       - { name: Known abuse, facts: { abuse: known }, then: { tests: { KE-E-01: yes } } }
       - { name: No sign of abuse, facts: { abuse: neither }, then: { tests: { KE-E-01: no } } }
       - { name: A child who died, facts: { died: yes, seriously-harmed: no }, then: { tests: { KE-E-01: yes } } }
-      - { name: Neither dead nor seriously harmed, facts: { seriously-harmed: no }, then: { tests: { KE-E-01: no } } }
-      - { name: A Kent child harmed in London is for London, facts: { place: elsewhere-in-england, normally-resident: yes }, then: { tests: { KE-E-01: no } } }
+      - { name: The child did not die and was not seriously harmed, facts: { seriously-harmed: no }, then: { tests: { KE-E-01: no } } }
+      - { name: A Kent child harmed in London is for London to notify, facts: { place: elsewhere-in-england, normally-resident: yes }, then: { tests: { KE-E-01: no } } }
       - { name: A Kent child harmed abroad, facts: { place: outside-england, normally-resident: yes }, then: { tests: { KE-E-01: yes } } }
       - { name: Another area's child harmed abroad, facts: { place: outside-england }, then: { tests: { KE-E-01: no } } }
       - { name: The place is not known yet, facts: { place: not known }, then: { tests: { KE-E-01: not known } } }
@@ -69,7 +69,7 @@ examples:
       tells: { care-death-notice: [Secretary of State for Education, Ofsted] }
 
   no-death-in-care:
-    name: No such notice where the child lives, or was not looked after
+    name: No death in care notification is needed if the child is alive or was not looked after
     rules: [KE-E-05]
     review: rapid-review
     facts: { panel-notified: yes, died: yes, looked-after: no }
@@ -78,7 +78,7 @@ examples:
       - { facts: { died: no, looked-after: yes }, when: { at: 2026-03-25, by: county-council, refer: rapid-review }, then: { tests: { KE-E-05: no }, steps: { care-death-notice: not asked } } }
 
   death-in-care-without-a-rapid-review:
-    name: The notice is owed too where the case is not notified and goes to the Practice Review Group
+    name: A death in care must still be notified if the case goes to the Practice Review Group without a serious incident notification
     rules: [KE-E-05]
     review: practice-review
     facts: { panel-notified: no, died: yes, looked-after: yes, abuse: neither }
@@ -93,7 +93,7 @@ examples:
     then: { refused: [KE-E-05] }
 
   to-be-weighed:
-    name: Any one of the four to be weighed speaks for a review
+    name: Any one of the four criteria supports holding a review
     rules: [KE-E-06]
     review: rapid-review
     facts: { improvements: no, recurrent-themes: no, agencies-together: no, panel-suggested: no }
@@ -105,7 +105,7 @@ examples:
       - { facts: { panel-suggested: yes }, then: { tests: { KE-E-06: yes } } }
 
   to-have-regard-to:
-    name: Any one of the four circumstances is had regard to
+    name: Any one of the four circumstances must be taken into account
     rules: [KE-E-07]
     review: rapid-review
     facts: { one-agency: no, no-agency: no, several-areas: no, institutional-setting: no }
@@ -133,7 +133,7 @@ examples:
     then: { refused: [KE-F-02] }
 
   what-the-notification-holds:
-    name: The notification holds the national reference and a first assessment
+    name: The notification must include the national reference and an initial assessment
     rules: [KE-F-02, KE-F-03]
     review: rapid-review
     facts: { panel-notified: yes }
@@ -152,7 +152,7 @@ examples:
       - { when: { by: county-council, do: national-notification }, then: { steps: { national-notification: met }, tells: { national-notification: [Child Safeguarding Practice Review Panel] } } }
 
   late-to-the-panel:
-    name: A notification on the sixth working day is taken and marked late
+    name: A notification on the sixth working day is accepted and marked late
     rules: [KE-H-01]
     from: notified
     when: { at: 2026-03-30, by: county-council, do: national-notification }
@@ -167,7 +167,7 @@ examples:
       - { when: { by: county-council, do: summaries-requested }, then: { refused: [KE-A-05] } }
 
   an-agency-without-a-contact:
-    name: An agency without a single point of contact is pointed out
+    name: An agency without a single point of contact is flagged
     rules: [KE-A-05]
     from: notified
     absent: [practice-review-contact]
@@ -183,12 +183,12 @@ examples:
       - { when: { do: collated }, then: { refused: [KE-G-01] } }
       - { when: { do: papers-sent }, then: { refused: [KE-G-01] } }
       - { when: { do: outcome-to-panel, by: director-integrated }, then: { refused: [KE-B-03] } }
-      - { name: No reason goes past the order, when: { do: collated, why: The agencies were spoken to. }, then: { refused: [KE-G-01] } }
+      - { name: Giving a reason does not allow a stage to be skipped, when: { do: collated, why: The agencies were spoken to. }, then: { refused: [KE-G-01] } }
       - { when: { do: outcome-to-panel, by: director-integrated, why: The national Panel asked for it. }, then: { refused: [KE-B-03] } }
       - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], why: It is urgent. }, then: { refused: [KE-I-01] } }
 
   summaries:
-    name: Each involved agency owes its own summary, with what the document asks for
+    name: Each agency involved must send its own summary, covering what the procedure requires
     rules: [KE-L-01, KE-L-02]
     from: notified
     given:
@@ -206,7 +206,7 @@ examples:
       - { when: { by: hospitals, do: agency-summaries, agency: education }, then: { refused: [KE-G-01] } }
 
   death-forms:
-    name: Child death forms stand in only for a death, and only when they are detailed enough
+    name: Child death forms can replace a summary only if the child died and they are detailed enough
     rules: [KE-L-03, KE-L-04]
     from: notified
     given:
@@ -215,7 +215,7 @@ examples:
     rows:
       - { name: The child did not die, when: { by: hospitals, do: agency-summaries, answer: death-forms }, then: { refused: [KE-L-04] } }
       - { name: The child died, facts: { died: yes }, when: { by: hospitals, do: agency-summaries, answer: death-forms }, then: { steps: { agency-summaries: met } } }
-      - { name: The forms are too thin, facts: { died: yes }, when: { by: hospitals, do: agency-summaries, answer: death-forms, answers: { good-enough: no } }, then: { refused: [KE-L-03] } }
+      - { name: The forms lack detail, facts: { died: yes }, when: { by: hospitals, do: agency-summaries, answer: death-forms, answers: { good-enough: no } }, then: { refused: [KE-L-03] } }
 
   to-decide:
     name: The day of the meeting
@@ -234,7 +234,7 @@ examples:
     then: { quorum: not set, vote: carried, steps: { decision: met } }
 
   decided-outside-a-meeting:
-    name: Nobody decides it but the group at a meeting
+    name: Only the group can make the decision, at a meeting
     rules: [KE-I-01]
     from: to-decide
     when: { decide: decision, option: none, by: board-chair }
@@ -248,7 +248,7 @@ examples:
     then: { refused: [KE-I-01] }
 
   to-send-the-papers:
-    name: The national Panel is notified and the case report made, but it has not been sent
+    name: The national Panel has been notified and the case report is ready, but has not been sent
     from: notified
     given:
       - { at: 2026-03-26, by: county-council, do: national-notification }
@@ -263,7 +263,7 @@ examples:
     then: { refused: [KE-I-01], says: comes first }
 
   papers-at-the-meeting:
-    name: Papers handed round at the meeting will do, and an agency that has not answered keeps nothing back
+    name: Papers can be tabled at the meeting, and an outstanding return does not delay the decision
     rules: [KE-G-01, KE-M-01, KE-M-06]
     from: to-send-the-papers
     given:
@@ -279,7 +279,7 @@ examples:
     then: { options: { decision: [lcspr, alternative, none] } }
 
   what-is-answered-with-a-decision:
-    name: What has to be answered with every decision
+    name: Questions that must be answered with every decision
     rules: [KE-E-06, KE-E-07, KE-E-11, KE-I-03, KE-I-04, KE-G-03, KE-G-04, KE-L-06, KE-O-04]
     from: to-decide
     rows:
@@ -309,7 +309,7 @@ examples:
       - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: minuted }, then: { refused: [KE-D-03] } }
 
   no-more-to-learn-is-an-answer:
-    name: That there is no further learning to be had is an answer
+    name: The group can record that there is no further learning
     rules: [KE-G-04]
     from: to-decide
     when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], answers: { more-learning: none } }
@@ -323,7 +323,7 @@ examples:
     then: { marked: { note: [KE-D-02, KE-J-01] } }
 
   not-minuted:
-    name: A meeting without minutes does not decide
+    name: A decision cannot be recorded unless the meeting is minuted
     rules: [KE-D-03]
     from: to-decide
     when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], answers: { minuted: no } }
@@ -339,7 +339,7 @@ examples:
       - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: why-no-more-learning }, then: { steps: { decision: met } } }
 
   no-agreement:
-    name: One partner disagrees, and nothing is decided by the others
+    name: If one partner disagrees, the others cannot make the decision
     rules: [KE-J-01]
     from: to-decide
     when:
@@ -350,7 +350,7 @@ examples:
     then: { refused: [KE-J-01], vote: disagreement }
 
   board-chair-settles:
-    name: The Executive Board's chair settles it, and nobody else
+    name: Only the Executive Board's chair can resolve a disagreement
     rules: [KE-J-01]
     from: to-decide
     given: [{ disagree: decision }]
@@ -377,7 +377,7 @@ examples:
       - { when: { decide: information-dispute, option: resolved, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { formal-action: not asked } } }
 
   no-information-dispute:
-    name: Nothing is disputed before information was asked for, or where it was given
+    name: A dispute cannot be raised before information is requested, or if it was provided
     rules: [KE-J-02]
     from: notified
     given: [{ facts: { information-refused: yes } }]
@@ -386,7 +386,7 @@ examples:
       - { when: { facts: { information-refused: no } }, then: { steps: { information-dispute: not asked, formal-action: not asked } } }
 
   chair-sends-the-outcome:
-    name: Only the chair of the group passes its decision to the national Panel, and after it was made
+    name: Only the group's chair sends the decision to the national Panel, once it has been made
     rules: [KE-B-03, KE-I-02, KE-K-01, KE-K-05]
     from: notified
     given: [{ at: 2026-04-15, reach: outcome-to-panel }]
@@ -415,7 +415,7 @@ examples:
       - { when: { at: 2023-03-09, meet: rapid-review-group, present: [director-integrated] }, then: { chair: [county-council] } }
 
   seats-of-the-groups:
-    name: Who sits where
+    name: Membership of each group
     rules: [KE-A-01]
     review: rapid-review
     then:
@@ -424,7 +424,7 @@ examples:
         practice-review-group: [local-authority x3, police x3, health x3, agencies x10, lay-member]
 
   seats-are-the-partners:
-    name: A partner's seat is for that partner's people
+    name: A partner's place on a group can only be filled by its own staff
     rules: [KE-A-01, KE-A-02]
     rows:
       - { when: { appoint: ann, agency: icb, seat: police, body: rapid-review-group }, then: { refused: [KE-A-01] } }
@@ -432,12 +432,12 @@ examples:
       - { when: { appoint: ann, agency: kent-police, seat: police, body: practice-review-group } }
 
   manager-does-not-count:
-    name: The Partnership Team Manager counts for nothing in the recommended quorum
+    name: The Partnership Team Manager does not count towards the recommended quorum
     when: { at: 2026-04-15, meet: rapid-review-group, present: [partnership-manager, director-integrated, detective-chief-inspector] }
     then: { quorum: not set, missing: [the health partner] }
 
   below-notification:
-    name: A case that is not notifiable goes to the Practice Review Group, on a partner's word
+    name: A partner can refer a case that is not notifiable to the Practice Review Group
     rules: [KE-E-10, KE-I-08]
     review: practice-review
     facts: { panel-notified: no, abuse: neither }
@@ -454,7 +454,7 @@ examples:
     when: { at: 2026-03-25, by: icb, refer: practice-review }
 
   practice-review-group-decides:
-    name: The Practice Review Group decides, having weighed the same eight questions
+    name: The Practice Review Group decides after considering the same eight questions
     rules: [KE-I-08]
     from: below-notification-referred
     rows:
@@ -471,7 +471,7 @@ examples:
       - { when: { decide: decision, option: lcspr, present: [practice-review-group/health], without: institutional-setting }, then: { refused: [KE-E-07] } }
 
   practice-review-group-answers:
-    name: It looks at other reviews of the same events, and says why there is no more to learn where it decides on none
+    name: The Practice Review Group considers other reviews of the same events and, if it decides against a review, says why there is no more to learn
     rules: [KE-E-11, KE-I-05]
     from: below-notification-referred
     rows:
@@ -486,7 +486,7 @@ examples:
       - { when: { decide: decision, option: none, present: [practice-review-group/health] }, then: { steps: { reviewer-commissioned: not asked, rationale-shared: open } } }
 
   practice-review-reviewer:
-    name: A practice review of the Practice Review Group has a reviewer whose conflicts were weighed
+    name: For a Practice Review Group case, the reviewer's conflicts of interest must be considered
     rules: [KE-B-04]
     from: below-notification-referred
     given: [{ at: 2026-04-20, reach: reviewer-commissioned }]
@@ -498,7 +498,7 @@ examples:
       - { when: { do: reviewer-commissioned, by: partnership-manager }, then: { refused: [KE-B-04] } }
 
   practice-review-report:
-    name: Its report holds the improvements and the underlying reasons
+    name: For a Practice Review Group case, the report must include the improvements and the underlying reasons
     rules: [KE-G-12, KE-H-09]
     from: below-notification-referred
     given: [{ at: 2026-09-01, reach: final-report }]
@@ -509,7 +509,7 @@ examples:
       - { when: { do: recommendations-made }, then: { refused: [KE-H-09] } }
 
   practice-review-recommendations:
-    name: Its recommendations say what, by whom, by when and to what end
+    name: For a Practice Review Group case, recommendations state the action, owner, due date and intended outcome
     rules: [KE-H-09]
     from: below-notification-referred
     given: [{ at: 2026-09-10, reach: recommendations-made }]
@@ -521,14 +521,14 @@ examples:
       - { when: { do: recommendations-made, without: recommended-outcome }, then: { refused: [KE-H-09] } }
 
   practice-review-rationale:
-    name: Its rationale is shared with the partners concerned and the family
+    name: The Practice Review Group's rationale is shared with the partners concerned and the family
     rules: [KE-I-06]
     from: below-notification-referred
     given: [{ decide: decision, option: lcspr, present: [practice-review-group/health] }]
     then: { steps: { rationale-shared: open }, tells: { rationale-shared: [the partners concerned, the family] } }
 
   who-is-told-afterwards:
-    name: Who is told once the group has decided
+    name: Who is notified once the group has decided
     rules: [KE-K-02, KE-K-04, KE-I-06]
     from: notified
     given: [{ at: 2026-04-15, reach: outcome-to-panel }]
@@ -540,18 +540,18 @@ examples:
         rationale-shared: [the partners concerned, the family]
 
   recommended-quorum:
-    name: The recommended quorum asks for one of each partner, in the room or online
+    name: The recommended quorum is one member from each partner, in person or online
     when: { at: 2026-04-15, meet: rapid-review-group, present: [partnership-manager] }
     then: { quorum: not set, missing: [the local authority, the police, the health partner] }
 
   recommended-quorum-online:
-    name: Online counts, and either of the two designated professionals will do
+    name: Attending online counts, and either designated professional can attend
     rows:
       - { when: { at: 2026-04-15, meet: rapid-review-group, present: { director-integrated: remote, detective-superintendent: in the room, designated-doctor: remote } }, then: { missing: none, says: That would be met. } }
       - { when: { at: 2026-04-15, meet: rapid-review-group, present: { director-integrated: remote, detective-chief-inspector: in the room, designated-nurse: remote } }, then: { missing: none, says: That would be met. } }
 
   other-reviews:
-    name: A link to an adult review or a domestic homicide review is recorded as it is
+    name: Any link to an adult review or a domestic homicide review is recorded
     rules: [KE-E-11]
     from: to-decide
     rows:
@@ -561,7 +561,7 @@ examples:
       - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], answers: { other-reviews: both } } }
 
   reviewer:
-    name: A reviewer is commissioned only when the question of a conflict has been answered
+    name: A reviewer can be commissioned only once the conflict of interest question is answered
     rules: [KE-B-04]
     from: notified
     given: [{ at: 2026-04-20, reach: reviewer-commissioned }]
@@ -573,14 +573,14 @@ examples:
       - { when: { do: reviewer-commissioned, by: partnership-manager }, then: { refused: [KE-B-04] } }
 
   no-reviewer-without-a-review:
-    name: Without a practice review nobody commissions a reviewer
+    name: No reviewer is commissioned if there is no practice review
     rules: [KE-B-04]
     from: notified
     given: [{ at: 2026-04-15, reach: outcome-to-panel, taking: { decision: none } }]
     then: { steps: { reviewer-commissioned: not asked } }
 
   final-report:
-    name: The final report holds the improvements and the underlying reasons
+    name: The final report must include the improvements and the underlying reasons
     rules: [KE-G-12]
     from: notified
     given: [{ at: 2026-09-01, reach: final-report }]
@@ -599,7 +599,7 @@ examples:
       - { when: { do: recommendations-made }, then: { refused: [KE-H-09] } }
 
   recommendations:
-    name: A recommendation says what, by whom, by when and to what end
+    name: A recommendation states the action, owner, due date and intended outcome
     rules: [KE-H-09]
     from: notified
     given: [{ at: 2026-09-10, reach: recommendations-made }]
@@ -610,10 +610,10 @@ examples:
       - { when: { do: recommendations-made, without: recommended-by }, then: { refused: [KE-H-09] } }
       - { when: { do: recommendations-made, without: recommended-outcome }, then: { refused: [KE-H-09] } }
 
-# Outside any one review
+# Work outside individual reviews
 
   scrutiny-every-six-months:
-    name: The scrutineer looks at the group every six months, counted from the last time
+    name: The scrutineer reviews the group every six months, counted from the last review
     rules: [KE-Q-01]
     rows:
       - { when: { at: 2026-08-03, fulfil: { scrutiny: 2026-03-16 } }, then: { duties: { scrutiny: by 2026-09-16 } } }
@@ -622,7 +622,7 @@ examples:
 # Who sees what
 
   nothing-before-declaring:
-    name: Who takes part sees nothing of a case before they have declared both things
+    name: Participants cannot see a case until they have made both declarations
     rules: [KE-M-03, KE-M-04]
     from: notified
     given: [{ at: 2026-03-26 09:00, access: declared, person: designated-nurse, declarations: [no-conflict] }]
@@ -635,7 +635,7 @@ examples:
         partnership-scrutineer: none
 
   all-once-declared:
-    name: Who has declared both sees the case
+    name: A member who has made both declarations can see the case
     rules: [KE-M-03, KE-M-04]
     from: notified
     given: [{ at: 2026-03-26 09:00, access: declared, person: designated-doctor, declarations: [no-conflict, confidentiality] }]
@@ -648,10 +648,10 @@ examples:
     given: [{ at: 2026-03-26 09:00, access: conflict, person: designated-doctor }]
     then: { closed to: [designated-doctor], opens for: [designated-nurse] }
 
-# Who is a child, and a death that no review follows
+# Age limits, and deaths that do not lead to a review
 
   not-for-adults:
-    name: An adult's case is refused and told where to go, and one of whom no date of birth is known is taken
+    name: An adult's case is refused and signposted elsewhere, but a referral with no date of birth is accepted
     rules: [KE-E-04]
     review: rapid-review
     facts: { panel-notified: yes, born: 2008-03-02, incident-on: 2026-03-01 }
@@ -661,7 +661,7 @@ examples:
       - { name: On the 18th birthday, facts: { incident-on: 2026-03-02 }, when: { at: 2026-03-25, by: county-council, refer: rapid-review }, then: { refused: [KE-E-04], says: Safeguarding Adults Board } }
 
   not-for-adults-below-notification:
-    name: The Practice Review Group takes no adult's case either
+    name: The Practice Review Group does not accept adults' cases either
     rules: [KE-I-08]
     review: practice-review
     facts: { panel-notified: no, born: 2008-03-02, incident-on: 2026-03-01 }
@@ -671,13 +671,13 @@ examples:
       - { facts: { incident-on: 2026-03-02 }, when: { at: 2026-03-25, by: kent-police, refer: practice-review }, then: { refused: [KE-I-08], says: Safeguarding Adults Board } }
 
   notified-by-the-notification:
-    name: The notification that comes in is the duty done
+    name: Receiving the notification completes the duty to notify
     rules: [KE-F-01, KE-H-01]
     from: notified
     then: { steps: { national-notification: met } }
 
   death-in-care-alone:
-    name: The death of a looked-after child is entered by itself, and the notice is all that is owed
+    name: The death of a looked-after child can be recorded on its own, and only the notification is required
     rules: [KE-E-05]
     review: death-in-care
     facts: { died: yes, looked-after: yes, abuse: neither }
@@ -687,7 +687,7 @@ examples:
       - { facts: { died: no }, when: { at: 2026-03-25, by: county-council, refer: death-in-care }, then: { refused: [KE-E-05] } }
 
   conflict-dealt-with:
-    name: Whoever had a conflict of interest that was dealt with is not to declare that there is none
+    name: A member whose conflict of interest has been dealt with is not asked to declare that they have none
     rules: [KE-M-03]
     from: notified
     given:
@@ -695,10 +695,10 @@ examples:
       - { at: 2026-03-26 10:00, access: conflict ended, person: designated-nurse }
     then: { to declare: { designated-nurse: [confidentiality], designated-doctor: [no-conflict, confidentiality] } }
 
-# What the report for the national Panel holds, and who else is told
+# Contents of the report for the national Panel, and who else is notified
 
   a-good-report:
-    name: The report for the national Panel holds six things, and what is missing is noted
+    name: The report for the national Panel covers six points, and any that are missing are flagged
     rules: [KE-G-06]
     from: notified
     given: [{ at: 2026-04-15, reach: outcome-to-panel }]
@@ -712,7 +712,7 @@ examples:
       - { when: { do: outcome-to-panel, without: how-learned }, then: { marked: { note: [KE-G-06] } } }
 
   inspectorates:
-    name: Each agency tells its own inspectorate once there is an outcome, or says that it does not have to
+    name: Once there is an outcome, each agency notifies its own inspectorate or confirms that it does not need to
     rules: [KE-K-03]
     from: notified
     given: [{ at: 2026-04-15, involve: [hospitals, education] }, { reach: outcome-to-panel }]
@@ -721,7 +721,7 @@ examples:
       - { when: { by: hospitals, do: inspectorates-told, answer: not-needed }, then: { steps: { inspectorates-told: open } } }
 
   no-inspectorate-before-the-outcome:
-    name: No inspectorate is told the outcome before there is one
+    name: Inspectorates cannot be notified before there is an outcome
     rules: [KE-K-03]
     from: notified
     given: [{ at: 2026-04-15, involve: [hospitals, education] }]
@@ -731,7 +731,7 @@ examples:
 # After a practice review
 
   candidates-and-the-six-points:
-    name: Each candidate is weighed against the six points, and the partners appoint one
+    name: Each candidate is assessed against the six criteria, and the partners appoint one
     rules: [KE-M-05, KE-R-01]
     from: notified
     given: [{ at: 2026-04-20, reach: reviewer-commissioned }, { candidate: ann, amount: 7000, answers: { knows-research: no } }]
@@ -741,7 +741,7 @@ examples:
       - { when: { choose: ann, reason: She knows the subject best., by: partnership-manager }, then: { refused: [KE-B-04] } }
 
   six-points-about-a-reviewer:
-    name: The partners consider each point about a reviewer, and no answer rules one out
+    name: The partners must consider each criterion for a reviewer, but no answer rules a reviewer out
     rules: [KE-M-05]
     from: notified
     given: [{ at: 2026-04-20, reach: reviewer-commissioned }]
@@ -754,7 +754,7 @@ examples:
       - { when: { do: reviewer-commissioned, answers: { knows-research: no } } }
 
   asked-in-writing:
-    name: The partners supervise the review, and ask the reviewer in writing
+    name: The partners supervise the review and put any requests to the reviewer in writing
     rules: [KE-G-11, KE-L-12]
     from: notified
     given: [{ at: 2026-06-01, reach: final-report }]
@@ -773,7 +773,7 @@ examples:
     then: { steps: { recommendations-made: open, staff-briefed: open, publication: open, publication-told: waits, published: waits }, options: { publication: [report, improvements] } }
 
   staff-briefed:
-    name: Each agency briefs its staff and says what shows the effect
+    name: Each agency briefs its staff and gives evidence of the effect on practice
     rules: [KE-O-02, KE-O-03]
     from: report-finished
     rows:
@@ -782,7 +782,7 @@ examples:
       - { when: { by: hospitals, do: staff-briefed, answer: nobody, without: effect-on-practice }, then: { marked: { note: none } } }
 
   no-plan-before-the-recommendations:
-    name: There is no action plan before there are recommendations, and no progress to tell
+    name: Action plans and progress reports cannot come before the recommendations
     rules: [KE-N-03, KE-N-04]
     from: report-finished
     rows:
@@ -790,7 +790,7 @@ examples:
       - { when: { do: progress-reported }, then: { refused: [KE-N-04] } }
 
   plans:
-    name: Every recommendation has an action, and the partners hear how far these are
+    name: Every recommendation has an action, and progress is reported to the partners
     rules: [KE-N-01, KE-N-02, KE-N-03]
     from: report-finished
     given: [{ do: recommendations-made }]
@@ -800,7 +800,7 @@ examples:
       - { when: { do: action-plans, without: every-recommendation }, then: { refused: [KE-N-03] } }
 
   published-unless:
-    name: The report is published, or it is said why not and what is published of the improvements
+    name: The report is published, or the partners record why not and which improvements will be published
     rules: [KE-P-01, KE-P-02, KE-P-05]
     from: report-finished
     rows:
@@ -814,7 +814,7 @@ examples:
       - { when: { do: publication-told }, then: { refused: [KE-K-05] } }
 
   what-is-published:
-    name: It names the reviewer, harms nobody and can be read for a year
+    name: The published report names the reviewer, harms no one and is available for a year
     rules: [KE-P-03, KE-P-04, KE-P-06]
     from: report-finished
     given: [{ decide: publication, option: report, present: [director-integrated, detective-superintendent, designated-nurse] }]
@@ -829,7 +829,7 @@ examples:
 # After a practice review of the Practice Review Group
 
   practice-review-six-points-about-a-reviewer:
-    name: The partners consider each point about a reviewer, and no answer rules one out
+    name: The partners must consider each criterion for a reviewer, but no answer rules a reviewer out
     rules: [KE-M-05]
     from: below-notification-referred
     given: [{ at: 2026-04-20, reach: reviewer-commissioned }]
@@ -842,7 +842,7 @@ examples:
       - { when: { do: reviewer-commissioned, answers: { knows-research: no } } }
 
   practice-review-asked-in-writing:
-    name: The partners supervise the review, and ask the reviewer in writing
+    name: The partners supervise the review and put any requests to the reviewer in writing
     rules: [KE-G-11, KE-L-12]
     from: below-notification-referred
     given: [{ at: 2026-06-01, reach: final-report }]
@@ -861,7 +861,7 @@ examples:
     then: { steps: { recommendations-made: open, staff-briefed: open, publication: open, publication-told: waits, published: waits }, options: { publication: [report, improvements] } }
 
   practice-review-staff-briefed:
-    name: Each agency briefs its staff and says what shows the effect
+    name: Each agency briefs its staff and gives evidence of the effect on practice
     rules: [KE-O-02, KE-O-03]
     from: practice-review-report-finished
     rows:
@@ -870,7 +870,7 @@ examples:
       - { when: { by: hospitals, do: staff-briefed, answer: nobody, without: effect-on-practice }, then: { marked: { note: none } } }
 
   practice-review-no-plan-before-the-recommendations:
-    name: There is no action plan before there are recommendations, and no progress to tell
+    name: Action plans and progress reports cannot come before the recommendations
     rules: [KE-N-03, KE-N-04]
     from: practice-review-report-finished
     rows:
@@ -878,7 +878,7 @@ examples:
       - { when: { do: progress-reported }, then: { refused: [KE-N-04] } }
 
   practice-review-plans:
-    name: Every recommendation has an action, and the partners hear how far these are
+    name: Every recommendation has an action, and progress is reported to the partners
     rules: [KE-N-01, KE-N-02, KE-N-03]
     from: practice-review-report-finished
     given: [{ do: recommendations-made }]
@@ -931,7 +931,7 @@ examples:
       - { when: { add: promise }, then: { steps: { family-promises: open } } }
 
   practitioners-are-invited:
-    name: Each practitioner is invited and then heard
+    name: Each practitioner is invited and then gives their views
     rules: [KE-S-03]
     from: report-finished
     when: { do: practitioners-invited }
@@ -956,7 +956,7 @@ examples:
       - { when: { add: unchanged result }, then: { steps: { impact-checked: met, recommendation-reconsidered: open } } }
 
   practice-review-published-unless:
-    name: The report is published, or it is said why not and what is published of the improvements
+    name: The report is published, or the partners record why not and which improvements will be published
     rules: [KE-P-01, KE-P-02, KE-P-05]
     from: practice-review-report-finished
     rows:
@@ -970,7 +970,7 @@ examples:
       - { when: { do: publication-told }, then: { refused: [KE-K-05] } }
 
   practice-review-what-is-published:
-    name: It names the reviewer, harms nobody and can be read for a year
+    name: The published report names the reviewer, harms no one and is available for a year
     rules: [KE-P-03, KE-P-04, KE-P-06]
     from: practice-review-report-finished
     given: [{ decide: publication, option: report, present: [practice-review-group/health] }]

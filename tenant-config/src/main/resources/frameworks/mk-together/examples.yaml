@@ -1,12 +1,12 @@
-# What MK Together's framework has to come to. Each example names the rules it speaks for; taking such a rule out must
-# turn it red. People are called as their post, as their agency, or as body/seat; whatever an example does not speak of
-# is done as it should be.
+# Expected results for MK Together's policy. Each example lists the rules it tests, and must fail if one of them is
+# removed. People are identified by role, by agency or as group/member. Anything an example does not mention is
+# assumed to have been done correctly.
 
 partnership: mk-together
 
 examples:
   child-referred:
-    name: A child's case is referred on Monday 2 March 2026, and its days are counted from there
+    name: A child's case is referred on Monday 2 March 2026, and its deadlines run from that date
     rules: [MK-H-02, MK-H-03, MK-H-05, MK-H-06, MK-H-10, MK-H-11, MK-H-12, MK-H-13]
     review: child-rapid-review
     facts:
@@ -33,7 +33,7 @@ examples:
       tests: { MK-E-01: yes, MK-E-04: no }
 
   harmed-elsewhere-in-england:
-    name: A child who lives in Milton Keynes and is harmed elsewhere in England is that area's
+    name: A Milton Keynes child harmed elsewhere in England is the other area's responsibility
     rules: [MK-E-01]
     review: child-rapid-review
     facts: { subject: child, abuse: known, died: no, seriously-harmed: yes, normally-resident: yes, place: elsewhere-in-england }
@@ -48,14 +48,14 @@ examples:
     then: { refused: [MK-F-06] }
 
   panel-decides-without-the-police:
-    name: The panel recommends, and with no quorum set the police's absence refuses nothing
+    name: With no quorum set, the panel can make a recommendation without the police
     from: child-referred
     given: [{ at: 2026-03-17, reach: recommendation }]
     when: { decide: recommendation, option: cle, present: [director-children, icb-chief-nurse] }
     then: { quorum: not set, vote: carried }
 
   panel-disagrees:
-    name: A panel that disagrees does not vote it down
+    name: A disagreement on the panel cannot be decided by majority vote
     rules: [MK-J-03]
     from: child-referred
     given: [{ at: 2026-03-17, reach: recommendation }]
@@ -67,7 +67,7 @@ examples:
     then: { refused: [MK-J-01], vote: disagreement }
 
   scrutineer-says-what-is-challenged:
-    name: A challenge says what it challenges
+    name: A challenge must state what is being challenged
     rules: [MK-I-07]
     from: child-referred
     given:
@@ -75,17 +75,17 @@ examples:
     when: { at: 2026-03-18, endorse: scrutineer, outcome: challenges, without: challenge }
     then: { refused: [MK-I-07] }
 
-# Bodies
+# Panels, groups and boards
 
   seats-of-the-partnership:
-    name: Eighteen places, five of them the council's
+    name: The partnership has 18 members, five of them from the council
     rules: [MK-A-05]
     then:
       seats:
         mktsp: [council-adults, council-children, council-public-health, council-customer, council-other, health x2, police x2, hospital x2, mental-health x2, fire, probation, voluntary-sector, prison, secure-training]
 
   seats-of-the-other-bodies:
-    name: The Lead Safeguarding Partners are three posts, and the Review Group has seven members with deputies
+    name: There are three Lead Safeguarding Partners, and the Review Group has seven members with deputies
     rules: [MK-A-01, MK-A-15]
     then:
       seats:
@@ -93,7 +93,7 @@ examples:
         review-group: [council-adults deputy, council-children deputy, police deputy, health deputy, mental-health deputy, hospital deputy, public-health deputy]
 
   who-leads-safeguarding:
-    name: The head of each safeguarding partner, and nobody else, is a Lead Safeguarding Partner
+    name: Only the head of each safeguarding partner is a Lead Safeguarding Partner
     rules: [MK-A-01]
     rows:
       - { when: { meet: lsp, present: [mkcc-chief-executive, chief-constable, icb-chief-executive] }, then: { quorum: not set, vote: not set, chair: not set } }
@@ -109,7 +109,7 @@ examples:
       - { facts: { subject: adult, domestic-death: yes }, then: { seats: { lcrp: [council-adults, council-domestic-death, health, police] } } }
 
   quorum-of-the-partnership:
-    name: The partnership is quorate with one each of five organisations, and not with ten of four
+    name: The partnership is quorate with one member from each of five organisations, but not with ten members from four
     rules: [MK-C-01]
     rows:
       - { when: { meet: mktsp, present: [director-adults, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { quorum: quorate, missing: none, vote: not set } }
@@ -128,7 +128,7 @@ examples:
     then: { chair: [director-children, chief-superintendent, icb-chief-nurse] }
 
   quorum-of-the-review-group:
-    name: The Review Group needs the council, the integrated care board and the police, and not its chair
+    name: The Review Group's quorum needs the council, the integrated care board and the police, but not its chair
     rules: [MK-C-10]
     rows:
       - { when: { meet: review-group, present: [review-group/council-adults, review-group/health, review-group/police] }, then: { quorum: quorate, vote: not set } }
@@ -143,10 +143,10 @@ examples:
     when: { meet: review-group, present: [review-group/health] }
     then: { chair: [mkuh-head-of-safeguarding] }
 
-# Tests
+# Review criteria
 
   serious-incident:
-    name: A serious incident needs abuse or neglect, a death or serious harm, and the place
+    name: A serious incident depends on abuse or neglect, a death or serious harm, and where it happened
     rules: [MK-E-01]
     review: child-rapid-review
     facts: { abuse: suspected, died: no, seriously-harmed: yes, place: our-area, normally-resident: no }
@@ -161,7 +161,7 @@ examples:
       - { facts: { place: elsewhere-in-england, normally-resident: yes }, then: { tests: { MK-E-01: no } } }
 
   what-speaks-for-a-review:
-    name: Each of four considerations alone speaks for a review
+    name: Any one of the four criteria supports holding a review
     rules: [MK-E-02]
     review: child-rapid-review
     facts: { improvements: no, recurrent-themes: no, agencies-together: no, panel-suggested: no }
@@ -186,7 +186,7 @@ examples:
       - { facts: { died: no, care-leaver: yes }, then: { tests: { MK-E-04: no } } }
 
   death-in-care-notice:
-    name: A looked-after child's death without abuse opens the notice to the Education Secretary and Ofsted
+    name: A looked-after child's death must be notified to the Education Secretary and Ofsted, even without abuse
     rules: [MK-E-04, MK-K-09]
     review: child-rapid-review
     facts: { subject: child, abuse: neither, died: yes, died-on: 2026-02-27, seriously-harmed: no, place: our-area, looked-after: yes, care-leaver: no, born: 2012-03-01, council-aware: 2026-02-27, professional-aware: 2026-02-27 10:00 }
@@ -196,7 +196,7 @@ examples:
       tells: { care-death-notice: [Secretary of State for Education, Ofsted] }
 
   notice-of-a-care-leavers-death:
-    name: The notice is asked for until a care leaver's 25th birthday
+    name: A care leaver's death must be notified if they died before their 25th birthday
     rules: [MK-E-04]
     review: child-rapid-review
     facts: { subject: both, abuse: neither, died: yes, seriously-harmed: no, place: our-area, looked-after: no, care-leaver: yes, born: 2001-03-10, died-on: 2026-03-09 }
@@ -208,7 +208,7 @@ examples:
       - { facts: { care-leaver: no, looked-after: yes }, when: { at: 2026-03-12, refer: child-rapid-review }, then: { steps: { care-death-notice: open } } }
 
   notices-whatever-review-follows:
-    name: The council's two notices are owed whichever review the case is referred for
+    name: The council's two notifications are required whichever review the case is referred for
     rules: [MK-E-04, MK-F-01, MK-H-02]
     review: learning-exercise
     facts: { subject: child, abuse: suspected, died: yes, place: our-area, looked-after: yes, council-aware: 2026-02-27, threshold-disputed: no }
@@ -217,7 +217,7 @@ examples:
       - { facts: { died: no, seriously-harmed: yes }, when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }, then: { steps: { serious-incident-notification: open, care-death-notice: not asked } } }
       - { name: Nobody was harmed, facts: { died: no, seriously-harmed: no }, when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }, then: { steps: { serious-incident-notification: not asked } } }
       - { name: Harmed elsewhere in England, facts: { place: elsewhere-in-england, normally-resident: yes }, when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }, then: { steps: { serious-incident-notification: not asked } } }
-      - { name: A child of ours harmed abroad, facts: { place: outside-england, normally-resident: yes }, when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }, then: { steps: { serious-incident-notification: open } } }
+      - { name: A Milton Keynes child harmed abroad, facts: { place: outside-england, normally-resident: yes }, when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }, then: { steps: { serious-incident-notification: open } } }
       - { name: Another area's child harmed abroad, facts: { place: outside-england, normally-resident: no }, when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }, then: { steps: { serious-incident-notification: not asked } } }
       - { facts: { abuse: neither }, when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }, then: { steps: { serious-incident-notification: not asked, care-death-notice: open } } }
       - { facts: { subject: adult }, when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }, then: { steps: { serious-incident-notification: not asked, care-death-notice: waits } } }
@@ -225,7 +225,7 @@ examples:
       - { name: Known abuse, facts: { abuse: known }, when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }, then: { steps: { serious-incident-notification: open } } }
 
   notices-of-a-young-adult:
-    name: An adult who left care is notified too when they die before they are 25, and nobody else's death is
+    name: An adult's death is notified only if they were a care leaver under 25
     rules: [MK-E-04]
     review: adult-rapid-review
     facts: { subject: adult, abuse: suspected, died: yes, place: our-area, looked-after: yes, care-leaver: yes, born: 2001-03-10, died-on: 2026-03-09 }
@@ -234,7 +234,7 @@ examples:
       - { facts: { care-leaver: no }, when: { at: 2026-03-12, by: cnwl, refer: adult-rapid-review }, then: { steps: { care-death-notice: not asked } } }
 
   a-second-review-asks-for-no-second-notice:
-    name: A notice that was given is not asked for again when another review of the case begins
+    name: A notification already made is not requested again when another review of the case begins
     rules: [MK-F-01]
     from: child-referred
     given: [{ at: 2026-03-03, do: serious-incident-notification }, { facts: { died: no, threshold-disputed: no } }]
@@ -242,7 +242,7 @@ examples:
     then: { steps: { serious-incident-notification: met } }
 
   safeguarding-adult-review:
-    name: The test of a Safeguarding Adult Review fails without any one of its limbs
+    name: All the criteria for a Safeguarding Adult Review must be met
     rules: [MK-E-05]
     review: adult-rapid-review
     facts: { adult-in-area: yes, place: our-area, care-needs: yes, worked-together: yes, abuse: suspected, died: yes, adult-abuse-serious: no, seriously-harmed: no }
@@ -252,14 +252,14 @@ examples:
       - { name: Alive after serious abuse, facts: { died: no, adult-abuse-serious: yes }, then: { tests: { MK-E-05: yes } } }
       - { name: "Alive, and the abuse was not serious", facts: { died: no }, then: { tests: { MK-E-05: no } } }
       - { name: "Alive and seriously harmed, but not by serious abuse or neglect", facts: { died: no, seriously-harmed: yes }, then: { tests: { MK-E-05: no } } }
-      - { name: An adult of another area, facts: { adult-in-area: no }, then: { tests: { MK-E-05: no } } }
-      - { name: "An adult of the area, though it happened elsewhere", facts: { place: elsewhere-in-england }, then: { tests: { MK-E-05: yes } } }
+      - { name: An adult from another area, facts: { adult-in-area: no }, then: { tests: { MK-E-05: no } } }
+      - { name: "A local adult, where the incident happened elsewhere", facts: { place: elsewhere-in-england }, then: { tests: { MK-E-05: yes } } }
       - { facts: { care-needs: no }, then: { tests: { MK-E-05: no } } }
       - { facts: { worked-together: no }, then: { tests: { MK-E-05: no } } }
       - { facts: { abuse: neither }, then: { tests: { MK-E-05: no } } }
 
   rough-sleeper:
-    name: The death of somebody known to sleep rough leaves no other outcome than a Safeguarding Adult Review
+    name: The death of a person known to sleep rough always leads to a Safeguarding Adult Review
     rules: [MK-E-06]
     review: adult-rapid-review
     facts: { died: yes, rough-sleeping: yes, place: our-area, abuse: neither, care-needs: no, worked-together: no }
@@ -270,7 +270,7 @@ examples:
       - { facts: { place: elsewhere-in-england }, then: { tests: { MK-E-06: no }, options: { recommendation: [sar, cle, nfa, learning-complete] } } }
 
   domestic-homicide:
-    name: A domestic homicide is of somebody of 16 or over, by violence, abuse or neglect, by somebody close
+    name: A domestic homicide is the death of a person aged 16 or over from violence, abuse or neglect by someone close to them
     rules: [MK-E-07]
     review: domestic-homicide-rapid-review
     facts: { died: yes, born: 2010-02-26, died-on: 2026-02-26, violent-death: yes, by-whom: household, coercion: no, honour-based: no, suicide-after-abuse: no }
@@ -284,7 +284,7 @@ examples:
       - { facts: { died: no }, then: { tests: { MK-E-07: no } } }
 
   also-a-domestic-homicide:
-    name: Coercion, honour-based abuse and suicide after domestic abuse are included, each alone
+    name: Coercion, honour-based abuse and suicide after domestic abuse each count on their own
     rules: [MK-E-08]
     review: domestic-homicide-rapid-review
     facts: { died: yes, born: 1990-02-26, died-on: 2026-02-26, coercion: no, honour-based: no, suicide-after-abuse: no, violent-death: no, by-whom: partner }
@@ -292,14 +292,14 @@ examples:
       - { then: { tests: { MK-E-07: no } } }
       - { facts: { coercion: yes }, then: { tests: { MK-E-07: yes } } }
       - { facts: { honour-based: yes }, then: { tests: { MK-E-07: yes } } }
-      - { name: By somebody who was not close, facts: { coercion: yes, by-whom: other }, then: { tests: { MK-E-07: no } } }
+      - { name: By a person who was not close to them, facts: { coercion: yes, by-whom: other }, then: { tests: { MK-E-07: no } } }
       - { name: A suicide, facts: { suicide-after-abuse: yes, by-whom: other }, then: { tests: { MK-E-07: yes } } }
-      - { name: A suicide of somebody of 15, facts: { suicide-after-abuse: yes, born: 2010-02-27 }, then: { tests: { MK-E-07: no } } }
+      - { name: The suicide of a 15-year-old, facts: { suicide-after-abuse: yes, born: 2010-02-27 }, then: { tests: { MK-E-07: no } } }
 
 # Referrals
 
   who-may-refer:
-    name: Every agency may refer, somebody of none may not
+    name: Any agency can refer, but a person from outside the agency cannot refer in its name
     rules: [MK-F-02]
     review: child-rapid-review
     facts: { subject: child, abuse: suspected, died: no, seriously-harmed: yes, place: our-area }
@@ -318,7 +318,7 @@ examples:
       - { facts: { domestic-death: yes, dhr-route: referral }, when: { by: mkuh, refer: domestic-homicide-rapid-review, without: reason }, then: { refused: [MK-F-10] } }
 
   which-review:
-    name: A child's rapid review is for a child, an adult's for an adult, and a domestic homicide's for such a death
+    name: "Each type of rapid review accepts only its own type of case: a child, an adult or a domestic homicide"
     rules: [MK-G-01, MK-G-02, MK-G-03]
     rows:
       - { facts: { subject: adult }, when: { refer: child-rapid-review }, then: { refused: [MK-G-01] } }
@@ -328,7 +328,7 @@ examples:
       - { facts: { domestic-death: no, dhr-route: police-notice }, when: { refer: domestic-homicide-rapid-review }, then: { refused: [MK-G-03] } }
 
   adult-referred:
-    name: An adult's case is referred on Monday 23 March 2026, and Easter is left out of its days
+    name: An adult's case is referred on Monday 23 March 2026, and its deadlines allow for Easter
     rules: [MK-H-03, MK-H-07, MK-H-10, MK-H-11, MK-H-12, MK-H-13]
     review: adult-rapid-review
     facts: { subject: adult, abuse: suspected, died: yes, died-on: 2026-03-18, seriously-harmed: no, adult-in-area: yes, place: our-area, care-needs: yes, worked-together: yes, rough-sleeping: no, professional-aware: 2026-03-20 16:00, domestic-death: no }
@@ -371,7 +371,7 @@ examples:
       tests: { MK-E-07: yes }
 
   late-referral:
-    name: A referral more than 24 hours after a professional became aware is taken, and marked as late
+    name: A referral made more than 24 hours after a professional became aware is accepted and marked late
     rules: [MK-H-01]
     from: child-referred
     when: { at: 2026-03-02, do: referral-form }
@@ -388,7 +388,7 @@ examples:
 # A child's rapid review
 
   threshold-agreed:
-    name: Once the threshold is agreed the review begins, and the national Panel's window opens on day 2
+    name: Once the threshold is agreed the review begins, and the national Panel can be notified from day 2
     rules: [MK-F-06, MK-G-05, MK-H-04, MK-G-08, MK-K-01, MK-K-02, MK-K-03]
     from: child-referred
     given: [{ at: 2026-03-03, do: threshold-agreement, answer: panel }]
@@ -408,7 +408,7 @@ examples:
       due: { MK-H-04: 2026-03-04 to 2026-03-09, MK-G-08: 2026-03-03 }
 
   threshold-not-met:
-    name: Where the threshold is not met nothing more is asked
+    name: If the threshold is not met, no further tasks are required
     rules: [MK-F-06, MK-I-04]
     from: child-referred
     given: [{ at: 2026-03-03, do: threshold-agreement, answer: not-met }]
@@ -416,7 +416,7 @@ examples:
     then: { refused: [MK-F-06], steps: { begin: not asked, strategy-minutes: not asked, national-panel-notice: not asked, agency-information: not asked, recommendation: not asked } }
 
   no-stage-is-skipped:
-    name: No panel decides before the threshold is agreed
+    name: The panel cannot decide before the threshold is agreed
     rules: [MK-G-01, MK-I-04]
     from: child-referred
     when: { at: 2026-03-03, decide: recommendation, option: nfa, present: [director-children, icb-chief-nurse, detective-inspector] }
@@ -431,7 +431,7 @@ examples:
       - { when: { by: mkcc, do: serious-incident-notification } }
 
   national-panel-in-its-window:
-    name: The national Panel is not told before day 2, and after day 5 it is late
+    name: The national Panel should not be notified before day 2, and notification after day 5 is late
     rules: [MK-H-04]
     from: child-referred
     given: [{ at: 2026-03-03, do: threshold-agreement, answer: panel }]
@@ -442,7 +442,7 @@ examples:
       - { when: { at: 2026-03-10, do: national-panel-notice }, then: { marked: { late: [MK-H-02, MK-H-04] } } }
 
   panel-answers-its-three-questions:
-    name: The panel says what to learn at once, what to share and why it decides as it does
+    name: The panel records immediate learning, good practice to share and the reasons for its decision
     rules: [MK-G-06, MK-I-01, MK-I-06, MK-I-08, MK-E-02]
     from: child-referred
     given: [{ at: 2026-03-17, reach: recommendation }]
@@ -459,26 +459,26 @@ examples:
       - { when: { decide: recommendation, option: cle, present: [director-children, icb-chief-nurse, detective-inspector], without: [improvements, recurrent-themes, agencies-together, panel-suggested, why-complete] } }
 
   outcomes-of-a-childs-rapid-review:
-    name: A child's rapid review comes to a review, an exercise, nothing further, or learning that is complete
+    name: A child's rapid review can end in a practice review, a learning exercise, no further action or a finding that learning is complete
     rules: [MK-I-01, MK-I-06]
     review: child-rapid-review
     then: { options: { recommendation: [lcspr, cle, nfa, learning-complete] } }
 
   outcomes-of-an-adults-rapid-review:
-    name: An adult's rapid review has a Safeguarding Adult Review where a child's has a practice review
+    name: An adult's rapid review can recommend a Safeguarding Adult Review in place of a practice review
     rules: [MK-I-02, MK-I-06]
     review: adult-rapid-review
     facts: { rough-sleeping: no }
     then: { options: { recommendation: [sar, cle, nfa, learning-complete] } }
 
   outcomes-of-a-domestic-homicides-rapid-review:
-    name: The rapid review of a domestic homicide cannot end because its learning is complete
+    name: The rapid review of a domestic homicide cannot end with a finding that learning is complete
     rules: [MK-I-03]
     review: domestic-homicide-rapid-review
     then: { options: { recommendation: [dhr, cle, nfa] } }
 
   nobody-decides-for-the-panel:
-    name: Whoever is not of the panel decides nothing
+    name: Only panel members can make the decision
     rules: [MK-A-11, MK-I-04]
     from: child-referred
     given: [{ at: 2026-03-17, reach: recommendation }]
@@ -487,7 +487,7 @@ examples:
       - { when: { decide: recommendation, option: nfa, present: { director-adults: in the room, icb-chief-nurse: in the room, detective-inspector: in the room } }, then: { refused: [rule] } }
 
   recommendation-made:
-    name: The recommendation is put to the scrutineer, and nothing is passed on before they answer
+    name: The recommendation goes to the scrutineer, and is not passed on until they respond
     rules: [MK-G-09, MK-I-07]
     from: child-referred
     given:
@@ -517,7 +517,7 @@ examples:
     then: { refused: [MK-I-07] }
 
   nothing-further:
-    name: Where nothing further follows no Review Group is told and no review starts
+    name: If there is no further action, the Review Group is not notified and no review starts
     rules: [MK-G-10]
     from: child-referred
     given:
@@ -537,7 +537,7 @@ examples:
     then: { steps: { outcome-to-review-group: open, review-to-start: not asked } }
 
   learning-is-complete:
-    name: Learning that is complete goes to the Review Group too
+    name: A finding that learning is complete also goes to the Review Group
     rules: [MK-G-10]
     from: child-referred
     given:
@@ -547,16 +547,16 @@ examples:
     then: { steps: { outcome-to-review-group: open, review-to-start: not asked } }
 
   no-extension-for-a-child:
-    name: Nobody extends a child's rapid review
+    name: A child's rapid review cannot be extended
     rules: [MK-H-06]
     from: child-referred
     when: { at: 2026-03-17, by: director-children, extend: recommendation, limit: MK-H-06, until: 2026-03-31 }
     then: { refused: [MK-H-06] }
 
-# An adult's rapid review, and a domestic homicide's
+# Rapid reviews for adults and domestic homicides
 
   adult-review-begun:
-    name: The team begins an adult's rapid review without any notification, and tells the panel
+    name: The team starts an adult's rapid review without a notification, and informs the panel
     rules: [MK-G-02, MK-G-05, MK-G-09]
     from: adult-referred
     given: [{ at: 2026-03-24, do: referral-form }]
@@ -579,7 +579,7 @@ examples:
       - { when: { do: facilitate }, then: { refused: [MK-G-09] } }
 
   no-reason-goes-past-the-order:
-    name: A reason does not move a stage of the rapid review before the one it follows
+    name: The stages of a rapid review must be completed in order, even if a reason is given
     rules: [MK-G-09, MK-I-04, MK-I-10, MK-G-17]
     from: adult-referred
     rows:
@@ -629,7 +629,7 @@ examples:
     then: { steps: { recommendation: met, scrutineer: open, outcome-to-review-group: waits, log-copied: waits, communications-and-legal: waits } }
 
   adult-scrutineer:
-    name: The scrutineer's challenge of an adult's recommendation says what it challenges and goes back
+    name: In an adult's case, the scrutineer's challenge must state what is challenged and goes back to the panel
     rules: [MK-I-07]
     from: adult-recommendation-made
     rows:
@@ -638,7 +638,7 @@ examples:
       - { when: { at: 2026-04-13, endorse: scrutineer, outcome: agrees, without: challenge }, then: { steps: { recommendation: met, outcome-to-review-group: open, log-copied: open, communications-and-legal: open } } }
 
   adult-nothing-further:
-    name: Where nothing further follows for an adult the Review Group is not told
+    name: If there is no further action in an adult's case, the Review Group is not notified
     rules: [MK-G-10]
     from: adult-referred
     given:
@@ -647,7 +647,7 @@ examples:
     then: { steps: { outcome-to-review-group: not asked, log-copied: open } }
 
   adult-exercise-follows:
-    name: An exercise or complete learning goes to the Review Group for an adult too
+    name: In an adult's case, a learning exercise or a finding that learning is complete also goes to the Review Group
     rules: [MK-G-10]
     from: adult-referred
     given:
@@ -656,7 +656,7 @@ examples:
     then: { steps: { outcome-to-review-group: open } }
 
   adult-learning-complete:
-    name: Complete learning goes to the Review Group for an adult too
+    name: In an adult's case, a finding that learning is complete also goes to the Review Group
     rules: [MK-G-10]
     from: adult-referred
     given:
@@ -665,7 +665,7 @@ examples:
     then: { steps: { outcome-to-review-group: open } }
 
   domestic-homicide-panel-answers:
-    name: In a domestic homicide the panel also looks at reviews beside it, at culture and race, and at the scope
+    name: For a domestic homicide, the panel also considers parallel reviews, racial and cultural factors, and scope
     rules: [MK-G-06, MK-G-07, MK-I-03, MK-I-08]
     from: death-referred
     given: [{ at: 2026-03-17, reach: recommendation }]
@@ -678,7 +678,7 @@ examples:
       - { when: { decide: recommendation, option: nfa, present: [director-adults, icb-chief-nurse, detective-inspector], without: good-practice }, then: { refused: [MK-G-06] } }
 
   domestic-homicide-recommended:
-    name: The chair of the Community Safety Partnership is told of a domestic homicide, whose recommendation goes to the scrutineer
+    name: The chair of the Community Safety Partnership is notified of a domestic homicide, and the recommendation goes to the scrutineer
     rules: [MK-G-03, MK-I-03, MK-I-07]
     from: death-referred
     given: [{ at: 2026-03-17, reach: recommendation }]
@@ -692,7 +692,7 @@ examples:
         communications-and-legal: [MKCC Communications, MKCC Legal]
 
   domestic-homicide-scrutineer:
-    name: The scrutineer's challenge in a domestic homicide says what it challenges and goes back
+    name: For a domestic homicide, the scrutineer's challenge must state what is challenged and goes back to the panel
     rules: [MK-I-07]
     from: domestic-homicide-recommended
     rows:
@@ -701,7 +701,7 @@ examples:
       - { when: { at: 2026-03-19, endorse: scrutineer, outcome: agrees, without: challenge }, then: { steps: { recommendation: met, outcome-to-review-group: open, log-copied: open, communications-and-legal: open } } }
 
   domestic-homicide-nothing-further:
-    name: Where nothing further follows a domestic homicide the Review Group is not told
+    name: If there is no further action on a domestic homicide, the Review Group is not notified
     rules: [MK-G-10]
     from: death-referred
     given: [{ at: 2026-03-17, reach: scrutineer, taking: { recommendation: nfa } }]
@@ -709,7 +709,7 @@ examples:
     then: { steps: { outcome-to-review-group: not asked, log-copied: open } }
 
   domestic-homicide-exercise:
-    name: An exercise after a domestic homicide goes to the Review Group
+    name: A learning exercise after a domestic homicide goes to the Review Group
     rules: [MK-G-10]
     from: death-referred
     given: [{ at: 2026-03-17, reach: scrutineer, taking: { recommendation: cle } }]
@@ -719,7 +719,7 @@ examples:
 # Disagreement
 
   who-settles:
-    name: A panel that disagrees is settled by the Community Safety Partnership's chair, the partnership or the Lead Safeguarding Partners
+    name: A panel disagreement is resolved by the Community Safety Partnership's chair, the partnership or the Lead Safeguarding Partners
     rules: [MK-J-03, MK-J-01]
     rows:
       - { facts: { subject: adult, domestic-death: yes }, then: { settles: { recommendation: csp-chair } } }
@@ -729,7 +729,7 @@ examples:
     review: child-rapid-review
 
   only-when-the-panel-disagrees:
-    name: Nobody above the panel settles what the panel has not been divided on
+    name: A decision cannot be made above the panel unless the panel has disagreed
     rules: [MK-J-01]
     from: child-referred
     given: [{ at: 2026-03-17, reach: recommendation }]
@@ -737,7 +737,7 @@ examples:
     then: { refused: [MK-J-01] }
 
   settled-by-the-lead-partners:
-    name: After the panel has disagreed the Lead Safeguarding Partners settle a child's case
+    name: The Lead Safeguarding Partners resolve a panel disagreement on a child's case
     rules: [MK-J-01, MK-J-03]
     from: child-referred
     given:
@@ -750,7 +750,7 @@ examples:
       - { when: { by: mkuh, settle: recommendation, option: lcspr }, then: { refused: [MK-J-01] } }
 
   settled-by-the-partnership:
-    name: After the panel has disagreed on an adult the partnership settles it at a quorate meeting, with a Delegated Safeguarding Partner in the chair
+    name: The partnership resolves a panel disagreement on an adult's case at a quorate meeting chaired by a Delegated Safeguarding Partner
     rules: [MK-J-03, MK-C-01, MK-B-01]
     from: adult-referred
     given:
@@ -766,7 +766,7 @@ examples:
       - { when: { by: director-adults, settle: recommendation, option: nfa }, then: { refused: [MK-J-01], says: is settled at a meeting of MK Together Safeguarding Partnership } }
 
   settled-elsewhere-without-a-quorum:
-    name: What an inquorate meeting of the partnership is reported to have settled is recorded and settles nothing
+    name: A decision reported from an inquorate partnership meeting is recorded but does not resolve the disagreement
     rules: [MK-C-01]
     from: adult-referred
     given:
@@ -775,10 +775,10 @@ examples:
     when: { at: 2026-04-10 10:00, happened: 2026-04-09 10:00, settle: recommendation, option: nfa, present: [director-adults, director-children, mktsp/health, mktsp/police, mktsp/hospital], chair: director-children }
     then: { marked: { breach: [MK-C-01] }, steps: { recommendation: with ladder } }
 
-# The other bodies
+# Other groups and boards
 
   seats-of-the-working-groups:
-    name: Every agency of a working group has a member and a deputy
+    name: Each agency on a working group has a member and a deputy
     rules: [MK-A-13, MK-A-14, MK-A-16]
     then:
       seats:
@@ -787,7 +787,7 @@ examples:
         child-death: [police deputy, public-health deputy, health deputy, mental-health deputy, hospital deputy, designated-doctor deputy, coroner deputy, ambulance deputy]
 
   seats-of-the-boards:
-    name: The Community Safety Partnership has fourteen lines, the Health and Care Partnership sixteen
+    name: The membership list has 14 entries for the Community Safety Partnership and 16 for the Health and Care Partnership
     rules: [MK-A-21, MK-A-24]
     then:
       seats:
@@ -795,7 +795,7 @@ examples:
         hcp: [council-leader deputy, icb-chair deputy, health deputy, council-chief-executive deputy, council-adults deputy, council-children deputy, council-public-health deputy, hospital deputy, mental-health deputy, gp deputy, area-commander deputy, fire deputy, ambulance deputy, healthwatch deputy, voluntary-sector deputy, councillors x3 deputy]
 
   quorum-of-assurance:
-    name: Assurance needs the council, the integrated care board and the police
+    name: The Assurance Group's quorum needs the council, the integrated care board and the police
     rules: [MK-C-08]
     rows:
       - { when: { meet: assurance, present: [assurance/education, assurance/health, assurance/police] }, then: { quorum: quorate, vote: not set } }
@@ -805,7 +805,7 @@ examples:
       - { when: { meet: assurance, present: { assurance/council-adults: remote, assurance/health: remote, assurance/police/deputy: remote } }, then: { quorum: quorate } }
 
   quorum-of-delivery:
-    name: Delivery needs the council, the integrated care board and the police
+    name: The Delivery Group's quorum needs the council, the integrated care board and the police
     rules: [MK-C-09]
     rows:
       - { when: { meet: delivery, present: [delivery/council-adults, delivery/health, delivery/police] }, then: { quorum: quorate, vote: not set } }
@@ -815,7 +815,7 @@ examples:
       - { when: { meet: delivery, present: { delivery/council-adults: remote, delivery/health: remote, delivery/police: remote } }, then: { quorum: quorate } }
 
   quorum-of-child-death:
-    name: The Child Death Group needs the council, the integrated care board and the police
+    name: The Child Death Group's quorum needs the council, the integrated care board and the police
     rules: [MK-C-11]
     rows:
       - { when: { meet: child-death, present: [child-death/public-health, child-death/health, child-death/police] }, then: { quorum: quorate, vote: not set } }
@@ -825,7 +825,7 @@ examples:
       - { when: { meet: child-death, present: { child-death/public-health: remote, child-death/health: remote, child-death/police: remote } }, then: { quorum: quorate } }
 
   who-chairs:
-    name: Each of the other bodies is chaired by the post that its terms of reference name
+    name: Each of the other groups is chaired by the role named in its terms of reference
     rules: [MK-B-03, MK-B-04, MK-B-05, MK-B-06, MK-B-08]
     rows:
       - { when: { meet: csp, present: [csp-chair] }, then: { chair: [csp-chair] } }
@@ -835,7 +835,7 @@ examples:
       - { when: { meet: child-death, present: [child-death/health] }, then: { chair: [director-public-health] } }
 
   vice-chairs:
-    name: The vice-chair is in the chair only while the chair is away, and nobody else is
+    name: Only the vice-chair can stand in for the chair, and only when the chair is absent
     rules: [MK-B-03, MK-B-04, MK-B-06]
     rows:
       - { when: { meet: csp, present: [police-area-commander, csp/council, csp/health, csp/fire], chair: police-area-commander }, then: { quorum: quorate } }
@@ -849,20 +849,20 @@ examples:
       - { when: { meet: delivery, present: [delivery/council-adults, delivery/health, delivery/police], chair: delivery/health }, then: { refused: [MK-B-06] } }
 
   the-panel-of-a-domestic-homicide-review:
-    name: The chair of the domestic abuse board and the co-ordinator sit on its panel
+    name: The chair of the domestic abuse board and the co-ordinator sit on a domestic homicide review panel
     rules: [MK-A-28]
     then: { seats: { dhr-panel: [dasp-chair, coordinator] } }
 
-# What comes before the panel
+# Before the panel meets
 
   not-past-the-team:
-    name: A child's referral is the form, so that nothing more has to be recorded of it
+    name: A child's referral counts as the referral form, so the form does not need recording separately
     rules: [MK-F-15, MK-H-01]
     from: child-referred
     then: { steps: { referral-form: met } }
 
   not-before-it-has-begun:
-    name: The panel decides nothing before the rapid review has begun
+    name: The panel cannot decide before the rapid review has begun
     rules: [MK-G-01]
     from: child-referred
     given:
@@ -872,7 +872,7 @@ examples:
     then: { refused: [MK-I-04] }
 
   the-team-takes-it-in:
-    name: Only the team records that it has the referral form
+    name: Only the team can record receipt of the referral form
     rules: [MK-F-15]
     rows:
       - { when: { by: tvp, review: child-rapid-review, do: referral-form }, then: { refused: [MK-F-15] } }
@@ -880,13 +880,13 @@ examples:
     from: child-referred
 
   adult-not-past-the-team:
-    name: An adult's referral is the form
+    name: An adult's referral counts as the referral form
     rules: [MK-F-15, MK-G-02]
     from: adult-referred
     then: { steps: { referral-form: met } }
 
   adult-not-before-it-has-begun:
-    name: The panel decides nothing on an adult's case before the rapid review has begun
+    name: The panel cannot decide an adult's case before the rapid review has begun
     rules: [MK-G-02]
     from: adult-referred
     given: [{ at: 2026-03-24, do: referral-form }]
@@ -894,13 +894,13 @@ examples:
     then: { refused: [MK-I-04] }
 
   death-not-past-the-team:
-    name: The referral of a domestic homicide is the form
+    name: A domestic homicide referral counts as the referral form
     rules: [MK-F-15, MK-G-03]
     from: death-referred
     then: { steps: { referral-form: met } }
 
   death-not-before-it-has-begun:
-    name: The panel decides nothing on a domestic homicide before the rapid review has begun
+    name: The panel cannot decide a domestic homicide case before the rapid review has begun
     rules: [MK-G-03]
     from: death-referred
     given: [{ at: 2026-03-03, do: referral-form }]
@@ -908,7 +908,7 @@ examples:
     then: { refused: [MK-I-04] }
 
   panel-agrees-the-notification:
-    name: Where the panel agrees the threshold it is written down who of the panel did
+    name: If the panel agrees the threshold, the members who agreed it must be recorded
     rules: [MK-I-05]
     from: child-referred
     rows:
@@ -917,7 +917,7 @@ examples:
       - { when: { at: 2026-03-03, do: threshold-agreement, answer: strategy-meeting, without: panel-members } }
 
   how-a-death-comes-to-the-partnership:
-    name: The police give notice in writing, and others refer a death that is not notified yet, with its lessons
+    name: The police notify a death in writing; other agencies can refer one not yet notified, stating the lessons to be learned
     rules: [MK-F-04, MK-F-05]
     rows:
       - { facts: { domestic-death: yes, dhr-route: police-notice }, when: { by: tvp, refer: domestic-homicide-rapid-review, without: written-notice }, then: { refused: [MK-F-04] } }
@@ -932,7 +932,7 @@ examples:
 # From the panel's decision to publication
 
   child-review-decided:
-    name: After a decision for a practice review the Review Group has the outcome, and a reviewer and terms of reference are open
+    name: Once the Review Group has the decision to hold a practice review, a reviewer can be appointed and terms of reference drafted
     rules: [MK-G-10, MK-G-13, MK-B-09]
     from: scrutineer-agrees
     when: { at: 2026-03-23, do: outcome-to-review-group }
@@ -942,14 +942,14 @@ examples:
       tells: { learning: [Delivery Group], report-to-national-panel: [Child Safeguarding Practice Review Panel], publication: none }
 
   no-review-without-the-decision-for-one:
-    name: An exercise instead of a review asks for no reviewer and no terms of reference
+    name: A learning exercise held instead of a review needs no reviewer or terms of reference
     rules: [MK-G-01]
     from: an-exercise-follows
     when: { do: outcome-to-review-group }
     then: { steps: { reviewer: not asked, terms-of-reference: not asked } }
 
   the-review-groups-turn:
-    name: Neither a reviewer nor terms of reference come before the Review Group has the outcome
+    name: The reviewer and terms of reference must wait until the Review Group has the outcome
     rules: [MK-G-01]
     from: scrutineer-agrees
     then: { steps: { reviewer: waits, terms-of-reference: waits } }
@@ -1018,7 +1018,7 @@ examples:
       - { when: { cost: credit, amount: 500 }, then: { steps: { overspend-escalated: not asked } } }
 
   a-greater-overspend:
-    name: A greater overspend is escalated again
+    name: A further overspend is escalated again
     rules: [MK-R-05]
     from: child-review-decided
     given: [{ cost: budget, amount: 8000 }, { cost: invoice, amount: 8500 }, { do: overspend-escalated }]
@@ -1045,7 +1045,7 @@ examples:
       - { when: { do: contributions-published }, then: { refused: [MK-P-06] } }
 
   independent-reviewer:
-    name: The reviewer is independent of every agency and has the experience
+    name: The reviewer must be independent of every agency and suitably experienced
     rules: [MK-B-09]
     from: child-review-decided
     rows:
@@ -1118,7 +1118,7 @@ examples:
     then: { refused: [MK-I-10] }
 
   signed-off-by-a-quorate-group:
-    name: A quorate Review Group signs off the final report, and after six months it is past its target and nothing else
+    name: A quorate Review Group signs off the final report; sign-off after six months is only flagged as past its target
     rules: [MK-I-10, MK-H-14]
     from: child-review-decided
     given: [{ reach: final-report }]
@@ -1128,7 +1128,7 @@ examples:
       - { when: { at: 2026-09-18, decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, then: { marked: { note: [MK-C-10, MK-H-14], late: none } } }
 
   report-signed-off:
-    name: The signed report is followed by the plan, the bulletin, the partnership and the national Panel's copy
+    name: Sign-off is followed by the action plan, the learning bulletin, consideration by the partnership and a copy to the national Panel
     rules: [MK-I-10, MK-G-11, MK-G-17]
     from: child-review-decided
     given: [{ at: 2026-03-23, reach: final-report }]
@@ -1136,7 +1136,7 @@ examples:
     then: { steps: { action-plan: open, learning-bulletin: open, learning: waits, partnership-considers: open, report-to-national-panel: open, publication: waits } }
 
   plan-or-the-reason-for-none:
-    name: Where no actions are needed it is said why
+    name: If no actions are needed, the reason must be recorded
     rules: [MK-G-11]
     from: report-signed-off
     rows:
@@ -1145,7 +1145,7 @@ examples:
       - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], without: why-no-actions } }
 
   learning-needs-the-plan:
-    name: The review does not go on to learning without an action plan
+    name: The review cannot move to the learning stage without an action plan
     rules: [MK-G-11]
     from: report-signed-off
     given: [{ by: review-group/health, do: learning-bulletin }]
@@ -1153,7 +1153,7 @@ examples:
     then: { refused: [MK-G-11] }
 
   learning-needs-the-bulletin:
-    name: The review does not go on to learning without a learning bulletin
+    name: The review cannot move to the learning stage without a learning bulletin
     rules: [MK-G-11]
     from: report-signed-off
     given: [{ decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }]
@@ -1177,14 +1177,14 @@ examples:
     then: { refused: [MK-G-17] }
 
   last-day-before-the-plan:
-    name: Once publication is planned for Wednesday 1 April 2026, the national Panel has the report by Monday 23 March
+    name: If publication is planned for Wednesday 1 April 2026, the report is due with the national Panel by Monday 23 March
     rules: [MK-H-15]
     from: report-signed-off
     when: { plan: publication, for: 2026-04-01 }
     then: { due: { MK-H-15: "2026-03-23, not running" } }
 
   seven-working-days:
-    name: A report that the national Panel has on Monday 23 March 2026 is published on Wednesday 1 April at the earliest
+    name: A report sent to the national Panel on Monday 23 March 2026 cannot be published before Wednesday 1 April
     rules: [MK-H-15]
     from: report-signed-off
     given:
@@ -1195,7 +1195,7 @@ examples:
       - { when: { at: 2026-04-01, do: publication } }
 
   adult-review-decided:
-    name: After a decision for a Safeguarding Adult Review the same follows for an adult
+    name: The same steps follow a decision to hold a Safeguarding Adult Review
     rules: [MK-G-10, MK-G-02]
     from: adult-recommendation-made
     given: [{ at: 2026-04-14, endorse: scrutineer, outcome: agrees }]
@@ -1206,21 +1206,21 @@ examples:
       tells: { learning: [Delivery Group] }
 
   adult-no-review-without-the-decision-for-one:
-    name: An adult's exercise asks for no reviewer and no terms of reference
+    name: A learning exercise on an adult's case needs no reviewer or terms of reference
     rules: [MK-G-02]
     from: adult-exercise-follows
     when: { do: outcome-to-review-group }
     then: { steps: { reviewer: not asked, terms-of-reference: not asked } }
 
   adult-the-review-groups-turn:
-    name: Nothing of an adult's review comes before the Review Group has the outcome
+    name: An adult's review cannot start until the Review Group has the outcome
     rules: [MK-G-02]
     from: adult-recommendation-made
     given: [{ at: 2026-04-14, endorse: scrutineer, outcome: agrees }]
     then: { steps: { reviewer: waits, terms-of-reference: waits } }
 
   adult-independent-reviewer:
-    name: The reviewer of an adult's case is independent too, and the model proportionate
+    name: An adult's review also needs an independent reviewer and a proportionate model
     rules: [MK-B-09, MK-G-13]
     from: adult-review-decided
     given: [{ reach: terms-of-reference }]
@@ -1232,7 +1232,7 @@ examples:
       - { when: { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police], without: model }, then: { refused: [MK-G-13] } }
 
   adult-work-waits-for-the-terms:
-    name: No work on an adult's review begins before the terms of reference
+    name: Work on an adult's review cannot begin until the terms of reference are agreed
     rules: [MK-G-13]
     from: adult-review-decided
     given: [{ do: reviewer }]
@@ -1256,7 +1256,7 @@ examples:
     then: { refused: [MK-I-10] }
 
   adult-report-past-its-target:
-    name: A report on an adult after more than six months is past its target, and is taken
+    name: A report on an adult signed off after six months is accepted and flagged as past its target
     rules: [MK-H-14]
     from: adult-review-decided
     given: [{ reach: final-report }]
@@ -1265,7 +1265,7 @@ examples:
       - { when: { at: 2026-10-09, decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, then: { marked: { note: [MK-C-10] } } }
 
   adult-report-signed-off:
-    name: The signed report on an adult needs no copy to the national Panel
+    name: The signed-off report on an adult does not need to go to the national Panel
     rules: [MK-I-10, MK-G-11, MK-G-17]
     from: adult-review-decided
     given: [{ at: 2026-04-15, reach: final-report }]
@@ -1273,7 +1273,7 @@ examples:
     then: { steps: { action-plan: open, learning-bulletin: open, learning: waits, partnership-considers: open, report-to-national-panel: no such step, publication: waits } }
 
   adult-plan-or-the-reason-for-none:
-    name: Where no actions are needed after an adult's review it is said why
+    name: If no actions are needed after an adult's review, the reason must be recorded
     rules: [MK-G-11]
     from: adult-report-signed-off
     rows:
@@ -1282,7 +1282,7 @@ examples:
       - { when: { do: publication }, then: { refused: [MK-G-17] } }
 
   adult-learning-needs-the-plan:
-    name: An adult's review does not go on to learning without an action plan
+    name: An adult's review cannot move to the learning stage without an action plan
     rules: [MK-G-11]
     from: adult-report-signed-off
     given: [{ by: review-group/health, do: learning-bulletin }]
@@ -1290,7 +1290,7 @@ examples:
     then: { refused: [MK-G-11] }
 
   adult-learning-needs-the-bulletin:
-    name: An adult's review does not go on to learning without a bulletin
+    name: An adult's review cannot move to the learning stage without a bulletin
     rules: [MK-G-11]
     from: adult-report-signed-off
     given: [{ decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police] }]
@@ -1305,7 +1305,7 @@ examples:
     when: { do: publication }
 
   death-review-decided:
-    name: After a decision for a domestic homicide review its panel is confirmed as well
+    name: After a decision to hold a domestic homicide review, its panel must also be confirmed
     rules: [MK-G-10, MK-G-03, MK-A-28]
     from: domestic-homicide-recommended
     given: [{ at: 2026-03-19, endorse: scrutineer, outcome: agrees }]
@@ -1316,21 +1316,21 @@ examples:
       tells: { learning: [Delivery Group] }
 
   death-no-review-without-the-decision-for-one:
-    name: An exercise after a domestic homicide asks for no panel, no reviewer and no terms of reference
+    name: A learning exercise after a domestic homicide needs no panel, reviewer or terms of reference
     rules: [MK-G-03]
     from: domestic-homicide-exercise
     when: { do: outcome-to-review-group }
     then: { steps: { review-panel: not asked, reviewer: not asked, terms-of-reference: not asked } }
 
   death-the-review-groups-turn:
-    name: Nothing of a domestic homicide review comes before the Review Group has the outcome
+    name: A domestic homicide review cannot start until the Review Group has the outcome
     rules: [MK-G-03]
     from: domestic-homicide-recommended
     given: [{ at: 2026-03-19, endorse: scrutineer, outcome: agrees }]
     then: { steps: { review-panel: waits, reviewer: waits, terms-of-reference: waits } }
 
   who-sits-on-the-panel-of-a-domestic-homicide-review:
-    name: Its panel is not confirmed without the domestic abuse board's chair or the co-ordinator
+    name: A domestic homicide review panel must include the domestic abuse board's chair and the co-ordinator
     rules: [MK-A-28, MK-B-09, MK-G-13]
     from: death-review-decided
     given: [{ reach: terms-of-reference }]
@@ -1358,7 +1358,7 @@ examples:
     then: { refused: [MK-G-13] }
 
   death-work-waits-for-the-terms:
-    name: No work on a domestic homicide review begins before its terms of reference
+    name: Work on a domestic homicide review cannot begin until its terms of reference are agreed
     rules: [MK-G-13]
     from: death-review-decided
     given: [{ do: reviewer }, { do: review-panel }]
@@ -1385,7 +1385,7 @@ examples:
     then: { refused: [MK-I-10] }
 
   death-report-past-its-target:
-    name: A report on a domestic homicide after more than six months is past its target, and is taken
+    name: A domestic homicide report signed off after six months is accepted and flagged as past its target
     rules: [MK-H-14]
     from: death-review-decided
     given: [{ reach: final-report }]
@@ -1393,7 +1393,7 @@ examples:
     then: { marked: { note: [MK-C-10, MK-H-14], late: none } }
 
   death-report-signed-off:
-    name: The signed report on a domestic homicide goes to the partnership too
+    name: The signed-off report on a domestic homicide also goes to the partnership
     rules: [MK-I-10, MK-G-11, MK-G-17]
     from: death-review-decided
     given: [{ at: 2026-03-23, reach: final-report }]
@@ -1401,7 +1401,7 @@ examples:
     then: { steps: { action-plan: open, learning-bulletin: open, learning: waits, partnership-considers: open, publication: waits } }
 
   death-plan-or-the-reason-for-none:
-    name: Where no actions are needed after a domestic homicide review it is said why
+    name: If no actions are needed after a domestic homicide review, the reason must be recorded
     rules: [MK-G-11, MK-G-17]
     from: death-report-signed-off
     rows:
@@ -1410,7 +1410,7 @@ examples:
       - { when: { do: publication }, then: { refused: [MK-G-17] } }
 
   death-learning-needs-the-plan:
-    name: A domestic homicide review does not go on to learning without an action plan
+    name: A domestic homicide review cannot move to the learning stage without an action plan
     rules: [MK-G-11]
     from: death-report-signed-off
     given: [{ by: review-group/health, do: learning-bulletin }]
@@ -1418,7 +1418,7 @@ examples:
     then: { refused: [MK-G-11] }
 
   death-learning-needs-the-bulletin:
-    name: A domestic homicide review does not go on to learning without a bulletin
+    name: A domestic homicide review cannot move to the learning stage without a bulletin
     rules: [MK-G-11]
     from: death-report-signed-off
     given: [{ decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police] }]
@@ -1428,7 +1428,7 @@ examples:
 # A Collaborative Learning Exercise
 
   something-to-learn-together:
-    name: A near miss, a group's incident or the partners' agreement is each enough for an exercise
+    name: A near miss, an incident involving a group or the partners' agreement is enough on its own for a learning exercise
     rules: [MK-E-09]
     review: learning-exercise
     facts: { near-miss: no, group-incident: no, below-threshold: no }
@@ -1439,7 +1439,7 @@ examples:
       - { facts: { below-threshold: yes }, then: { tests: { MK-E-09: yes } } }
 
   exercise-referred:
-    name: An exercise begins without a rapid review, with the question whether it suits the Review Group
+    name: A learning exercise needs no rapid review, and starts with a decision on whether it is suitable for the Review Group
     rules: [MK-G-04, MK-F-03]
     review: learning-exercise
     facts: { subject: adult, near-miss: yes, threshold-disputed: no }
@@ -1447,7 +1447,7 @@ examples:
     then: { steps: { suitability: open, referral-to-members: waits, agency-information: waits, desktop-exercise: waits, learning: waits, recommendation: no such step } }
 
   first-with-the-agencys-own-member:
-    name: An exercise is referred with the agreement of the agency's own member of the Review Group, and not where it might be a statutory review
+    name: A referral for a learning exercise needs the agreement of the agency's Review Group member, and is refused if a statutory review may apply
     rules: [MK-F-08, MK-F-09, MK-F-10, MK-E-10]
     rows:
       - { facts: { subject: adult, threshold-disputed: no }, when: { by: cnwl, refer: learning-exercise, without: group-member }, then: { refused: [MK-F-08] } }
@@ -1461,7 +1461,7 @@ examples:
       - { facts: { subject: both, threshold-disputed: no }, when: { by: cnwl, refer: learning-exercise, without: directed-by } }
 
   disputed-threshold:
-    name: A case with a disputed threshold goes to the Review Group only where somebody above directs it
+    name: A case with a disputed threshold goes to the Review Group only if directed at a more senior level
     rules: [MK-E-10]
     facts: { subject: child, threshold-disputed: yes }
     rows:
@@ -1471,7 +1471,7 @@ examples:
       - { when: { by: cnwl, refer: learning-exercise, answers: { directed-by: community-safety } } }
 
   open-disagreement-bars-the-exercise:
-    name: While the panel's disagreement on a threshold is open the case goes to the Review Group only where somebody above directs it
+    name: While the panel disagrees on a threshold, the case goes to the Review Group only if directed at a more senior level
     rules: [MK-E-10]
     from: child-referred
     given:
@@ -1484,13 +1484,13 @@ examples:
       - { when: { by: cnwl, refer: learning-exercise, answers: { directed-by: community-safety } } }
 
   another-threshold-bars-nothing:
-    name: A disagreement on another threshold keeps no case from the Review Group
+    name: A disagreement on a different threshold does not stop a case going to the Review Group
     rules: [MK-E-10]
     facts: { subject: adult, threshold-disputed: no, other-threshold-disputed: yes }
     when: { by: cnwl, refer: learning-exercise, without: directed-by }
 
   open-disagreement-on-a-domestic-homicide:
-    name: Nor does one on a domestic homicide that is open with the chair of the Community Safety Partnership
+    name: An open domestic homicide disagreement with the Community Safety Partnership's chair does not stop a case going to the Review Group
     rules: [MK-E-10]
     from: death-referred
     given:
@@ -1501,7 +1501,7 @@ examples:
       - { when: { by: cnwl, refer: learning-exercise, without: directed-by } }
 
   settled-disagreement-opens-the-exercise:
-    name: Once it is settled nothing bars the case from the Review Group
+    name: Once the disagreement is resolved, the case can go to the Review Group
     rules: [MK-E-10]
     from: child-referred
     given:
@@ -1513,7 +1513,7 @@ examples:
       - { when: { settle: threshold-dispute, option: learning-exercise, present: [mkcc-chief-executive, chief-constable, icb-chief-executive] }, then: { steps: { threshold-dispute: met } } }
 
   settled-and-referred:
-    name: The settlement itself opens it
+    name: Resolving the disagreement is enough to allow a referral for a learning exercise
     rules: [MK-E-10]
     from: child-referred
     given:
@@ -1534,7 +1534,7 @@ examples:
       - { when: { at: 2026-03-17, do: facilitate }, then: { marked: { late: [MK-H-10] } } }
 
   learning-of-one-agency:
-    name: The university hospital looks into a case by itself
+    name: The university hospital carries out a single-agency review
     rules: [MK-E-13]
     review: single-agency-learning
     facts: { subject: adult }
@@ -1546,10 +1546,10 @@ examples:
       - { when: { by: mkuh, do: threshold-considered, answer: statutory-review }, then: { steps: { threshold-considered: met } } }
       - { when: { by: mkuh, do: threshold-considered, answer: learning-exercise }, then: { steps: { threshold-considered: met } } }
       - { when: { by: mkuh, do: threshold-considered, answer: not-met }, then: { steps: { threshold-considered: met } } }
-      - { name: Nobody else answers for it, when: { by: cnwl, do: threshold-considered, agency: mkuh, answer: not-met }, then: { refused: [MK-E-13] } }
+      - { name: Another agency cannot answer on its behalf, when: { by: cnwl, do: threshold-considered, agency: mkuh, answer: not-met }, then: { refused: [MK-E-13] } }
 
   suits-the-review-group:
-    name: Only the chair of the Review Group accepts or declines, and answers whoever referred it
+    name: Only the chair of the Review Group accepts or declines a referral, and gives feedback to the referrer
     rules: [MK-I-09]
     from: exercise-referred
     rows:
@@ -1559,7 +1559,7 @@ examples:
       - { when: { by: mkuh-head-of-safeguarding, decide: suitability, option: declined }, then: { steps: { referral-to-members: not asked, agency-information: not asked } } }
 
   exercise-accepted:
-    name: An accepted exercise goes to the members of the Review Group, who hold it at their desks
+    name: An accepted referral goes to Review Group members for a desktop exercise
     rules: [MK-G-12]
     from: exercise-referred
     when: { by: mkuh-head-of-safeguarding, decide: suitability, option: accepted }
@@ -1577,7 +1577,7 @@ examples:
     then: { refused: [MK-G-12] }
 
   exercise-not-before-the-information:
-    name: An exercise does not wait for an agency that says nothing
+    name: A learning exercise is not held up by an outstanding agency return
     rules: [MK-G-12]
     from: exercise-accepted
     given: [{ involve: [cnwl] }, { do: referral-to-members }]
@@ -1596,7 +1596,7 @@ examples:
 # Child deaths
 
   which-deaths-are-reviewed:
-    name: The death of a resident child is reviewed here or abroad, elsewhere in the United Kingdom by agreement, a stillbirth never
+    name: A resident child's death is reviewed if it happened here or abroad, or by agreement if elsewhere in the UK; stillbirths are never reviewed
     rules: [MK-E-14]
     facts: { subject: child, birth: live, normally-resident: yes, place-of-death: our-area, agreed-with-partnership: no }
     rows:
@@ -1610,7 +1610,7 @@ examples:
       - { facts: { birth: planned-termination, agreed-with-partnership: yes }, when: { refer: child-death-review }, then: { refused: [MK-E-14] } }
 
   modifiable-factors:
-    name: The Child Death Group says whether there were factors that could be modified
+    name: The Child Death Group records whether there were modifiable factors
     rules: [MK-G-18]
     review: child-death-review
     facts: { subject: child, birth: live, normally-resident: yes, place-of-death: abroad, agreed-with-partnership: no }
@@ -1622,7 +1622,7 @@ examples:
 # Professional differences
 
   difference-raised:
-    name: A professional difference begins in the agencies' own senior management
+    name: A professional difference goes first to the agencies' own senior managers
     rules: [MK-J-05]
     review: professional-difference
     facts: { subject: child }
@@ -1630,14 +1630,14 @@ examples:
     then: { steps: { senior-management: open, representative: waits, decision: waits } }
 
   difference-in-words:
-    name: It is said what the agencies differ about
+    name: The referral must say what the agencies disagree about
     rules: [MK-J-05]
     facts: { subject: child }
     when: { by: cnwl, refer: professional-difference, without: difference }
     then: { refused: [MK-J-05] }
 
   no-rung-is-skipped:
-    name: Neither the representatives nor the Lead Safeguarding Partners come before their turn
+    name: A difference cannot go to the representatives or the Lead Safeguarding Partners before the earlier stages
     rules: [MK-J-05]
     from: difference-raised
     rows:
@@ -1645,7 +1645,7 @@ examples:
       - { when: { decide: decision, option: decided, present: [mkcc-chief-executive, chief-constable, icb-chief-executive] }, then: { refused: [MK-J-05] } }
 
   representatives-turn:
-    name: After senior management it is for the representatives
+    name: If senior managers cannot resolve a difference, it goes to the representatives
     rules: [MK-J-05]
     from: difference-raised
     given: [{ do: senior-management, answer: not-resolved }]
@@ -1654,14 +1654,14 @@ examples:
       - { when: { by: mktsp/mental-health, do: representative, answer: not-resolved }, then: { steps: { decision: open } } }
 
   difference-resolved:
-    name: What senior management resolved goes no further
+    name: A difference resolved by senior managers goes no further
     rules: [MK-J-05]
     from: difference-raised
     when: { do: senior-management, answer: resolved }
     then: { steps: { representative: not asked, decision: not asked } }
 
   lead-partners-turn:
-    name: The Lead Safeguarding Partners decide last, with the scrutineer, and say what
+    name: The Lead Safeguarding Partners make the final decision, consulting the scrutineer, and record what they decided
     rules: [MK-J-05]
     from: difference-raised
     given: [{ do: senior-management, answer: not-resolved }, { by: mktsp/mental-health, do: representative, answer: not-resolved }]
@@ -1674,7 +1674,7 @@ examples:
 # A disagreement on a threshold
 
   partners-disagree:
-    name: What the partners disagree on comes to the panel, which decides whether a threshold is met
+    name: If the partners disagree, the panel decides whether a threshold is met
     rules: [MK-J-02]
     from: child-referred
     given: [{ facts: { threshold-disputed: yes } }]
@@ -1719,7 +1719,7 @@ examples:
 # The boards
 
   quorum-of-the-community-safety-partnership:
-    name: Four of the five responsible authorities are a quorum, three with eight others are none
+    name: Four of the five responsible authorities make a quorum; three plus eight other members do not
     rules: [MK-C-02, MK-C-13]
     rows:
       - { when: { meet: csp, present: [police-area-commander, csp/council, csp/health, csp/fire] }, then: { quorum: quorate } }
@@ -1738,7 +1738,7 @@ examples:
       - { when: { meet: csp, present: [police-area-commander, csp/council, csp/health, csp/fire, csp-chair, csp/parish-councillor], against: [csp/health, csp-chair, csp/parish-councillor] }, then: { vote: carried } }
 
   vote-of-the-health-and-care-partnership:
-    name: Only core members vote, an invited expert does not
+    name: Core members can vote, but an invited expert cannot
     rules: [MK-C-06]
     rows:
       - { when: { meet: hcp, present: { council-leader: in the room, icb-chair: in the room, hcp/hospital: in the room } }, then: { vote: carried } }
@@ -1757,7 +1757,7 @@ examples:
       - { name: Any other matter with one absent, when: { meet: csp, present: [police-area-commander, csp/council, csp/health, csp/fire] }, then: { vote: carried } }
 
   quorum-of-the-health-and-care-partnership:
-    name: Six members are a quorum, of whom three are no councillors
+    name: The quorum is six members, including three who are not councillors
     rules: [MK-C-05]
     rows:
       - { name: Three councillors and three others, when: { meet: hcp, present: [council-leader, hcp/councillors, hcp/councillors/2, icb-chair, hcp/gp, hcp/fire] }, then: { quorum: quorate } }
@@ -1766,7 +1766,7 @@ examples:
       - { name: Five members, when: { meet: hcp, present: [council-leader, hcp/councillors, icb-chair, hcp/gp, hcp/fire] }, then: { quorum: not quorate } }
       - { name: Six without a councillor, when: { meet: hcp, present: [icb-chair, hcp/gp, hcp/fire, hcp/health, hcp/ambulance, hcp/healthwatch] }, then: { quorum: quorate } }
       - { name: Seven without a councillor, when: { meet: hcp, present: [icb-chair, hcp/gp, hcp/fire, hcp/health, hcp/ambulance, hcp/healthwatch, hcp/hospital] }, then: { quorum: quorate } }
-      - { name: The sixth online, when: { meet: hcp, present: { council-leader: in the room, hcp/councillors: in the room, hcp/councillors/2: in the room, icb-chair: in the room, hcp/gp: in the room, hcp/fire: remote }, silent: [hcp/fire] }, then: { quorum: not quorate } }
+      - { name: The sixth member attends online, when: { meet: hcp, present: { council-leader: in the room, hcp/councillors: in the room, hcp/councillors/2: in the room, icb-chair: in the room, hcp/gp: in the room, hcp/fire: remote }, silent: [hcp/fire] }, then: { quorum: not quorate } }
 
   votes-from-outside-the-room:
     name: The vote of a member who is not in the room is not recorded
@@ -1777,7 +1777,7 @@ examples:
       - { when: { meet: hcp, present: { council-leader: in the room, icb-chair: in the room, hcp/gp: in the room } }, then: { vote: carried } }
 
   a-seat-is-for-its-agency:
-    name: A seat is for people of its agency
+    name: A group member must come from the agency they represent
     rules: [MK-A-01, MK-A-05, MK-A-11, MK-A-15, MK-A-16, MK-A-21, MK-A-24]
     rows:
       - { when: { appoint: ann, agency: bucks-fire, seat: police, body: lcrp }, then: { refused: [MK-A-11] } }
@@ -1789,7 +1789,7 @@ examples:
       - { when: { appoint: ann, agency: bucks-fire, seat: hospital, body: hcp }, then: { refused: [MK-A-24] } }
 
   a-post-is-in-its-agency:
-    name: A post of an agency is for its own people
+    name: An agency's role can only be held by its own staff
     rows:
       - { when: { appoint: ann, agency: bucks-fire, post: director-public-health }, then: { refused: [rule] } }
       - { when: { appoint: ann, agency: bucks-fire, post: director-customer }, then: { refused: [rule] } }
@@ -1801,7 +1801,7 @@ examples:
       - { when: { appoint: ann, agency: bucks-fire, post: mkuh-head-of-safeguarding }, then: { refused: [rule] } }
 
   what-the-panel-is-recommended-to-be:
-    name: The panel is recommended to have one of each partner, in the room or online
+    name: The panel's recommended quorum is one member from each partner, in person or online
     review: child-rapid-review
     facts: { subject: child, domestic-death: no }
     rows:
@@ -1819,10 +1819,10 @@ examples:
       - { when: { appoint: ann, agency: mkcc, post: council-leader, answers: { chairs-scrutiny: yes } }, then: { refused: [MK-A-25] } }
       - { when: { appoint: ann, agency: mkcc, post: council-leader, answers: { chairs-scrutiny: no } } }
       - { when: { appoint: ann, agency: mkcc, deputy for: councillors, body: hcp, answers: { chairs-scrutiny: yes, substitute-notified: yes } }, then: { refused: [MK-A-25] } }
-      - { name: Somebody who is no councillor is not asked, when: { appoint: ann, agency: mkuh, seat: hospital, body: hcp } }
+      - { name: A person who is not a councillor is not asked, when: { appoint: ann, agency: mkuh, seat: hospital, body: hcp } }
 
   a-councillors-substitute:
-    name: A councillor's substitute is notified before the meeting begins, and the deputy of anybody else need not be
+    name: Notice of a councillor's substitute must be given before the meeting starts; other deputies need no notice
     rules: [MK-A-27]
     rows:
       - { when: { appoint: ann, agency: mkcc, deputy for: councillors, body: hcp, answers: { chairs-scrutiny: no, substitute-notified: yes } } }
@@ -1832,10 +1832,10 @@ examples:
       - { when: { appoint: ann, agency: mkcc, deputy for: council-leader, body: hcp, answers: { chairs-scrutiny: no, substitute-notified: yes } } }
       - { when: { appoint: ann, agency: mkuh, deputy for: hospital, body: hcp } }
 
-# Small things that would be missed
+# Details that are easy to miss
 
   where-a-case-is-identified:
-    name: A referral may say in which of nine places the case was identified
+    name: A referral can say which of nine routes identified the case
     rules: [MK-F-10]
     rows:
       - { facts: { subject: child }, when: { by: mkuh, refer: child-rapid-review, answers: { identified-through: strategy-meeting } } }
@@ -1849,7 +1849,7 @@ examples:
       - { facts: { subject: child }, when: { by: mkuh, refer: child-rapid-review, answers: { identified-through: other } } }
 
   each-agency-answers:
-    name: An agency returns its information, says that it holds nothing, or that it was not involved
+    name: An agency returns its information, sends a nil return or confirms that it was not involved
     rules: [MK-L-02]
     from: child-referred
     given: [{ at: 2026-03-03, do: threshold-agreement, answer: strategy-meeting }, { involve: [tvp] }]
@@ -1862,7 +1862,7 @@ examples:
       - { when: { do: begin }, then: { steps: { serious-incident-notification: open } } }
 
   each-agency-answers-for-an-adult:
-    name: For an adult the agencies have the same three answers, by a day that the team sets
+    name: In an adult's case, agencies have the same three options for their return, and the team sets the due date
     rules: [MK-L-02]
     from: adult-referred
     given: [{ involve: [tvp] }]
@@ -1873,7 +1873,7 @@ examples:
       - { when: { extend: agency-information, limit: MK-L-02, until: 2026-04-07 }, then: { due: { MK-L-02: 2026-04-07 } } }
 
   each-agency-answers-for-a-death:
-    name: For a domestic homicide the agencies have the same three answers, by a day that the team sets
+    name: For a domestic homicide, agencies have the same three options for their return, and the team sets the due date
     rules: [MK-L-02]
     from: death-referred
     given: [{ involve: [tvp] }]
@@ -1884,7 +1884,7 @@ examples:
       - { when: { extend: agency-information, limit: MK-L-02, until: 2026-03-12 }, then: { due: { MK-L-02: 2026-03-12 } } }
 
   each-agency-answers-for-an-exercise:
-    name: For an exercise the agencies have the same three answers
+    name: For a learning exercise, agencies have the same three options for their return
     rules: [MK-L-02]
     from: exercise-accepted
     given: [{ involve: [tvp] }]
@@ -1894,7 +1894,7 @@ examples:
       - { when: { do: agency-information, agency: tvp, answer: not-involved } }
 
   plan-or-none-after-an-exercise:
-    name: After an exercise the plan goes to Delivery, or none was needed
+    name: After a learning exercise, the plan goes to the Delivery Group unless no plan is needed
     rules: [MK-N-09]
     from: exercise-accepted
     given: [{ reach: learning }]
@@ -1903,7 +1903,7 @@ examples:
       - { when: { do: learning, answer: no-plan } }
 
   who-may-sit-for-whom:
-    name: The integrated care board and the police each send one of several posts to the panel
+    name: The integrated care board and the police can each be represented on the panel by one of several roles
     rules: [MK-A-11]
     from: child-referred
     given: [{ at: 2026-03-17, reach: recommendation }]
@@ -1913,24 +1913,24 @@ examples:
       - { when: { decide: recommendation, option: nfa, present: [director-children, icb-chief-executive, detective-inspector] }, then: { refused: [rule] } }
 
   either-director-in-a-domestic-homicide:
-    name: In a domestic homicide either director sits for the council
+    name: For a domestic homicide, either director can represent the council
     rules: [MK-A-11]
     from: death-referred
     given: [{ at: 2026-03-17, reach: recommendation }]
     when: { decide: recommendation, option: nfa, present: [director-children, icb-chief-nurse, detective-inspector] }
 
   either-director-where-a-child-died:
-    name: Where the person was a child the director for adults may sit for the council too
+    name: If the person who died was a child, the director for adults can still represent the council
     rules: [MK-A-11]
     review: domestic-homicide-rapid-review
     facts: { subject: child, died: yes, domestic-death: yes, dhr-route: police-notice, professional-aware: 2026-02-27 10:00 }
     given: [{ at: 2026-03-02, refer: domestic-homicide-rapid-review }, { at: 2026-03-17, reach: recommendation }]
     when: { decide: recommendation, option: nfa, present: [director-adults, icb-chief-nurse, detective-inspector] }
 
-# Meetings, agendas and duties outside any one review
+# Meetings, agendas and recurring tasks outside individual reviews
 
   programme-of-the-partnership:
-    name: The partnership meets in four months of the year, and once a year in person
+    name: The partnership meets in four set months each year, and in person once a year
     rules: [MK-D-03, MK-D-04]
     rows:
       - { when: { at: 2025-08-04, held: { mktsp: [2024-10-16 online, 2025-01-15 online, 2025-04-16 online, 2025-07-16 online] } }, then: { programme: { MK-D-03: by 2025-10-31, MK-D-04: by 2025-12-31 } } }
@@ -1938,14 +1938,14 @@ examples:
       - { when: { at: 2025-11-03, held: { mktsp: [2024-10-16 online, 2025-04-16 online, 2025-08-20] } }, then: { programme: { MK-D-03: "missed 2025-01-31, missed 2025-07-31, missed 2025-10-31, by 2026-01-31", MK-D-04: kept } } }
 
   programme-of-the-lead-partners:
-    name: The Lead Safeguarding Partners meet once a year at the least
+    name: The Lead Safeguarding Partners meet at least once a year
     rules: [MK-D-01]
     rows:
       - { when: { at: 2025-08-04, held: { lsp: 2024-12-10 } }, then: { programme: { MK-D-01: by 2025-12-31 } } }
       - { when: { at: 2025-08-04, held: { lsp: 2025-06-10 } }, then: { programme: { MK-D-01: kept } } }
 
   programme-of-the-groups:
-    name: The Review, Assurance, Delivery and Child Death Groups meet so many times
+    name: How often the Review, Assurance, Delivery and Child Death Groups meet
     rules: [MK-D-14, MK-D-15, MK-D-16, MK-D-17]
     rows:
       - { when: { at: 2025-12-01, held: { review-group: [2025-01-21, 2025-03-18, 2025-05-20, 2025-07-22, 2025-09-16] } }, then: { programme: { MK-D-16: by 2025-12-31 } } }
@@ -1958,7 +1958,7 @@ examples:
       - { when: { at: 2024-12-16, held: { delivery: [2024-10-15, 2024-11-12, 2024-12-10] } }, then: { programme: { MK-D-15: kept } } }
 
   programme-of-the-council-committees:
-    name: The Community Safety Partnership meets in three months, the Health and Care Partnership four times and usually in four
+    name: The Community Safety Partnership meets in three set months; the Health and Care Partnership meets four times a year, usually in set months
     rules: [MK-D-05, MK-D-10]
     rows:
       - { when: { at: 2025-08-04, held: { csp: [2024-11-12, 2025-03-11, 2025-07-15] } }, then: { programme: { MK-D-05: by 2025-11-30 } } }
@@ -1968,7 +1968,7 @@ examples:
       - { when: { at: 2025-12-30, held: { hcp: [2024-11-12, 2025-02-11, 2025-07-15, 2025-08-12, 2025-11-11] } }, then: { programme: { MK-D-10: "kept, unusual 2024-12-31, unusual 2025-03-31, unusual 2025-06-30, unusual 2025-09-30, by 2025-12-31" } } }
 
   agendas:
-    name: What stands on the agendas of the partnership and of the Community Safety Partnership, and what of it is public
+    name: Standing agenda items for the partnership and the Community Safety Partnership, and which are public
     rules: [MK-D-06, MK-D-07, MK-D-18]
     rows:
       - { when: { at: 2026-07-14, held: {} }, then: { agenda: { mktsp: [training], csp: [plan-progress public, youth-justice public, homicide-reviews exempt] } } }
@@ -1989,10 +1989,10 @@ examples:
       - { when: { at: 2024-11-04, fulfil: { review-highlights: 2024-10-07 } }, then: { duties: { review-highlights: kept, assurance-highlights: by 2024-12-31, delivery-highlights: by 2024-12-31, child-death-highlights: by 2024-12-31 } } }
       - { when: { at: 2025-01-06, fulfil: { assurance-highlights: 2024-10-07, delivery-highlights: 2024-10-07, child-death-highlights: 2024-10-07 } }, then: { duties: { review-highlights: "missed 2024-12-31, by 2025-03-31", assurance-highlights: by 2025-03-31, delivery-highlights: by 2025-03-31, child-death-highlights: by 2025-03-31 } } }
 
-# A death in care that no review follows
+# A death in care that does not lead to a review
 
   death-in-care-referred:
-    name: A death in care is entered by itself, and the council owes the notice and nothing else
+    name: A death in care can be recorded on its own, and the council only has to send the notification
     rules: [MK-E-04]
     review: death-in-care
     facts: { subject: child, died: yes, looked-after: yes, care-leaver: no, abuse: neither, born: 2012-03-01, died-on: 2026-02-27 }
@@ -2001,12 +2001,12 @@ examples:
       - { facts: { subject: both }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { steps: { care-death-notice: open } } }
       - { name: A care leaver of 24, facts: { subject: adult, looked-after: no, care-leaver: yes, born: 2001-03-01 }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { steps: { care-death-notice: open } } }
       - { name: A care leaver of 25, facts: { subject: adult, looked-after: no, care-leaver: yes, born: 2001-02-27 }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { refused: [MK-E-04], says: refer it for a rapid review } }
-      - { name: An adult who never was in care, facts: { subject: adult }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { refused: [MK-E-04] } }
+      - { name: An adult who was never in care, facts: { subject: adult }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { refused: [MK-E-04] } }
       - { name: A child who was not looked after, facts: { looked-after: no }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { refused: [MK-E-04] } }
       - { name: Nobody died, facts: { died: no }, when: { at: 2026-03-02, by: mkcc, refer: death-in-care }, then: { refused: [MK-E-04] } }
 
   what-the-national-panel-is-told:
-    name: The national Panel is notified of what the test of a serious incident holds
+    name: The national Panel is notified of cases that meet the serious incident criteria
     rules: [MK-K-04]
     review: child-rapid-review
     facts: { subject: child, abuse: suspected, died: no, seriously-harmed: yes, place: our-area, normally-resident: no }
@@ -2021,10 +2021,10 @@ examples:
       - { facts: { place: outside-england }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: not asked } } }
       - { facts: { place: outside-england, normally-resident: yes }, when: { do: threshold-agreement, answer: panel }, then: { steps: { national-panel-notice: open } } }
 
-# What agencies give
+# Agency returns
 
   one-chronology:
-    name: The agencies' chronologies stand in one order by day, and what they know beside them
+    name: Agencies' chronologies are combined in date order, with their other information alongside
     rules: [MK-L-01, MK-L-05]
     from: child-referred
     given:
@@ -2036,7 +2036,7 @@ examples:
     then: { entries: { child-chronology: [tvp 2025-09-01, mkuh 2025-10-05, tvp 2025-11-20] }, drawn: { child-chronology: [agency-information tvp, agency-information mkuh, agency-information education] }, marked: { note: none } }
 
   one-chronology-on-an-adult:
-    name: So they do for an adult
+    name: Chronologies are combined in date order for an adult's case
     rules: [MK-L-01, MK-L-05]
     from: adult-referred
     given:
@@ -2046,7 +2046,7 @@ examples:
     then: { entries: { adult-chronology: [cnwl 2025-09-01, tvp 2025-11-20] } }
 
   one-chronology-on-a-death:
-    name: And after a domestic homicide
+    name: Chronologies are combined in date order for a domestic homicide
     rules: [MK-L-01, MK-L-05]
     from: death-referred
     given:
@@ -2056,7 +2056,7 @@ examples:
     then: { entries: { death-chronology: [cnwl 2025-09-01, tvp 2025-11-20] } }
 
   one-chronology-for-an-exercise:
-    name: And for an exercise
+    name: Chronologies are combined in date order for a learning exercise
     rules: [MK-L-01, MK-L-05]
     from: exercise-accepted
     given:
@@ -2066,7 +2066,7 @@ examples:
     then: { entries: { exercise-chronology: [cnwl 2025-09-01, tvp 2025-11-20] } }
 
   of-value-to-the-partnership:
-    name: An agency that learned by itself says whether the partnership can learn from it, and then its report is presented
+    name: After a single-agency review, the agency says whether the partnership can learn from it, and its report is then presented
     rules: [MK-F-13, MK-F-14]
     review: single-agency-learning
     facts: { subject: adult }
@@ -2080,7 +2080,7 @@ examples:
       - { when: { by: mkuh, do: threshold-considered, answer: statutory-review, without: of-value }, then: { steps: { presented: open } } }
 
   referrer-hears-from-the-chair:
-    name: Whoever referred a case for an exercise hears from the chair, accepted or not
+    name: The chair replies to the agency that referred a case for a learning exercise, whether or not it is accepted
     rules: [MK-K-10]
     from: exercise-referred
     rows:
@@ -2088,10 +2088,10 @@ examples:
       - { when: { by: mkuh-head-of-safeguarding, decide: suitability, option: declined }, then: { steps: { referrer-answered: open }, tells: { referrer-answered: [the agency that referred] } } }
       - { when: { by: mkuh-head-of-safeguarding, decide: suitability, option: accepted }, then: { steps: { referrer-answered: open } } }
 
-# What a plan holds, who carries it out and who hears of it
+# Action plans: contents, owners and progress reports
 
   plan-is-smart:
-    name: The plan after the review of a child has an owner, a measure and a day for each action, and the Review Group agrees it
+    name: After a child's review, each action has an owner, a measure and a due date, and the Review Group agrees the plan
     rules: [MK-N-01, MK-N-08]
     from: report-signed-off
     rows:
@@ -2101,7 +2101,7 @@ examples:
       - { when: { decide: action-plan, option: signed-off, by: mk-together-team }, then: { refused: [MK-I-10] } }
 
   plan-handed-over:
-    name: The Delivery Group takes the plan over and reports on it, and nobody reports before
+    name: The Delivery Group reports on the plan only after taking it over
     rules: [MK-N-02, MK-N-04, MK-N-05]
     from: report-signed-off
     given: [{ decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, { by: review-group/health, do: learning-bulletin }]
@@ -2110,7 +2110,7 @@ examples:
       - { when: { do: learning }, then: { steps: { progress-reported: open, practice-tested: waits }, tells: { learning: [Delivery Group], progress-reported: [Assurance Group] } } }
 
   practice-tested:
-    name: The Assurance Group hears how far the actions are, and then decides what is tested
+    name: The Assurance Group receives a progress report on the actions, then decides what to test
     rules: [MK-I-12, MK-N-04, MK-N-05]
     from: report-signed-off
     given: [{ decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, { by: review-group/health, do: learning-bulletin }, { do: learning }]
@@ -2120,7 +2120,7 @@ examples:
       - { when: { by: review-group/health, do: progress-reported }, then: { refused: [MK-N-04] } }
 
   what-is-tested:
-    name: It says what is tested, and how
+    name: The Assurance Group records what will be tested, and how
     rules: [MK-I-12]
     from: report-signed-off
     given: [{ reach: practice-tested }]
@@ -2129,7 +2129,7 @@ examples:
       - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police], without: what-is-tested }, then: { marked: { note: [MK-C-08, MK-I-12] } } }
 
   no-plan-no-progress:
-    name: Where no actions are needed nobody reports on any
+    name: If no actions are needed, no progress report is required
     rules: [MK-N-04]
     from: report-signed-off
     given: [{ decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police] }, { by: review-group/health, do: learning-bulletin }]
@@ -2137,7 +2137,7 @@ examples:
     then: { steps: { progress-reported: not asked, practice-tested: not asked } }
 
   adult-plan-is-smart:
-    name: The plan after the review of an adult has an owner, a measure and a day for each action, and the Review Group agrees it
+    name: After an adult's review, each action has an owner, a measure and a due date, and the Review Group agrees the plan
     rules: [MK-N-01, MK-N-08]
     from: adult-report-signed-off
     rows:
@@ -2147,7 +2147,7 @@ examples:
       - { when: { decide: action-plan, option: signed-off, by: mk-together-team }, then: { refused: [MK-I-10] } }
 
   adult-plan-handed-over:
-    name: The Delivery Group takes the plan over and reports on it, and nobody reports before
+    name: The Delivery Group reports on the plan only after taking it over
     rules: [MK-N-02, MK-N-04, MK-N-05]
     from: adult-report-signed-off
     given: [{ decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, { by: review-group/health, do: learning-bulletin }]
@@ -2156,7 +2156,7 @@ examples:
       - { when: { do: learning }, then: { steps: { progress-reported: open, practice-tested: waits }, tells: { learning: [Delivery Group], progress-reported: [Assurance Group] } } }
 
   adult-practice-tested:
-    name: The Assurance Group hears how far the actions are, and then decides what is tested
+    name: The Assurance Group receives a progress report on the actions, then decides what to test
     rules: [MK-I-12, MK-N-04, MK-N-05]
     from: adult-report-signed-off
     given: [{ decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, { by: review-group/health, do: learning-bulletin }, { do: learning }]
@@ -2166,7 +2166,7 @@ examples:
       - { when: { by: review-group/health, do: progress-reported }, then: { refused: [MK-N-04] } }
 
   adult-what-is-tested:
-    name: It says what is tested, and how
+    name: The Assurance Group records what will be tested, and how
     rules: [MK-I-12]
     from: adult-report-signed-off
     given: [{ reach: practice-tested }]
@@ -2175,7 +2175,7 @@ examples:
       - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police], without: what-is-tested }, then: { marked: { note: [MK-C-08, MK-I-12] } } }
 
   adult-no-plan-no-progress:
-    name: Where no actions are needed nobody reports on any
+    name: If no actions are needed, no progress report is required
     rules: [MK-N-04]
     from: adult-report-signed-off
     given: [{ decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police] }, { by: review-group/health, do: learning-bulletin }]
@@ -2183,7 +2183,7 @@ examples:
     then: { steps: { progress-reported: not asked, practice-tested: not asked } }
 
   death-plan-is-smart:
-    name: The plan after the review of a domestic homicide has an owner, a measure and a day for each action, and the Review Group agrees it
+    name: After a domestic homicide review, each action has an owner, a measure and a due date, and the Review Group agrees the plan
     rules: [MK-N-01, MK-N-08]
     from: death-report-signed-off
     rows:
@@ -2193,7 +2193,7 @@ examples:
       - { when: { decide: action-plan, option: signed-off, by: mk-together-team }, then: { refused: [MK-I-10] } }
 
   death-plan-handed-over:
-    name: The Delivery Group takes the plan over and reports on it, and nobody reports before
+    name: The Delivery Group reports on the plan only after taking it over
     rules: [MK-N-02, MK-N-04, MK-N-05]
     from: death-report-signed-off
     given: [{ decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], answers: { actions-with-dasp: no } }, { by: review-group/health, do: learning-bulletin }]
@@ -2202,7 +2202,7 @@ examples:
       - { when: { do: learning }, then: { steps: { progress-reported: open, practice-tested: waits, dasp-reports: not asked }, tells: { learning: [Delivery Group], progress-reported: [Assurance Group] } } }
 
   death-practice-tested:
-    name: The Assurance Group hears how far the actions are, and then decides what is tested
+    name: The Assurance Group receives a progress report on the actions, then decides what to test
     rules: [MK-I-12, MK-N-04, MK-N-05]
     from: death-report-signed-off
     given: [{ decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, { by: review-group/health, do: learning-bulletin }, { do: learning }]
@@ -2212,7 +2212,7 @@ examples:
       - { when: { by: review-group/health, do: progress-reported }, then: { refused: [MK-N-04] } }
 
   death-what-is-tested:
-    name: It says what is tested, and how
+    name: The Assurance Group records what will be tested, and how
     rules: [MK-I-12]
     from: death-report-signed-off
     given: [{ reach: practice-tested }]
@@ -2221,7 +2221,7 @@ examples:
       - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police], without: what-is-tested }, then: { marked: { note: [MK-C-08, MK-I-12] } } }
 
   death-no-plan-no-progress:
-    name: Where no actions are needed nobody reports on any
+    name: If no actions are needed, no progress report is required
     rules: [MK-N-04]
     from: death-report-signed-off
     given: [{ decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police] }, { by: review-group/health, do: learning-bulletin }]
@@ -2292,7 +2292,7 @@ examples:
       - { when: { add: unchanged result }, then: { steps: { impact-checked: met, recommendation-reconsidered: open } } }
 
   partners-respond-to-scrutiny:
-    name: The partners owe a response once the scrutineer's recommendations are listed
+    name: The partners must respond once the scrutineer's recommendations are listed
     rules: [MK-O-09]
     review: scrutiny-learning
     given: [{ refer: scrutiny-learning }]
@@ -2300,7 +2300,7 @@ examples:
     then: { steps: { partners-respond: open, progress-reported: waits } }
 
   exercise-plan-followed:
-    name: The plan after an exercise is reported on too, and none where none was needed
+    name: After a learning exercise, progress is reported only if there is a plan
     rules: [MK-N-04, MK-I-12]
     from: exercise-accepted
     given: [{ reach: learning }]
@@ -2309,7 +2309,7 @@ examples:
       - { when: { do: learning, answer: no-plan }, then: { steps: { progress-reported: not asked, practice-tested: not asked } } }
 
   exercise-what-is-tested:
-    name: What is tested after an exercise is decided after the report
+    name: After a learning exercise, the decision on what to test follows the progress report
     rules: [MK-I-12]
     from: exercise-accepted
     given: [{ reach: progress-reported }]

@@ -1,10 +1,10 @@
-# What Stockport's framework has to come to. Each example names the rules it speaks for.
+# Expected results for Stockport's policy. Each example lists the rules it tests.
 
 partnership: stockport
 
 examples:
   form-a:
-    name: A case comes on Form A
+    name: A case is referred on Form A
     rules: [ST-F-02]
     review: case-referral
     facts: { scr-likely: no, incident-kind: critical-incident }
@@ -12,7 +12,7 @@ examples:
     then: { steps: { circulated: open, panel-decision: waits } }
 
   what-form-a-holds:
-    name: What Form A has to hold
+    name: What Form A must include
     rules: [ST-E-02, ST-F-02, ST-F-03, ST-F-04, ST-F-09, ST-F-11]
     review: case-referral
     rows:
@@ -26,7 +26,7 @@ examples:
       - { when: { at: 2026-03-02, by: education-service, refer: case-referral, without: summary }, then: { refused: [ST-F-09] } }
 
   who-else-is-in-the-household:
-    name: Everybody else in the household is entered with all that is asked of each, or nobody is known
+    name: Full details are entered for each other household member, or the form says that none are known
     rules: [ST-F-11]
     review: case-referral
     rows:
@@ -35,7 +35,7 @@ examples:
       - { when: { at: 2026-03-02, by: education-service, refer: case-referral, answers: { family: { name: Invented mother, relationship: Mother, address: not known } } }, then: { refused: [input], says: "entry 1: “Date of birth” has no answer" } }
 
   death-or-incident:
-    name: It was a death or a critical incident, and the form says which
+    name: The form says whether it was a death or a critical incident
     rules: [ST-F-09]
     review: case-referral
     rows:
@@ -43,7 +43,7 @@ examples:
       - { when: { at: 2026-03-02, by: police-service, refer: case-referral, answers: { incident-kind: critical-incident } } }
 
   age-on-the-day:
-    name: The child's age is that on the day of the incident
+    name: The child's age is taken at the date of the incident
     rules: [ST-F-10]
     review: case-referral
     facts: { born: 2008-03-02 }
@@ -53,7 +53,7 @@ examples:
       - { name: No date of birth, facts: { born: not known, incident-at: 2026-03-01 }, then: { tests: { ST-F-10: not known } } }
 
   criteria:
-    name: Somebody says whether a Serious Case Review is likely, and which kind of case it is
+    name: It is recorded whether a Serious Case Review is likely, and what type of case it is
     review: case-referral
     rows:
       - { facts: { scr-likely: yes, case-kind: near-miss }, then: { tests: { ST-E-01: yes, ST-E-03: yes } } }
@@ -73,12 +73,12 @@ examples:
         quality-assurance: [members x20]
 
   who-is-appointed:
-    name: Seats and posts are for people of their agency
+    name: Group members and role holders must come from the relevant agency
     rules: [ST-A-01, ST-A-07]
     rows:
       - { when: { appoint: ann, agency: housing, seat: police, body: learning-and-improvement-panel }, then: { refused: [ST-A-01] } }
       - { when: { appoint: ann, agency: housing, seat: members, body: safeguarding-board } }
-      - { name: The Board knows no deputies, when: { appoint: ann, agency: housing, deputy for: members, body: safeguarding-board }, then: { refused: [ST-A-07] } }
+      - { name: The Board does not allow deputies, when: { appoint: ann, agency: housing, deputy for: members, body: safeguarding-board }, then: { refused: [ST-A-07] } }
       - { when: { appoint: ann, agency: housing, post: head-of-safeguarding }, then: { refused: [rule], says: Safeguarding Children Unit } }
       - { when: { appoint: ann, agency: housing, post: board-administrator }, then: { refused: [rule], says: Safeguarding Children Unit } }
       - { when: { appoint: ann, agency: housing, post: performance-manager }, then: { refused: [rule], says: Safeguarding Children Unit } }
@@ -102,7 +102,7 @@ examples:
     then: { refused: [ST-I-01] }
 
   nobody-chairs:
-    name: The panel decides nothing under nobody, or under the Head of Safeguarding when a Serious Case Review is likely
+    name: The panel cannot decide without a chair, or with the Head of Safeguarding as chair when a Serious Case Review is likely
     rules: [ST-B-01]
     from: likely-case
     given: [{ at: 2026-03-20, reach: panel-decision }]
@@ -120,7 +120,7 @@ examples:
     then: { tells: { circulated: [Learning and Improvement Panel] }, steps: { agency-reports-asked: not asked, agency-reports: not asked, panel-decision: open } }
 
   likely-case:
-    name: Where a Serious Case Review is likely, agency reports are asked for
+    name: If a Serious Case Review is likely, agency reports are requested
     review: case-referral
     facts: { scr-likely: yes, incident-kind: death }
     when: { at: 2026-03-02, by: police-service, refer: case-referral }
@@ -141,7 +141,7 @@ examples:
     then: { steps: { panel-decision: open }, options: { panel-decision: [scr-consideration, malr, other-form, no-review] } }
 
   panel-decides:
-    name: The panel decides at what level a review is held, and nobody else does
+    name: Only the panel decides the level of review
     rules: [ST-I-01]
     from: panel-day
     rows:
@@ -151,7 +151,7 @@ examples:
       - { when: { decide: panel-decision, option: malr, by: service-director }, then: { refused: [ST-I-01] } }
 
   what-the-panel-answers:
-    name: What the panel answers, and what it is only warned about
+    name: Which questions the panel must answer, and which only raise a warning
     rules: [ST-B-03, ST-G-08, ST-L-03]
     from: panel-day
     rows:
@@ -160,7 +160,7 @@ examples:
       - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: first-meeting }, then: { marked: { note: [ST-G-08] } } }
       - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: second-meeting }, then: { marked: { note: [ST-G-08] } } }
       - { name: The two meetings, when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], answers: { first-meeting: 2026-04-14, second-meeting: 2026-05-12 } }, then: { marked: { note: none } } }
-      - { name: One meeting will do, when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], answers: { first-meeting: 2026-04-14, second-meeting: none } }, then: { marked: { note: none } } }
+      - { name: One meeting is enough, when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], answers: { first-meeting: 2026-04-14, second-meeting: none } }, then: { marked: { note: none } } }
       - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: new-learning }, then: { marked: { note: [ST-E-07] } } }
       - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: proportionate-response }, then: { marked: { note: [ST-E-07] } } }
       - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: good-practice }, then: { marked: { note: [ST-O-03] } } }
@@ -171,13 +171,13 @@ examples:
       - { when: { decide: panel-decision, option: no-review, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: [issues, terms-of-reference, period-from, period-to, first-meeting, second-meeting] }, then: { marked: { note: none } } }
 
   serious:
-    name: The panel sends the case into Serious Case Review consideration
+    name: The panel puts the case forward to be considered for a Serious Case Review
     from: panel-day
     when: { decide: panel-decision, option: scr-consideration, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }
     then: { steps: { service-director-recommendation: open, chair-decision: waits, agency-checks: not asked, other-review-started: not asked } }
 
   recommendation-first:
-    name: The Independent Chair decides after the Service Director has recommended, with reasons
+    name: The Independent Chair decides after the Service Director has made a recommendation with reasons
     rules: [ST-I-02]
     from: serious
     rows:
@@ -189,7 +189,7 @@ examples:
       - { when: { decide: service-director-recommendation, option: scr-required, without: reasons }, then: { refused: [ST-I-02] } }
 
   recommended:
-    name: The Service Director has recommended
+    name: The Service Director has made a recommendation
     from: serious
     when: { decide: service-director-recommendation, option: scr-required }
 
@@ -218,7 +218,7 @@ examples:
       - { when: { endorse: national-panel-scrutiny, outcome: accepted }, then: { steps: { chair-decision: met } } }
 
   overturned-for-good:
-    name: What the national panel overturned is not decided again
+    name: A decision overturned by the national panel cannot be made again
     rules: [ST-I-05]
     from: decided-against
     given: [{ endorse: national-panel-scrutiny, outcome: overturned }]
@@ -237,7 +237,7 @@ examples:
       - { when: { do: scr-scope-agreed }, then: { refused: [ST-G-02] } }
       - { when: { do: scr-conducted }, then: { refused: [ST-G-02] } }
       - { when: { decide: scr-sign-off, option: signed-off, present: [safeguarding-board/members] }, then: { refused: [ST-I-06] } }
-      - { name: No reason goes past the order, when: { decide: scr-sign-off, option: signed-off, present: [safeguarding-board/members], why: The Board meets only today. }, then: { refused: [ST-I-06] } }
+      - { name: Giving a reason does not allow a stage to be skipped, when: { decide: scr-sign-off, option: signed-off, present: [safeguarding-board/members], why: The Board meets only today. }, then: { refused: [ST-I-06] } }
       - { when: { do: scr-publication }, then: { refused: [ST-G-02] } }
       - { when: { do: scr-commissioned, by: head-of-safeguarding }, then: { refused: [ST-B-04] } }
 
@@ -251,7 +251,7 @@ examples:
       - { when: { choose: housing }, then: { refused: [ST-B-04] } }
 
   independent-lead:
-    name: Somebody independent leads a Serious Case Review
+    name: A Serious Case Review must have an independent lead
     rules: [ST-B-04]
     from: recommended
     given: [{ decide: chair-decision, option: scr }]
@@ -261,7 +261,7 @@ examples:
       - { when: { do: scr-commissioned }, then: { steps: { scr-panel-agreed: open } } }
 
   scr-scope:
-    name: The scope holds the method, the terms of reference and the interviews
+    name: The scope covers the method, the terms of reference and the interviews
     rules: [ST-G-02]
     from: recommended
     given: [{ decide: chair-decision, option: scr }, { reach: scr-scope-agreed }]
@@ -278,7 +278,7 @@ examples:
     then: { steps: { scr-sign-off: open } }
 
   signed-off-by-the-board:
-    name: The Board signs it off, and nobody else
+    name: Only the Board can sign off the review
     rules: [ST-I-06]
     from: scr-carried-out
     rows:
@@ -297,13 +297,13 @@ examples:
       - { when: { do: scr-publication, without: publication-reasons }, then: { refused: [ST-G-02] } }
 
   other-form:
-    name: The panel chooses a review in another form
+    name: The panel chooses another type of review
     from: panel-day
     when: { decide: panel-decision, option: other-form, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }
     then: { steps: { method-endorsed: open, other-review-started: waits } }
 
   method-endorsed:
-    name: A review in another form does not start before the Independent Chair endorses its method
+    name: Another type of review cannot start until the Independent Chair endorses its method
     rules: [ST-I-04]
     from: other-form
     rows:
@@ -313,7 +313,7 @@ examples:
       - { when: { endorse: method-endorsed, outcome: endorsed, by: service-director }, then: { refused: [ST-I-04] } }
 
   method-chosen:
-    name: The panel names the method of a review in another form
+    name: The panel must name the method for another type of review
     rules: [ST-I-04]
     from: panel-day
     rows:
@@ -331,19 +331,19 @@ examples:
     then: { steps: { agency-checks: open, dates-circulated: open, chronologies: waits, findings: waits } }
 
   agency-checks:
-    name: Every agency is checked with, and one that was involved is asked for its chronology without being named
+    name: Checks go to every agency, and any that was involved is automatically asked for a chronology
     rules: [ST-G-06]
     from: malr
     given: [{ involve: [housing, health-services] }, { do: dates-circulated }]
     rows:
-      - { name: Nobody waits for those who have not answered, when: { by: housing, do: chronologies, answer: chronology }, then: { steps: { agency-checks: open, chronologies: open } } }
+      - { name: Outstanding checks do not hold up other agencies, when: { by: housing, do: chronologies, answer: chronology }, then: { steps: { agency-checks: open, chronologies: open } } }
       - { when: { by: housing, do: agency-checks, answer: not-involved }, then: { steps: { agency-checks: open } } }
       - { when: { by: education-service, do: chronologies, answer: chronology }, then: { refused: [integrity] } }
       - { when: { by: education-service, do: agency-checks, answer: involved }, then: { steps: { agency-checks: open } } }
       - { when: { by: housing, do: agency-checks, agency: health-services }, then: { refused: [ST-G-06] } }
 
   every-agency-has-answered:
-    name: The checks are complete once every agency of the list has answered, involved or not
+    name: The checks are complete once every listed agency has replied, whether or not it was involved
     rules: [ST-G-06, ST-L-01]
     from: malr
     given:
@@ -360,7 +360,7 @@ examples:
       - { when: { by: housing, do: agency-checks, answer: not-involved }, then: { steps: { agency-checks: met } } }
 
   involved-by-its-answer:
-    name: An agency that answered that it was involved owes a chronology, and one that was not owes none
+    name: Only an agency that confirms it was involved must send a chronology
     rules: [ST-G-03]
     from: malr
     given: [{ do: dates-circulated }, { by: housing, do: agency-checks, answer: involved }, { by: probation, do: agency-checks, answer: not-involved }]
@@ -369,16 +369,16 @@ examples:
       - { when: { by: probation, do: chronologies, answer: chronology }, then: { refused: [integrity] } }
 
   no-checks-before-the-panel:
-    name: No agency is checked with before the panel has decided
+    name: Agency checks cannot start before the panel has decided
     rules: [ST-G-06]
     from: panel-day
     given: [{ involve: [housing] }]
     rows:
       - { when: { by: housing, do: agency-checks, answer: involved }, then: { refused: [ST-G-06] } }
-      - { name: Not with a reason either, when: { by: housing, do: agency-checks, answer: involved, why: We know the family. }, then: { refused: [ST-G-06] } }
+      - { name: Refused even if a reason is given, when: { by: housing, do: agency-checks, answer: involved, why: We know the family. }, then: { refused: [ST-G-06] } }
 
   no-chronologies-before-the-dates:
-    name: Nobody writes a chronology before the dates and its template have gone round, though every agency has answered
+    name: Chronologies cannot be sent until the dates and template are circulated, even if every agency has replied
     rules: [ST-G-03]
     from: malr
     given:
@@ -402,14 +402,14 @@ examples:
     rows:
       - { when: { do: chronologies-combined }, then: { refused: [ST-G-07] } }
       - { when: { do: discussion }, then: { refused: [ST-G-03] } }
-      - { name: No reason goes past the order, when: { do: discussion, why: Everybody is in the building today. }, then: { refused: [ST-G-03] } }
+      - { name: Giving a reason does not allow a stage to be skipped, when: { do: discussion, why: Everybody is in the building today. }, then: { refused: [ST-G-03] } }
       - { when: { do: chronologies-combined, why: The skeleton is known. }, then: { refused: [ST-G-07] } }
       - { when: { do: findings }, then: { refused: [ST-I-07] } }
       - { when: { do: findings-reported }, then: { refused: [ST-K-04] } }
       - { when: { do: action-plan-circulated }, then: { refused: [ST-N-01] } }
 
   chronologies-merged:
-    name: The chronologies are combined before the discussion, also when an agency says nothing
+    name: The chronologies are combined before the discussion, even if an agency's is outstanding
     rules: [ST-G-07]
     from: malr
     given:
@@ -422,7 +422,7 @@ examples:
       - { when: { by: housing, do: chronologies, answer: not-involved }, then: { steps: { chronologies-combined: open } } }
 
   chronologies-in:
-    name: Three agencies have returned what they did, each in its own order
+    name: Three agencies have sent their returns, with events in any order
     from: malr
     given:
       - { do: dates-circulated }
@@ -434,7 +434,7 @@ examples:
     then: { steps: { chronologies: met } }
 
   one-chronology:
-    name: They stand in one order by date, whoever gave them, and what has no date comes last
+    name: The combined chronology lists all agencies' events by date, with undated events last
     rules: [ST-G-07]
     from: chronologies-in
     then:
@@ -442,7 +442,7 @@ examples:
       entries: { combined-chronology: [housing 2025-09-01, police-service 2025-10-05, housing 2025-11-20, police-service no date] }
 
   a-chronology-has-entries:
-    name: An agency that was involved gives its chronology
+    name: An agency that was involved provides its chronology
     rules: [ST-L-02]
     from: malr
     given: [{ do: dates-circulated }, { reach: chronologies }, { involve: [housing] }]
@@ -457,7 +457,7 @@ examples:
     then: { steps: { findings: open } }
 
   findings:
-    name: The panel of the review agrees findings and recommendations, in a report or a summary
+    name: The review panel agrees findings and recommendations, in a report or a summary
     rules: [ST-G-09, ST-I-07, ST-N-01, ST-N-04, ST-N-06]
     from: discussed
     rows:
@@ -469,22 +469,22 @@ examples:
       - { when: { do: findings, without: how }, then: { refused: [ST-N-04] } }
 
   days-set-by-case:
-    name: Days that are set case by case are set by those who may, and no day is invented
+    name: Case-by-case deadlines are set by those authorised to set them, and no date is assumed
     from: malr
     rows:
       - { then: { due: { ST-H-01: no date, ST-H-03: not running } } }
       - { when: { do: dates-circulated, answers: { chronologies-by: 2026-04-24 } }, then: { steps: { dates-circulated: met }, marked: { note: none } } }
       - { name: Without the terms of reference, when: { do: dates-circulated, without: review-terms }, then: { refused: [ST-M-04] } }
-      - { name: Without the day for chronologies it goes round and is noted, when: { do: dates-circulated, without: chronologies-by }, then: { marked: { note: [ST-H-03] } } }
-      - { name: The administrator and the Head of Safeguarding record what an agency has said, when: { by: board-administrator, do: agency-checks, agency: housing, answer: not-involved, happened: 2026-03-20 } }
+      - { name: Circulating without a due date for chronologies is allowed but flagged, when: { do: dates-circulated, without: chronologies-by }, then: { marked: { note: [ST-H-03] } } }
+      - { name: The administrator and the Head of Safeguarding can record an agency's reply on its behalf, when: { by: board-administrator, do: agency-checks, agency: housing, answer: not-involved, happened: 2026-03-20 } }
       - { when: { by: head-of-safeguarding, do: agency-checks, agency: housing, answer: not-involved, happened: 2026-03-20 } }
       - { when: { by: performance-manager, do: agency-checks, agency: housing, answer: not-involved, happened: 2026-03-20 }, then: { refused: [ST-G-06] } }
       - { when: { extend: dates-circulated, limit: ST-H-01, until: 2026-04-20, by: board-administrator }, then: { due: { ST-H-01: 2026-04-20 } } }
 
-# Outside any one review
+# Work outside individual reviews
 
   the-panels-programme:
-    name: The panel meets once in every two months
+    name: The panel meets every two months
     rules: [ST-D-01]
     rows:
       - { when: { at: 2014-08-04, held: { learning-and-improvement-panel: [2014-06-10] } }, then: { programme: { ST-D-01: by 2014-08-31 } } }
@@ -494,15 +494,15 @@ examples:
 # Who sees what
 
   form-for-the-panel:
-    name: The referral form is for the panel and those who work for it, and for nobody else
+    name: Only the panel and its support staff can see the referral form
     rules: [ST-M-01]
     from: form-a
     then: { sees: { referral-form: [learning-and-improvement-panel/police, head-of-safeguarding, board-administrator, board-chair, not housing, not education-service, not performance-manager] } }
 
-# Who is a child
+# Age limits
 
   not-for-adults:
-    name: An adult's case is refused and told where to go, and one of whom no date of birth is known is taken
+    name: An adult's case is refused and signposted elsewhere, but a referral with no date of birth is accepted
     rules: [ST-F-10, ST-G-01]
     review: case-referral
     facts: { born: 2008-03-02, incident-at: 2026-03-01 }
@@ -511,10 +511,10 @@ examples:
       - { facts: { born: not known }, when: { at: 2026-03-05, by: police-service, refer: case-referral } }
       - { facts: { incident-at: 2026-03-02 }, when: { at: 2026-03-05, by: police-service, refer: case-referral }, then: { refused: [ST-G-01], says: Safeguarding Adults Board } }
 
-# What agencies are asked besides, and what becomes of a plan
+# Other questions for agencies, and following up the action plan
 
   not-known-by-the-agency:
-    name: An agency says what it does not know, and a question left open is noted
+    name: An agency can answer "not known", but a question left blank is flagged
     rules: [ST-L-07]
     review: case-referral
     rows:
@@ -524,7 +524,7 @@ examples:
       - { when: { at: 2026-03-02, by: police-service, refer: case-referral, without: immigration-status }, then: { marked: { note: [ST-L-07] } } }
 
   who-represents-the-agency:
-    name: An agency that was involved names who represents it
+    name: An agency that was involved names its representative
     rules: [ST-L-04]
     from: malr
     rows:
@@ -533,7 +533,7 @@ examples:
       - { when: { by: housing, do: agency-checks, answer: not-involved, without: representative }, then: { marked: { note: none } } }
 
   plan-circulated:
-    name: The action plan is with the agencies
+    name: The action plan has been sent to the agencies
     from: discussed
     given: [{ involve: [housing, police-service] }, { do: findings, answer: case-summary }]
     when: { do: action-plan-circulated }
@@ -609,7 +609,7 @@ examples:
       - { when: { do: other-publication, answer: withhold, without: publication-reasons }, then: { refused: [ST-P-02] } }
 
   plan-followed:
-    name: The sub groups follow the plan one after the other, up to the Board
+    name: The sub groups monitor the plan in turn, and progress is reported to the Board
     rules: [ST-K-05, ST-N-02, ST-N-03]
     from: plan-circulated
     rows:

@@ -1,11 +1,11 @@
-# What this framework has to come to. Each example names the rules it speaks for.
-# September to November has no bank holiday in any region, so that its days are the same in each.
+# Expected results for this policy. Each example lists the rules it tests.
+# No region has a bank holiday from September to November, so the due dates are the same in every region.
 
 partnership: new-partnership
 
 examples:
   referred:
-    name: A case referred on Monday 7 September 2026 has its days
+    name: Deadlines for a case referred on Monday 7 September 2026
     rules: [NA-C-02, NA-C-12, NA-C-33]
     review: rapid-review
     facts: { born: 2019-05-04, incident-on: 2026-09-03, council-aware: 2026-09-04, abuse: suspected, died: no, seriously-harmed: yes, place: our-area, looked-after: no }
@@ -23,12 +23,12 @@ examples:
     rows:
       - { name: A visiting child who died here, then: { tests: { NA-C-01: yes } } }
       - { name: No sign of abuse, facts: { abuse: neither }, then: { tests: { NA-C-01: no } } }
-      - { name: Neither dead nor seriously harmed, facts: { died: no }, then: { tests: { NA-C-01: no } } }
+      - { name: The child did not die and was not seriously harmed, facts: { died: no }, then: { tests: { NA-C-01: no } } }
       - { name: A child of this area who died abroad, facts: { place: abroad, lives-here: yes }, then: { tests: { NA-C-01: yes } } }
       - { name: A child who died elsewhere in England, facts: { place: elsewhere, lives-here: yes }, then: { tests: { NA-C-01: no } } }
 
   only-the-council-notifies:
-    name: Only the local authority notifies the national Panel, and it tells its partners
+    name: Only the local authority notifies the national Panel, and it informs its partners
     rules: [NA-C-01]
     from: referred
     rows:
@@ -36,7 +36,7 @@ examples:
       - { when: { by: council, do: panel-notified }, then: { steps: { panel-notified: met, decision: open } } }
 
   notified-late:
-    name: A notification on the sixth working day is taken and marked late
+    name: A notification on the sixth working day is accepted and marked late
     rules: [NA-C-02]
     from: referred
     when: { at: 2026-09-14, by: council, do: panel-notified }
@@ -56,12 +56,12 @@ examples:
     then: { steps: { decision: open, agency-facts: open } }
 
   who-decides:
-    name: The three partners decide. Their quorum and how they decide is theirs to set
+    name: The three partners decide, and set their own quorum and way of deciding
     rules: [NA-C-15, NA-S-01]
     from: notified
     rows:
       - { when: { decide: decision, option: local-review, present: [safeguarding-partners/local-authority, safeguarding-partners/health, safeguarding-partners/police] }, then: { quorum: not set, steps: { decision: met, outcome-sent: open, reviewer-appointed: open } } }
-      - { name: What must be weighed is answered, when: { decide: decision, option: none, present: [safeguarding-partners/local-authority, safeguarding-partners/health, safeguarding-partners/police], without: improvements }, then: { refused: [NA-C-15] } }
+      - { name: The review criteria must be answered, when: { decide: decision, option: none, present: [safeguarding-partners/local-authority, safeguarding-partners/health, safeguarding-partners/police], without: improvements }, then: { refused: [NA-C-15] } }
 
   decided:
     name: A local review is to be held
@@ -85,7 +85,7 @@ examples:
     then: { steps: { reviewer-appointed: met } }
 
   days-before-publication:
-    name: The report is with the national Panel at least 7 days before it is published
+    name: The report goes to the national Panel at least 7 days before it is published
     rules: [NA-C-25]
     from: decided
     given:
@@ -93,11 +93,11 @@ examples:
       - { at: 2027-02-08, do: report-sent }
     rows:
       - { when: { at: 2027-02-11, do: publication }, then: { refused: [NA-C-25] } }
-      - { name: Seven days and no seven working days, when: { at: 2027-02-16, do: publication }, then: { marked: { note: [NA-C-26] } } }
+      - { name: "At least seven days, but fewer than seven working days", when: { at: 2027-02-16, do: publication }, then: { marked: { note: [NA-C-26] } } }
       - { when: { at: 2027-02-18, do: publication }, then: { steps: { publication: met } } }
 
   improvements-alone:
-    name: Whoever publishes the improvements alone says why
+    name: Publishing only the improvements needs a reason
     rules: [NA-C-27]
     from: decided
     given:
