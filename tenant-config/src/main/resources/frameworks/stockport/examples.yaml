@@ -257,7 +257,7 @@ examples:
     given: [{ decide: chair-decision, option: scr }]
     rows:
       - { when: { do: scr-commissioned, answers: { lead-independent: no } }, then: { refused: [ST-B-04] } }
-      - { when: { do: scr-commissioned, without: lead }, then: { refused: [ST-B-04] } }
+      - { when: { do: scr-commissioned, without: lead }, then: { refused: [ST-B-04, input] } }
       - { when: { do: scr-commissioned }, then: { steps: { scr-panel-agreed: open } } }
 
   scr-scope:
