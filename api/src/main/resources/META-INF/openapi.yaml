@@ -7260,7 +7260,7 @@ components:
         why: { type: string, maxLength: 20000 }
     OpenTask:
       type: object
-      required: [reference, step, name, owes]
+      required: [reference, step, name, owes, waitingSince]
       additionalProperties: false
       properties:
         reference: { type: string }
@@ -9380,7 +9380,7 @@ components:
         total: { type: integer, format: int64 }
     Action:
       type: object
-      required: [reference, action, what, review, agency, agencyName, by, state, reports, evidence, said]
+      required: [reference, action, what, review, agency, agencyName, by, state, reports, evidence, said, awaitsCheck, checks]
       additionalProperties: false
       properties:
         reference: { type: string }
