@@ -38,7 +38,10 @@ public class FormInputRestorer {
 
   public String refill(String page, HttpServletRequest request) {
     return request.getMethod().equals("GET")
-        ? savedForms.formToRefill(request).map(form -> refilled(page, form)).orElse(page)
+        ? savedForms
+            .formToRefill(request)
+            .map(form -> refilled(page, request.getRequestURI(), form))
+            .orElse(page)
         : page;
   }
 
@@ -69,8 +72,8 @@ public class FormInputRestorer {
                 + "\">");
   }
 
-  private String refilled(String page, SavedForm form) {
-    RefilledForm refilledForm = RefilledForm.of(page, form);
+  private String refilled(String page, String here, SavedForm form) {
+    RefilledForm refilledForm = RefilledForm.of(page, here, form);
     String note =
         templates.render(
             "common/refilled.vm",

@@ -42,28 +42,36 @@ record RefilledForm(String page, boolean placed, List<String> left) {
 
   private static final Set<String> TICKED = Set.of("radio", "checkbox");
 
-  static RefilledForm of(String page, SavedForm savedForm) {
-    return new Filler(savedForm).fill(page);
+  /**
+   * Restores a saved form.
+   *
+   * @param here the page's URL, to which a form without an action posts
+   */
+  static RefilledForm of(String page, String here, SavedForm savedForm) {
+    return new Filler(here, savedForm).fill(page);
   }
 
   /** Returns whether the page has a form that posts to this URL. */
   static boolean containsForm(String page, String address) {
-    return FORM.matcher(page).results().anyMatch(m -> postsTo(address, attributes(m.group(1))));
+    return FORM.matcher(page)
+        .results()
+        .anyMatch(m -> postsTo(address, address, attributes(m.group(1))));
   }
 
-  private static boolean postsTo(String address, Map<String, String> form) {
-    return "post".equals(form.get("method"))
-        && form.getOrDefault("action", address).equals(address);
+  private static boolean postsTo(String address, String here, Map<String, String> form) {
+    return "post".equals(form.get("method")) && form.getOrDefault("action", here).equals(address);
   }
 
   /** Fills one page and tracks which fields it has restored. */
   private static final class Filler {
+    private final String here;
     private final SavedForm saved;
     private final Set<String> names = new HashSet<>();
     private final Map<String, Integer> times = new HashMap<>();
     private boolean placed;
 
-    Filler(SavedForm saved) {
+    Filler(String here, SavedForm saved) {
+      this.here = here;
       this.saved = saved;
     }
 
@@ -75,7 +83,7 @@ record RefilledForm(String page, boolean placed, List<String> left) {
     }
 
     private String form(MatchResult form) {
-      if (!postsTo(saved.address(), attributes(form.group(1)))) {
+      if (!postsTo(saved.address(), here, attributes(form.group(1)))) {
         return form.group();
       }
       placed = true;

@@ -14,7 +14,7 @@ public final class FormRefillFixture {
 
   /** Returns the page with the values that were submitted to that URL filled in. */
   public static String page(String page, String url, Map<String, List<String>> sent) {
-    return RefilledForm.of(page, form(url, sent)).page();
+    return RefilledForm.of(page, url, form(url, sent)).page();
   }
 
   static SavedForm form(String url, Map<String, List<String>> sent) {

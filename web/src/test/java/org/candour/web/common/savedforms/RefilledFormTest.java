@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import org.candour.application.auth.SavedForm;
 import org.candour.http.MultipartReader;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -30,7 +31,7 @@ class RefilledFormTest {
       """;
 
   private static RefilledForm refilled(Map<String, List<String>> sent) {
-    return RefilledForm.of(PAGE, FormRefillFixture.form("/p/north/a", sent));
+    return RefilledForm.of(PAGE, "/p/north/a", FormRefillFixture.form("/p/north/a", sent));
   }
 
   @Nested
@@ -89,8 +90,19 @@ class RefilledFormTest {
     assertEquals(List.of("some words"), form.left());
     assertTrue(form.placed());
     assertFalse(
-        RefilledForm.of(PAGE, FormRefillFixture.form("/p/north/b", Map.of("name", List.of("A b"))))
+        RefilledForm.of(
+                PAGE,
+                "/p/north/a",
+                FormRefillFixture.form("/p/north/b", Map.of("name", List.of("A b"))))
             .placed());
+  }
+
+  @Test
+  void is_restored_into_a_form_without_an_action_only_on_its_own_page() {
+    String page = "<form method=\"post\"><input name=\"name\"></form>";
+    SavedForm saved = FormRefillFixture.form("/p/north/a", Map.of("name", List.of("A b")));
+    assertTrue(RefilledForm.of(page, "/p/north/a", saved).placed());
+    assertEquals(page, RefilledForm.of(page, "/p/north/b", saved).page());
   }
 
   @Nested
