@@ -40,6 +40,8 @@ import org.candour.application.request.Caller;
 import org.candour.application.request.ListRows;
 import org.candour.application.request.PrimaryRole;
 import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.subjectaccess.PersonQuery;
+import org.candour.application.subjectaccess.SubjectAccessResults;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.admin.PartnershipProvisioner;
@@ -238,6 +240,15 @@ class ReviewerAppointmentTest {
         .contains("Which method do you propose")
         .doesNotContain("Howard Teale", "lower quote", "knows the subject", "Legal advice");
     assertThat(review(who("susan-bright")).commission().candidates()).hasSize(2);
+  }
+
+  @Test
+  void subject_access_treats_a_candidates_whole_entry_as_about_them() {
+    PersonQuery howard = new PersonQuery(List.of("Howard Teale"), Optional.empty());
+    assertThat(casework.subjectAccess().search(MANAGER, howard, 1).orElseThrow().results().rows())
+        .flatMap(SubjectAccessResults.Result::excerpts)
+        .extracting(SubjectAccessResults.Excerpt::section)
+        .anyMatch(title -> title.endsWith("Candidate for reviewer recorded (Howard Teale)"));
   }
 
   @Test

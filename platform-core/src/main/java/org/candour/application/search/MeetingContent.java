@@ -25,6 +25,7 @@ import org.candour.application.store.MeetingRow;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.meetings.BusinessAgenda.Question;
 
 /**
  * The minutes and files of one meeting, as far as the user may see them.
@@ -33,6 +34,7 @@ import org.candour.domain.time.LondonTime;
  * @param caseOfItem the id of the case of each agenda item
  * @param files including earlier versions
  * @param business its ordinary business
+ * @param questions those that the public sent to it
  * @param papers the papers of each item of business, including earlier versions
  */
 public record MeetingContent(
@@ -42,6 +44,7 @@ public record MeetingContent(
     Map<String, String> caseOfItem,
     List<FileView> files,
     List<Passage> business,
+    List<Question> questions,
     Map<String, List<FileView>> papers) {
 
   /** Loads a meeting through the user's views of its minutes and files. */
@@ -54,13 +57,14 @@ public record MeetingContent(
     boolean visible =
         !attached.isEmpty() && meetingFiles.open(row.body(), row.meeting()).isPresent();
     List<Passage> business = new ArrayList<>();
+    List<Question> questions = new ArrayList<>();
     Map<String, List<FileView>> papers = new LinkedHashMap<>();
     new BusinessViewBuilder(request)
         .of(row.body(), row.meeting())
         .ifPresent(
             view -> {
               BusinessPassages passages = new BusinessPassages(view);
-              business.addAll(passages.questions());
+              questions.addAll(view.questions());
               for (BusinessView.Item item : view.items()) {
                 if (item.item().isTouched()) {
                   business.add(new Passage.Answer("Agenda item", item.title()));
@@ -82,6 +86,7 @@ public record MeetingContent(
             ? allVersions(AttachmentService.files(request, Ids.ofBody(row.body()), attached))
             : List.of(),
         business,
+        questions,
         papers);
   }
 
@@ -119,7 +124,11 @@ public record MeetingContent(
 
   /** Whether the text of its ordinary business matches. */
   public boolean businessMatches(Predicate<String> matcher) {
-    return business.stream().flatMap(MeetingContent::texts).anyMatch(matcher);
+    return Stream.concat(
+            business.stream().flatMap(MeetingContent::texts),
+            questions.stream()
+                .flatMap(asked -> Stream.of(asked.asker(), asked.text(), asked.response())))
+        .anyMatch(matcher);
   }
 
   private static Stream<String> texts(Passage passage) {

@@ -14,6 +14,8 @@ public final class NotSearched {
   private static final String OTHER_MEETING_TEXT =
       "The chair’s comments on minutes, drafts of minutes that were replaced, reasons in a"
           + " meeting’s history, and notes on recurring tasks";
+  private static final String OTHER_BUSINESS =
+      "Agenda items for a meeting that is not booked yet, the earlier wording of an item, and any business that was withdrawn";
 
   /** By the ordinary search. */
   public static final List<String> BY_CASE_SEARCH =
@@ -23,6 +25,7 @@ public final class NotSearched {
           DRAFT_RETURNS,
           PRIVATE_NOTES,
           OTHER_MEETING_TEXT,
+          OTHER_BUSINESS,
           "The partnership’s list of people",
           "The words “the”, “case”, “no”, “number” and “re”, except in a name");
 
@@ -36,6 +39,7 @@ public final class NotSearched {
           DRAFT_RETURNS,
           PRIVATE_NOTES,
           OTHER_MEETING_TEXT,
+          OTHER_BUSINESS,
           "Who recorded an entry or attended a meeting, access logs, refused requests and emails",
           "Anything held outside Candour");
 

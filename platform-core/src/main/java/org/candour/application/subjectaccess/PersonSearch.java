@@ -117,7 +117,7 @@ record PersonSearch(
                         file ->
                             new Excerpt(
                                 "Attached file: " + file.name(),
-                                "The text of this file mentions them. Select the whole record to include it.")))
+                                "The text of this file mentions them. " + howToInclude(held))))
             .toList();
     if (excerpts.isEmpty() && !query.resembles(held.subject())) {
       return Optional.empty();
@@ -130,6 +130,13 @@ record PersonSearch(
             query.isSubject(held.subject()),
             excerpts.size(),
             excerpts.stream().limit(MAX_EXCERPTS).toList()));
+  }
+
+  /** A meeting cannot be included whole. */
+  private static String howToInclude(HeldRecord held) {
+    return held.id().kind() == RecordId.Kind.MEETING
+        ? "Download it from the meeting and add it to your response."
+        : "Select the whole record to include it.";
   }
 
   private Stream<Excerpt> excerpts(RecordSection section) {

@@ -28,6 +28,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
@@ -35,6 +36,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.family.Family;
+import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.people.PersonRecords;
 import org.candour.engine.text.CaseEntryFormatter;
 import org.candour.engine.text.FormattedEntry;
@@ -61,7 +63,8 @@ record RecordLoader(RequestContext request) {
         }
         names(field, value).forEach(names::add);
       }
-      sections.add(section(formatter.of(entry), familyMemberIn(entry, view), answers));
+      sections.add(
+          section(formatter.of(entry), familyMemberIn(entry, view) + candidateIn(entry), answers));
     }
     List<HeldRecord.Attachment> files = new ArrayList<>();
     for (FileView file :
@@ -109,6 +112,7 @@ record RecordLoader(RequestContext request) {
       sections.add(
           new RecordSection("Business of the meeting", false, "", List.of(), meeting.business()));
     }
+    meeting.questions().stream().map(RecordLoader::question).forEach(sections::add);
     List<HeldRecord.Attachment> attachments = new ArrayList<>(attachments(meeting));
     meeting
         .papers()
@@ -136,6 +140,21 @@ record RecordLoader(RequestContext request) {
         attachments,
         List.of(),
         List.of());
+  }
+
+  /** The sender is named in the title, so that an extract about them has the whole exchange. */
+  private static RecordSection question(BusinessAgenda.Question question) {
+    List<Passage> content =
+        new ArrayList<>(List.of(new Passage.Answer("Question", question.text())));
+    if (!question.response().isEmpty()) {
+      content.add(new Passage.Answer("Response", question.response()));
+    }
+    return new RecordSection(
+        "Question from " + question.asker(),
+        true,
+        "Received " + question.received().words() + ".",
+        List.of(),
+        content);
   }
 
   /** One record for each of the partnership's own people, from its journal. */
@@ -194,6 +213,15 @@ record RecordLoader(RequestContext request) {
         .filter(names -> !names.isEmpty())
         .map(names -> " (" + names + ")")
         .orElse("");
+  }
+
+  /** The same for a candidate for reviewer, whose quote and notes need not repeat their name. */
+  private static String candidateIn(JournalEntry entry) {
+    Value name = entry.what().answers().getOrDefault(CommissionEvent.NAME, new Value.Nil());
+    return entry.what() instanceof CommissionEvent.CandidateRecorded
+            && name.open() instanceof Value.Text text
+        ? " (" + text.text() + ")"
+        : "";
   }
 
   private static RecordSection section(
