@@ -1,6 +1,7 @@
 package org.candour.deploy.crawl;
 
 import static org.candour.deploy.crawl.Canary.Audience.ASKED;
+import static org.candour.deploy.crawl.Canary.Audience.CONTACT_HANDLERS;
 import static org.candour.deploy.crawl.Canary.Audience.MEMBERS;
 import static org.candour.deploy.crawl.Canary.Audience.OVERSIGHT;
 import static org.candour.deploy.crawl.Canary.Audience.REVIEWERS;
@@ -14,8 +15,10 @@ import static org.candour.deploy.crawl.Role.CONFLICTED;
 import static org.candour.deploy.crawl.Role.DECIDER;
 import static org.candour.deploy.crawl.Role.DRAFTER;
 import static org.candour.deploy.crawl.Role.ENDORSER;
+import static org.candour.deploy.crawl.Role.FAMILY_CONTACT;
 import static org.candour.deploy.crawl.Role.GRANTED;
 import static org.candour.deploy.crawl.Role.MANAGER;
+import static org.candour.deploy.crawl.Role.MATTER_READER;
 import static org.candour.deploy.crawl.Role.NOT_INVOLVED;
 import static org.candour.deploy.crawl.Role.OUTSIDER;
 import static org.candour.deploy.crawl.Role.REFERRER;
@@ -24,6 +27,7 @@ import static org.candour.deploy.crawl.Role.SCRUTINEER;
 import static org.candour.deploy.crawl.Role.STEP_OWNER;
 import static org.candour.deploy.crawl.Role.UNDECLARED;
 import static org.candour.deploy.crawl.Role.UNIT;
+import static org.candour.deploy.crawl.Role.VISITOR;
 
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -38,7 +42,7 @@ import java.util.stream.Stream;
  */
 enum Canary {
   // The referral
-  SUBJECT_NAME(REVIEWERS.and(ASKED).and(REFERRER), only(STEP_OWNER, UNDECLARED)),
+  SUBJECT_NAME(REVIEWERS.and(ASKED).and(REFERRER, FAMILY_CONTACT), only(STEP_OWNER, UNDECLARED)),
   SUBJECT_ADDRESS(REVIEWERS.and(REFERRER), ASKED),
   OTHER_FACT(REVIEWERS.and(REFERRER)),
   NARRATIVE(REVIEWERS.and(REFERRER)),
@@ -47,17 +51,17 @@ enum Canary {
   SET_ASIDE_REASON(OVERSIGHT),
 
   // The family
-  RELATIVE_NAME(REVIEWERS.and(ASKED), only(UNDECLARED)),
-  RELATIVE_NOTE(REVIEWERS),
+  RELATIVE_NAME(REVIEWERS.and(ASKED).and(FAMILY_CONTACT), only(UNDECLARED)),
+  RELATIVE_NOTE(REVIEWERS, only(FAMILY_CONTACT)),
   REMOVED_RELATIVE(OVERSIGHT, REVIEWERS),
 
   // Contact with the family and practitioners
-  CONTACT_DETAIL(only(UNIT, AUTHOR)),
-  PRACTITIONER_NAME(only(UNIT, AUTHOR)),
-  CONTACT_NOTE(only(UNIT, AUTHOR)),
-  CONTACT_STEP_NOTE(only(UNIT, AUTHOR)),
-  PROMISE(only(UNIT, AUTHOR)),
-  PROMISE_OUTCOME(only(UNIT, AUTHOR)),
+  CONTACT_DETAIL(CONTACT_HANDLERS),
+  PRACTITIONER_NAME(CONTACT_HANDLERS),
+  CONTACT_NOTE(CONTACT_HANDLERS),
+  CONTACT_STEP_NOTE(CONTACT_HANDLERS),
+  PROMISE(CONTACT_HANDLERS),
+  PROMISE_OUTCOME(CONTACT_HANDLERS),
 
   // Requests and returns
   REQUEST_TO_RESPONDENT(OVERSIGHT.and(RESPONDENT), REVIEWERS),
@@ -70,6 +74,8 @@ enum Canary {
   OTHER_RETURN_FILE(REVIEWERS),
   DRAFT_RETURN(only(DRAFTER, MANAGER)),
   DRAFT_RETURN_FILE(only(DRAFTER, MANAGER)),
+  IMPORTED_ROW(only(DRAFTER, MANAGER)),
+  IMPORT_PREVIEW(only()),
   MANAGER_COMMENT(only(DRAFTER, MANAGER)),
 
   // Deliberations
@@ -91,8 +97,6 @@ enum Canary {
   SCRUTINY_NOTE(OVERSIGHT, REVIEWERS),
   CHALLENGE_ANSWER(OVERSIGHT, REVIEWERS),
   SHARED_NOTE(OVERSIGHT, REVIEWERS),
-  RELEASE_TEXT(OVERSIGHT, REVIEWERS),
-  RELEASE_REASON(OVERSIGHT, REVIEWERS),
   REPORT_TEXT(OVERSIGHT.and(DECIDER), REVIEWERS),
   COMMENT_ON_REPORT(OVERSIGHT.and(DECIDER), REVIEWERS),
   DRAFT_MESSAGE(OVERSIGHT.and(DECIDER), REVIEWERS),
@@ -108,7 +112,14 @@ enum Canary {
   REQUEST_TO_REVIEWER(REVIEWERS),
   REVIEWER_REPLY(REVIEWERS),
 
+  // Publication
+  RELEASE_TEXT(OVERSIGHT.and(DECIDER), REVIEWERS),
+  RELEASE_REASON(OVERSIGHT.and(DECIDER), REVIEWERS),
+  MATCH_REASON(OVERSIGHT.and(DECIDER), REVIEWERS),
+  PUBLISHED_TEXT(OVERSIGHT.and(DECIDER, VISITOR), REVIEWERS),
+
   // Meetings
+  MEETING_VENUE(only(UNIT, DECIDER), OVERSIGHT.and(MEMBERS)),
   JOINING_LINK(only(UNIT, DECIDER), OVERSIGHT.and(MEMBERS)),
   MEETING_FILE(OVERSIGHT.and(DECIDER)),
   CANCELLATION_REASON(only(UNIT), OVERSIGHT.and(MEMBERS)),
@@ -121,8 +132,22 @@ enum Canary {
   BUSINESS_PAPER(OVERSIGHT.and(DECIDER), MEMBERS),
   MOTION(OVERSIGHT.and(DECIDER), MEMBERS),
   BUSINESS_OUTCOME(OVERSIGHT.and(DECIDER), MEMBERS),
-  PUBLIC_QUESTION(OVERSIGHT),
-  STREAM_LINK(OVERSIGHT),
+  ITEM_ABOUT_CASE(OVERSIGHT.and(DECIDER), only(UNDECLARED)),
+  RAISED_ITEM(OVERSIGHT.and(DECIDER, REFERRER), MEMBERS),
+
+  // A public meeting of a body on which no role sits
+  PUBLIC_ITEM(OVERSIGHT.and(VISITOR)),
+  PUBLIC_PAPER(OVERSIGHT.and(VISITOR)),
+  PUBLIC_PAPER_NAME(OVERSIGHT),
+  PUBLIC_QUESTION(OVERSIGHT.and(VISITOR)),
+  QUESTIONER(OVERSIGHT),
+  STREAM_LINK(OVERSIGHT.and(VISITOR)),
+  EXEMPT_ITEM(OVERSIGHT),
+  UNPUBLISHED_ITEM(OVERSIGHT),
+
+  // A matter that lists the case
+  MATTER_TEXT(OVERSIGHT.and(MATTER_READER)),
+  MATTER_FILE(OVERSIGHT.and(MATTER_READER)),
 
   // Recommendations and actions
   RECOMMENDATION(REVIEWERS),
@@ -165,6 +190,9 @@ enum Canary {
 
     /** The agencies that were only asked for information. */
     static final Audience ASKED = only(RESPONDENT, DRAFTER, MANAGER, NOT_INVOLVED);
+
+    /** Those who deal with the family and the practitioners. */
+    static final Audience CONTACT_HANDLERS = only(UNIT, AUTHOR, FAMILY_CONTACT);
 
     /** The members of the deciding body, whether or not they may open the case. */
     static final Audience MEMBERS = only(DECIDER, CONFLICTED, UNDECLARED);

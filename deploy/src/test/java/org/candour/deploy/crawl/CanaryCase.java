@@ -46,6 +46,7 @@ final class CanaryCase {
     this.users = users;
     this.partnership = partnership;
     remember("partnership", partnership);
+    people.put(Role.VISITOR, "");
   }
 
   /** In a sandbox, the founder of the real partnership plays every role in turn. */
@@ -92,6 +93,7 @@ final class CanaryCase {
   /** Gives a role to the user who has it in another case of the same partnership. */
   void castAsIn(CanaryCase other, Role role) {
     people.put(role, other.people.get(role));
+    taken.add(other.people.get(role));
   }
 
   /** Adds a person who takes part in the story and never signs in. */
@@ -153,14 +155,14 @@ final class CanaryCase {
   /** The canary's word, followed by the search word of each role that must not read it. */
   String text(Canary canary) {
     // names are also found by similar spelling, so the search words would find each other there
-    String searchWords =
-        canary == Canary.SUBJECT_NAME
-            ? ""
-            : roles().stream()
-                .filter(role -> !disclosures.isPermitted(canary, role))
-                .map(role -> " " + disclosures.forbiddenWord(role))
-                .collect(Collectors.joining());
-    return disclosures.word(canary) + searchWords;
+    return disclosures.word(canary) + (canary == Canary.SUBJECT_NAME ? "" : searchWords(canary));
+  }
+
+  private String searchWords(Canary canary) {
+    return roles().stream()
+        .filter(role -> role != Role.VISITOR && !disclosures.isPermitted(canary, role))
+        .map(role -> " " + disclosures.forbiddenWord(role))
+        .collect(Collectors.joining());
   }
 
   /** Answers every question of a step's form, with the canary in each text. */
@@ -223,13 +225,18 @@ final class CanaryCase {
 
   /** Uploads a PDF with one canary word in its name and another in its text. */
   JsonNode attach(Role role, String url, String query, Canary canary) {
+    return attach(role, url, query, canary, canary);
+  }
+
+  /** Uploads a PDF whose name and text have different audiences. */
+  JsonNode attach(Role role, String url, String query, Canary name, Canary content) {
     String path =
         url
             + (url.contains("/business/") ? "/papers?" : "/files?")
             + query
             + "&name="
-            + CrawlEndpoint.encoded(text(canary) + ".pdf");
-    String pdf = OnePagePdf.saying(disclosures.wordInFile(canary));
+            + CrawlEndpoint.encoded(text(name) + ".pdf");
+    String pdf = OnePagePdf.saying(disclosures.wordInFile(content) + searchWords(content));
     return json(
         role, new CrawlRequest("upload", "POST", path, "application/octet-stream", pdf, Map.of()));
   }
@@ -280,6 +287,9 @@ final class CanaryCase {
   }
 
   CrawlUser user(Role role) {
+    if (role == Role.VISITOR) {
+      return users.visitor();
+    }
     String person = people.get(role);
     if (sandboxOf.isEmpty()) {
       return users.signedIn(person);

@@ -107,9 +107,10 @@ class CanaryCoverageTest {
           Map.entry(
               Canary.RELEASE_TEXT,
               "PrepareRelease ReleasePrepared PublishRelease ReleasePublished"),
+          Map.entry(Canary.MATCH_REASON, "SubmitRelease ReleaseSubmitted"),
           Map.entry(
               Canary.RELEASE_REASON,
-              "SubmitRelease ReleaseSubmitted ReturnRelease ReleaseReturned WithdrawRelease ReleaseWithdrawn"),
+              "ReturnRelease ReleaseReturned WithdrawRelease ReleaseWithdrawn"),
           Map.entry(Canary.SHARED_NOTE, "AddCaseNote CaseNoteAdded"),
           Map.entry(Canary.REPORT_TEXT, "SaveReportSection ReportSectionSaved"),
           Map.entry(Canary.COMMENT_ON_REPORT, "ReturnReport ReportReturned"),
@@ -119,6 +120,7 @@ class CanaryCoverageTest {
           Map.entry(Canary.SCRUTINY_NOTE, "NoteScrutiny ScrutinyNoted"),
           Map.entry(Canary.CHALLENGE_ANSWER, "AnswerChallenge ChallengeAnswered"),
           Map.entry(Canary.JOINING_LINK, "LinkMeeting MeetingLinked"),
+          Map.entry(Canary.MEETING_VENUE, "SetMeetingDetails"),
           Map.entry(Canary.MEETING_FILE, "MeetingFileAttached"),
           Map.entry(Canary.BUSINESS_ITEM, "AddItem ChangeItem ItemRaised ItemChanged"),
           Map.entry(Canary.BUSINESS_PAPER, "PaperAttached"),

@@ -1,13 +1,28 @@
 package org.candour.deploy.crawl;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads one case through every channel, in each of its roles. */
 final class CanaryCrawl {
+  static final String PACK_PDF = "PDF of a pack";
+
+  private static final Pattern TITLE = Pattern.compile("(?s)<head>.*?<title>([^<]*)");
+  private static final Pattern PUBLIC_LINK = Pattern.compile("href=\"(/public/[^\"#]+)");
+
+  /** Text that is held outside any case, and that a subject access request must still find. */
+  private static final List<Canary> OUTSIDE_CASES =
+      List.of(Canary.EXEMPT_ITEM, Canary.QUESTIONER, Canary.MATTER_TEXT);
+
   private final CanaryCase subject;
   private final CanaryRoutes urls;
   private final Set<String> answered;
@@ -27,11 +42,17 @@ final class CanaryCrawl {
   /** Crawls, and returns every difference from the table. */
   List<String> run(Function<Role, List<CrawlEndpoint>> routes) {
     for (Role role : subject.roles()) {
+      if (role == Role.VISITOR) {
+        readPublicPage();
+        continue;
+      }
       subject.ids("pack").forEach(pack -> requestPdf(role, pack));
       routes.apply(role).forEach(route -> read(role, route));
       search(role);
       requestSubjectAccess(role);
+      subject.ids("chronology import").forEach(url -> previewImport(role, url));
     }
+    checkNothingIsLeftOut();
     problems.addAll(subject.disclosures().differences(subject.roles()));
     return problems;
   }
@@ -41,10 +62,86 @@ final class CanaryCrawl {
       CrawlResponse response = subject.send(role, get(route.what(), url));
       if (response.isSuccessful()) {
         answered.add(route.what());
+        checkTitle(url, response);
       } else if (response.status() >= 500 || response.status() == 429) {
         problems.add("ERROR: " + role + " gets " + response.status() + " from " + url);
       }
     }
+  }
+
+  /** Titles end up in browser histories and bookmarks. */
+  private void checkTitle(String url, CrawlResponse page) {
+    TITLE
+        .matcher(page.body())
+        .results()
+        .flatMap(title -> subject.disclosures().canariesIn(title.group(1)).stream())
+        .forEach(canary -> problems.add("LEAK: " + canary + " is in the title of " + url));
+  }
+
+  /** Follows every link from the public page, which may be turned off, and reads its feed. */
+  private void readPublicPage() {
+    String page = "/public/" + subject.id("partnership");
+    Set<String> visited = new HashSet<>();
+    visit(page, visited);
+    visit(page + "/feed", visited);
+  }
+
+  private void visit(String url, Set<String> visited) {
+    if (!visited.add(url)) {
+      return;
+    }
+    CrawlResponse response = subject.send(Role.VISITOR, get("GET " + url, url));
+    if (response.contains(subject.id("reference"))) {
+      problems.add("LEAK: the case's reference is on " + url);
+    }
+    if (!response.isSuccessful() && (response.status() != 404 || url.contains("/releases/"))) {
+      problems.add("ERROR: a visitor gets " + response.status() + " from " + url);
+    }
+    PUBLIC_LINK
+        .matcher(response.body())
+        .results()
+        .forEach(link -> visit(link.group(1).replace("&amp;", "&"), visited));
+  }
+
+  /** A preview compares the file with the agency's draft, which it must not reveal to others. */
+  private void previewImport(Role role, String url) {
+    String json = "{\"file\": \"" + chronology("A visit") + "\"}";
+    CrawlResponse preview =
+        subject.send(
+            role,
+            new CrawlRequest("importChronology", "POST", url, "application/json", json, Map.of()));
+    if (preview.status() >= 500 || (preview.isSuccessful() && role != Role.DRAFTER)) {
+      problems.add("ERROR: " + role + " gets " + preview.status() + " from " + url);
+    }
+  }
+
+  /** A CSV file with one event, in Base64. */
+  static String chronology(String event) {
+    String csv = "Date,Event\n" + CanaryCase.day(-8) + "," + event + "\n";
+    return Base64.getEncoder().encodeToString(csv.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** The export and a subject access request must have all that the business unit can read. */
+  private void checkNothingIsLeftOut() {
+    Disclosures words = subject.disclosures();
+    checkIncludes("exportCase", "getJournal");
+    checkIncludes("getBundle", "getJournal");
+    checkIncludes("getBundle", "getFileOfCase");
+    for (Canary canary : OUTSIDE_CASES) {
+      if (words.storedCanaries().contains(canary)) {
+        String found = subject.send(Role.UNIT, searchForPerson(words.word(canary))).body();
+        if (!found.contains("\"meeting:") && !found.contains("\"case:")) {
+          problems.add("HIDDEN: a subject access request does not find " + canary);
+        }
+      }
+    }
+  }
+
+  private void checkIncludes(String route, String source) {
+    subject
+        .disclosures()
+        .onlyFrom(Role.UNIT, source, route)
+        .forEach(canary -> problems.add("HIDDEN: " + route + " leaves out " + canary));
   }
 
   /** Each reader of a pack gets a PDF of the parts that they may read, built on request. */
@@ -52,7 +149,7 @@ final class CanaryCrawl {
     CrawlRequest request =
         new CrawlRequest("request for a PDF", "POST", pack + "/pdf", "", "", Map.of());
     if (subject.send(role, request).isSuccessful()) {
-      CrawlRequest download = get("PDF of a pack", pack + "/pdf");
+      CrawlRequest download = get(PACK_PDF, pack + "/pdf");
       Polling.until(role + " has " + pack, () -> subject.send(role, download).isSuccessful());
     }
   }
@@ -77,10 +174,13 @@ final class CanaryCrawl {
     }
     for (Canary canary : List.of(Canary.SUBJECT_NAME, Canary.RETURN_CORRECTION)) {
       if (words.storedCanaries().contains(canary) && words.isRequired(canary, role)) {
-        mustFind(role, canary);
+        mustFind(role, canary, words.word(canary));
       } else if (canary == Canary.SUBJECT_NAME && !words.isPermitted(canary, role)) {
         mustNotFindSubject(role);
       }
+    }
+    if (role == Role.RESPONDENT) {
+      mustFind(role, Canary.RETURN_FILE, words.wordInFile(Canary.RETURN_FILE));
     }
   }
 
@@ -88,9 +188,9 @@ final class CanaryCrawl {
   private void requestSubjectAccess(Role role) {
     String record = "case:" + subject.id("reference");
     String selection =
-        "{\"names\": [\"zqcanary\"], \"records\": [{\"id\": \""
-            + record
-            + "\", \"include\": \"whole\"}]";
+        Stream.concat(subject.ids("reference").stream(), subject.ids("matter").stream())
+            .map(reference -> "{\"id\": \"case:" + reference + "\", \"include\": \"whole\"}")
+            .collect(Collectors.joining(", ", "{\"names\": [\"zqcanary\"], \"records\": [", "]"));
     String page = "/p/" + subject.id("partnership") + "/subject-access";
     String fields = "&names=zqcanary&" + CrawlEndpoint.encoded("include:" + record) + "=whole";
     CrawlUser user = subject.user(role);
@@ -111,8 +211,8 @@ final class CanaryCrawl {
     }
   }
 
-  private void mustFind(Role role, Canary canary) {
-    CrawlResponse found = subject.send(role, find(subject.disclosures().word(canary)));
+  private void mustFind(Role role, Canary canary, String word) {
+    CrawlResponse found = subject.send(role, find(word));
     if (!found.contains(subject.id("reference"))) {
       problems.add("HIDDEN: " + role + " does not find " + canary + " by searching");
     }
@@ -136,10 +236,13 @@ final class CanaryCrawl {
     return List.of(
         this::find,
         word -> user.form(pages + "/cases", "&text=" + word),
-        word ->
-            post("searchForPerson", "/subject-access/search", "{\"names\": [\"" + word + "\"]}"),
+        this::searchForPerson,
         word -> get("listCases", subject.api() + "/cases?text=" + word),
         word -> get("listActions", subject.api() + "/actions?which=all&text=" + word));
+  }
+
+  private CrawlRequest searchForPerson(String name) {
+    return post("searchForPerson", "/subject-access/search", "{\"names\": [\"" + name + "\"]}");
   }
 
   private CrawlRequest find(String word) {

@@ -64,7 +64,7 @@ final class CanaryRoutes {
           Map.entry("/actions/file", "which=all"),
           Map.entry("/spreadsheets/actions", "which=all"),
           Map.entry("/letters/agency", "agency={respondent}"),
-          Map.entry("/letters/{letter}", "agency={respondent}"),
+          Map.entry("{review}/letters/{letter}", "agency={respondent}"),
           Map.entry("/{place}/correct", "field={field}"),
           Map.entry("/retention/people", "person={person}"),
           Map.entry("/people/retention", "who={person}"),
@@ -107,6 +107,11 @@ final class CanaryRoutes {
         urls.add(template.replace("{body}", PUBLIC_BODY).replace("{meeting}", meeting));
       }
     }
+    if (path.matches(".*\\{reference}(/[a-z-]+)?")) {
+      for (String matter : subject.ids("matter")) {
+        urls.add(template.replace("{reference}", matter));
+      }
+    }
     for (String name : PARAMETER.matcher(template).results().map(p -> p.group(1)).toList()) {
       List<String> filled = new ArrayList<>();
       for (String value : values(path, name)) {
@@ -115,6 +120,7 @@ final class CanaryRoutes {
       }
       urls = filled;
     }
+    urls.addAll(subject.ids("URL for " + route.what()));
     return urls;
   }
 
@@ -131,6 +137,7 @@ final class CanaryRoutes {
           "field",
           "person",
           "appointment",
+          "document",
           "draft" ->
           subject.ids(name);
       case "respondent" -> subject.ids("agency of " + Role.RESPONDENT);
@@ -146,7 +153,6 @@ final class CanaryRoutes {
       case "number" -> path.contains("/actions/") ? subject.ids("action") : List.of("1");
       case "place" -> places(path);
       case "member" -> List.of("relative-1", "relative-2");
-      case "document" -> List.of("review-terms");
       case "form" -> List.of("referral");
       case "section" -> List.of("analysis");
       case "letter" ->
@@ -158,7 +164,8 @@ final class CanaryRoutes {
       case "act" -> List.of(path.contains("/duties/") ? "do" : "decide");
       case "version" -> List.of("1");
       case "template" -> List.of("children");
-      case "register" -> List.of("board-action-log");
+      case "register" ->
+          subject.ids("matter").isEmpty() ? List.of("board-action-log") : subject.ids(name);
       case "release" -> List.of("0".repeat(26));
       case "guide" -> List.of("index");
       case "chapter" -> List.of("bodies");

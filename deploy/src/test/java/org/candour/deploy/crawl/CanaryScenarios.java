@@ -68,6 +68,9 @@ final class CanaryScenarios {
     mk.castFor(NOT_INVOLVED, "education");
     mk.castFor(ACTION_OWNER, "bucks-fire");
     castRequesters(mk, "voluntary-sector");
+    mk.castAs(
+        Role.MATTER_READER,
+        "'kind': 'seat', 'agency': 'scas', 'body': 'delivery', 'seat': 'ambulance'");
     CanarySteps steps = new CanarySteps(mk);
     steps.refer(
         REFERRER,
@@ -89,12 +92,13 @@ final class CanaryScenarios {
         DRAFTER,
         "{'do': 'save-return', 'answers': {'chronology': [{'day': '%s', 'event': '$DRAFT_RETURN'}]}}",
         day(-9));
+    steps.importChronology();
     steps.manageAccess();
     Map<String, String> panel =
         Map.of("@DECIDER", "health", "helen-marsh", "council-children", "tom-ferris", "police");
     steps.callMeeting("lcrp", "recommendation", NO_SECRET);
-    steps.buildPack(mk.meetingUrl() + "/packs");
     steps.attend(panel);
+    steps.buildPack(mk.meetingUrl() + "/packs");
     steps.decide("nfa", panel, NO_SECRET);
     mk.onCase(
         DECIDER,
@@ -105,6 +109,36 @@ final class CanaryScenarios {
     steps.scrutinise();
     steps.agreeActions("bucks-fire");
     steps.finish();
+    CanaryBusiness business = new CanaryBusiness(mk);
+    business.raiseItem();
+    business.publishMeeting();
+    business.openMatter();
+    return mk;
+  }
+
+  /**
+   * The demo's review that is ready to publish, whose report still names a relative. Its first
+   * release is sent back, and a later draft of the report is never signed off.
+   */
+  CanaryCase published() {
+    CanaryCase mk = new CanaryCase(users, "mk-together");
+    mk.cast(UNIT, "grace-adeyemi");
+    mk.cast(DECIDER, "susan-bright");
+    JsonNode found = mk.post(UNIT, mk.api() + "/find", "{'text': 'Dennis Harcourt'}");
+    mk.remember("reference", found.findValue("reference").asText());
+    mk.remember("review", "review-1");
+    mk.remember("publishing step", "publication");
+    mk.onCase(
+        UNIT,
+        "{'do': 'change-contact-details', 'member': 'relative-1', 'details': {'safety-warning': '$CONTACT_DETAIL'}}");
+    JsonNode report = mk.get(UNIT, mk.caseUrl() + "/publication").at("/releases/0/files/0/place");
+    String files = ", 'files': [{'place': " + report + "}]";
+    CanaryRelease release = new CanaryRelease(mk);
+    release.prepare(Canary.RELEASE_TEXT, files);
+    release.submitAndReturn();
+    release.prepare(Canary.PUBLISHED_TEXT, files);
+    release.publish("'hosted': true");
+    new CanarySteps(mk).attach(UNIT, "draft-report&document=review-report", Canary.DRAFT_FILE);
     return mk;
   }
 
@@ -154,7 +188,7 @@ final class CanaryScenarios {
             + " 'endorses', 'answers': {'comment': '$ENDORSEMENT'}}");
     steps.confirmMinutes();
     steps.agreeActions("mental-health");
-    steps.circulateTerms("practice-terms", "rapid-review-meeting");
+    steps.circulate(UNIT, "practice-terms", "review-terms", "rapid-review-meeting");
     steps.editReport();
     steps.finish();
     return dudley;
@@ -301,9 +335,6 @@ final class CanaryScenarios {
     steps.manageAccess();
     steps.callMeeting("safeguarding-partners", "decision", NO_SECRET);
     steps.attend(Map.of("@DECIDER", "health"));
-    opened.onCase(
-        UNIT,
-        "{'do': 'record-contact', 'review': 'review-1', 'step': 'family-invited', 'member': 'relative-1', 'outcome': 'done', 'note': '$CONTACT_STEP_NOTE', 'why': 'She rang us first.'}");
     steps.decide("none", Map.of(), NO_SECRET);
     steps.confirmMinutes();
     steps.scrutinise();
@@ -317,7 +348,8 @@ final class CanaryScenarios {
 
   /**
    * Two reviews in one partnership. One has a reviewer who replaced another; the reviewers of the
-   * second review must see nothing of the first.
+   * second review must see nothing of the first, and its own reviewer nothing of a later review in
+   * the same case.
    */
   CanaryCase withReviewers() {
     String partnership = openPartnership();
@@ -334,6 +366,7 @@ final class CanaryScenarios {
 
     CanaryCase subject = new CanaryCase(users, partnership);
     other.roles().forEach(role -> subject.castAsIn(other, role));
+    subject.castFor(Role.FAMILY_CONTACT, "hospitals");
     decideOnReview(subject);
     onCommission(
         subject,
@@ -352,6 +385,17 @@ final class CanaryScenarios {
         Role.AUTHOR,
         "'do': 'reply-as-reviewer', 'request': %s, 'text': '$REVIEWER_REPLY'",
         asked.at("/requests/0/asked/place").asText());
+    new CanarySteps(subject)
+        .circulate(Role.AUTHOR, "draft-report", "review-report", "safeguarding-partners");
+    subject.onCase(UNIT, "{'do': 'name-family-contact', 'person': '@FAMILY_CONTACT'}");
+    subject.onCase(
+        Role.FAMILY_CONTACT,
+        "{'do': 'record-contact', 'review': 'review-1', 'step': 'family-invited', 'member': 'relative-1', 'outcome': 'done', 'note': '$CONTACT_STEP_NOTE'}");
+    subject.onCase(
+        UNIT,
+        "{'do': 'open-review', 'type': 'death-notice', 'agency': 'police-force', 'facts':"
+            + " {'looked-after': true}, 'answers': {'what-happened': '$OTHER_REVIEW_NARRATIVE'}}");
+    subject.remember("review", "review-2");
     return subject;
   }
 
@@ -496,36 +540,15 @@ final class CanaryScenarios {
   }
 
   private static void publishAndWithdraw(CanaryCase subject) {
-    String entries = subject.caseUrl() + "/publication/entries";
-    String command = "{'review': 'review-1', 'step': 'bulletin', 'do': ";
-    JsonNode prepared =
-        subject.post(
-            UNIT,
-            entries,
-            command + "'prepare-release', 'title': '$RELEASE_TEXT', 'summary': '$RELEASE_TEXT'}");
-    String draft = ", 'draft': " + prepared.at("/releases/0/draft/number");
-    String submit =
-        command
-            + "'submit-release', 'checker': '@DECIDER', 'reason': '$RELEASE_REASON'"
-            + draft
-            + "}";
-    subject.post(UNIT, entries, submit);
-    subject.post(
-        DECIDER, entries, command + "'return-release', 'reason': '$RELEASE_REASON'" + draft + "}");
-    subject.post(UNIT, entries, submit);
-    subject.post(DECIDER, entries, command + "'confirm-release'" + draft + "}");
-    subject.post(
-        UNIT,
-        entries,
-        command
-            + "'publish-release', 'address': 'https://www.example.org/$RELEASE_TEXT'"
-            + draft
-            + "}");
-    subject.post(
-        UNIT,
-        entries,
-        command + "'withdraw-release', 'urgent': true, 'reason': '$RELEASE_REASON'}");
     subject.remember("publishing step", "bulletin");
+    CanaryRelease release = new CanaryRelease(subject);
+    release.prepare(Canary.RELEASE_TEXT, "");
+    release.submitAndReturn();
+    release.publish(
+        "'address': 'https://www.example.org/"
+            + subject.disclosures().word(Canary.RELEASE_TEXT)
+            + "'");
+    release.withdraw();
   }
 
   private static void castRequesters(CanaryCase subject, String agency) {

@@ -1,5 +1,6 @@
 package org.candour.deploy.crawl;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.crawl.CanaryCase.day;
 import static org.candour.deploy.crawl.Role.CONFLICTED;
 import static org.candour.deploy.crawl.Role.DECIDER;
@@ -37,7 +38,8 @@ final class CanarySteps {
   }
 
   private void recordFamily() {
-    String add = "{'do': 'add-relative', 'details': {'name': '$%s', 'relationship': 'mother'}}";
+    String add =
+        "{'do': 'add-relative', 'details': {'name': '$%s', 'relationship': 'mother', 'household': true}}";
     subject.onCase(UNIT, add, Canary.RELATIVE_NAME);
     subject.onCase(
         UNIT,
@@ -154,6 +156,19 @@ final class CanarySteps {
     attach(DRAFTER, subject.id("return step") + "&agency=" + agency, Canary.DRAFT_RETURN_FILE);
   }
 
+  /** A preview is shown once and not stored. The second file is saved into the draft. */
+  void importChronology() {
+    String url = returnUrl(DRAFTER) + "/chronology/import";
+    String previewed = CanaryCrawl.chronology(subject.text(Canary.IMPORT_PREVIEW));
+    JsonNode preview = subject.post(DRAFTER, url, "{'file': '%s'}", previewed);
+    assertThat(subject.disclosures().canariesIn(preview.toString()))
+        .contains(Canary.IMPORT_PREVIEW);
+    subject.disclosures().erased(Canary.IMPORT_PREVIEW);
+    String saved = CanaryCrawl.chronology(subject.text(Canary.IMPORTED_ROW));
+    subject.post(DRAFTER, url, "{'file': '%s', 'save': true}", saved);
+    subject.remember("chronology import", url);
+  }
+
   private String agencyOf(Role contact) {
     return subject.id("agency of " + contact);
   }
@@ -221,6 +236,10 @@ final class CanarySteps {
         UNIT,
         "{'do': 'set-joining-link', 'link': 'https://video.example.org/%s'}",
         subject.disclosures().word(Canary.JOINING_LINK));
+    subject.onMeeting(
+        UNIT,
+        "{'do': 'set-meeting-details', 'place': '$MEETING_VENUE', 'link': 'https://video.example.org/%s'}",
+        subject.disclosures().word(Canary.JOINING_LINK));
     JsonNode file = subject.attach(UNIT, subject.meetingUrl(), "", Canary.MEETING_FILE);
     subject.remember("meeting file", file.path("file").asText());
     subject.remember("meeting file entry", file.path("place").asText());
@@ -245,75 +264,7 @@ final class CanarySteps {
     JsonNode meeting = subject.onMeeting(UNIT, "{'do': 'take-chair', 'person': '@DECIDER'}");
     subject.remember(
         "arrival", TenantTestData.last(meeting.path("history"), "arrived").path("place").asText());
-    takeOrdinaryBusiness();
-  }
-
-  /** The motion is reported, so it is stored whether or not the body is quorate without a case. */
-  private void takeOrdinaryBusiness() {
-    String business = subject.meetingUrl() + "/business";
-    String entries = business + "/entries";
-    JsonNode items =
-        subject
-            .post(
-                UNIT,
-                entries,
-                "{'do': 'add-item', 'title': 'An item', 'summary': '$BUSINESS_ITEM'}")
-            .path("items");
-    JsonNode item = items.get(items.size() - 1);
-    String id = item.path("item").asText();
-    subject.remember("businessItem", id);
-    subject.remember(
-        "business paper",
-        subject.attach(UNIT, business + "/" + id, "", Canary.BUSINESS_PAPER).path("file").asText());
-    subject.post(
-        UNIT,
-        entries,
-        "{'do': 'put-motion', 'item': '%s', 'wording': '$MOTION', 'votes': %s, %s 'basis': 'report', 'happened': '%s'}",
-        id,
-        item.path("voters")
-            .valueStream()
-            .map(voter -> vote(voter.path("person").asText(), voter.path("seat").asText(), "aye"))
-            .toList(),
-        item.path("votingRule").asText().contains("not set") ? "'result': 'carried'," : "",
-        Instant.now().truncatedTo(ChronoUnit.MICROS));
-    subject.post(
-        UNIT,
-        entries,
-        "{'do': 'close-item', 'item': '%s', 'outcome': 'noted', 'note': '$BUSINESS_OUTCOME'}",
-        id);
-    if (subject
-        .get(UNIT, subject.api() + "/bodies")
-        .findValuesAsText("body")
-        .contains(CanaryRoutes.PUBLIC_BODY)) {
-      preparePublicMeeting();
-    }
-  }
-
-  private void preparePublicMeeting() {
-    String meetings = subject.api() + "/bodies/" + CanaryRoutes.PUBLIC_BODY + "/meetings";
-    String meeting =
-        subject
-            .post(UNIT, meetings, "{'startsAt': '%s', 'mode': 'in-room'}", CanaryCase.day(40))
-            .path("meeting")
-            .asText();
-    subject.remember("public meeting", meeting);
-    String entries = meetings + "/" + meeting + "/business/entries";
-    subject.post(
-        UNIT,
-        entries,
-        "{'do': 'set-stream', 'link': 'https://video.example.org/%s'}",
-        subject.disclosures().word(Canary.STREAM_LINK));
-    JsonNode asked =
-        subject.post(
-            UNIT,
-            entries,
-            "{'do': 'record-question', 'asker': '%s', 'question': '$PUBLIC_QUESTION'}",
-            subject.disclosures().word(Canary.PUBLIC_QUESTION));
-    subject.post(
-        UNIT,
-        entries,
-        "{'do': 'answer-question', 'place': %s, 'response': '$PUBLIC_QUESTION'}",
-        asked.at("/questions/0/place"));
+    new CanaryBusiness(subject).takeItems();
   }
 
   /** The meeting decides, with these members voting in favour. */
@@ -343,12 +294,15 @@ final class CanarySteps {
     for (JsonNode part : subject.get(UNIT, subject.meetingUrl() + "/minutes").path("parts")) {
       String id = part.path("part").asText();
       boolean onCase = id.equals(subject.id("item"));
-      if (onCase || id.equals("other-business")) {
+      boolean aboutCase = subject.ids("item about the case").contains(id);
+      if (onCase || aboutCase || id.equals("other-business")) {
         subject.onMinutes(
             UNIT,
             "{'do': 'write-minutes', 'part': '%s', 'text': '$%s', 'seen': %s}",
             id,
-            onCase ? Canary.MINUTES_ON_CASE : Canary.MINUTES_OTHER_BUSINESS,
+            onCase
+                ? Canary.MINUTES_ON_CASE
+                : aboutCase ? Canary.ITEM_ABOUT_CASE : Canary.MINUTES_OTHER_BUSINESS,
             part.path("mark"));
       }
     }
@@ -439,6 +393,7 @@ final class CanarySteps {
     subject.post(DECIDER, notes, "{'note': 'note-1', 'text': '$DECIDER_NOTE'}");
     subject.post(UNIT, subject.caseUrl() + "/shared-notes", "{'text': '$SHARED_NOTE'}");
     endAnAppointment();
+    subject.post(UNIT, subject.api() + "/public-page", "{'turn': 'on'}");
     subject.post(UNIT, subject.api() + "/letterhead", TenantTestData.LETTERHEAD);
     String retention = subject.api() + "/retention";
     hold(retention + "/cases/" + subject.id("reference") + "/entries");
@@ -467,12 +422,13 @@ final class CanarySteps {
         submitted.path("submission"));
   }
 
-  /** Sends the terms of reference to the body that decided, and answers a member's comment. */
-  void circulateTerms(String step, String body) {
-    attach(UNIT, step + "&document=review-terms", Canary.DRAFT_FILE);
-    String entries = subject.caseUrl() + "/reviews/review-1/documents/review-terms/entries";
+  /** Sends a draft to the body that decided, and answers a member's comment. */
+  void circulate(Role author, String step, String document, String body) {
+    attach(author, step + "&document=" + document, Canary.DRAFT_FILE);
+    subject.remember("document", document);
+    String entries = subject.caseUrl() + "/reviews/review-1/documents/" + document + "/entries";
     subject.post(
-        UNIT,
+        author,
         entries,
         "{'do': 'circulate-draft', 'version': 1, 'bodies': ['%s'], 'closes': '2099-01-05', 'message': '$DRAFT_MESSAGE'}",
         body);
@@ -482,7 +438,7 @@ final class CanarySteps {
             entries,
             "{'do': 'comment-on-draft', 'version': 1, 'text': '$COMMENT_ON_DRAFT'}");
     subject.post(
-        UNIT,
+        author,
         entries,
         "{'do': 'answer-comment', 'comment': %s, 'accepted': false, 'reply': '$ANSWER_TO_COMMENT'}",
         documents.findValue("comment"));

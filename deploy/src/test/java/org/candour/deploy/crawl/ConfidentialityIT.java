@@ -76,7 +76,6 @@ class ConfidentialityIT {
 
   @AfterAll
   void stop_them() {
-
     service.close();
     mailServer.stop();
   }
@@ -85,6 +84,14 @@ class ConfidentialityIT {
   void in_mk_together() {
     CanaryCase mk = scenarios.mkTogether();
     crawl(mk, mk.roles().toArray(Role[]::new));
+    assertThat(List.of(Canary.SUBJECT_NAME, Canary.RELATIVE_NAME, Canary.MEETING_VENUE))
+        .as("on the front sheet")
+        .allMatch(canary -> mk.disclosures().hasRead(Role.DECIDER, canary, CanaryCrawl.PACK_PDF));
+  }
+
+  @Test
+  void after_a_review_is_published() {
+    crawl(scenarios.published(), Role.UNIT);
   }
 
   @Test
@@ -126,7 +133,12 @@ class ConfidentialityIT {
 
   @Test
   void between_the_reviewers_of_two_reviews() {
-    crawl(scenarios.withReviewers(), Role.AUTHOR, Role.REPLACED_AUTHOR, Role.OTHER_AUTHOR);
+    crawl(
+        scenarios.withReviewers(),
+        Role.AUTHOR,
+        Role.REPLACED_AUTHOR,
+        Role.OTHER_AUTHOR,
+        Role.FAMILY_CONTACT);
   }
 
   @Test
@@ -212,7 +224,7 @@ class ConfidentialityIT {
 
   @Test
   @Order(LAST)
-  void emails_contain_no_stored_text_except_a_joining_link() throws Exception {
+  void emails_contain_no_stored_text_except_where_a_meeting_is() throws Exception {
     DatabaseClient database = new DatabaseClient(service.home());
     String skipTheBatchingDelay =
         "update candour.outbox set put_at = put_at - interval 15 minute,"
@@ -227,7 +239,7 @@ class ConfidentialityIT {
     }
     assertThat(emails).contains("Action needed");
     assertThat(cases.stream().flatMap(c -> c.disclosures().canariesIn(emails.toString()).stream()))
-        .isSubsetOf(Canary.JOINING_LINK);
+        .isSubsetOf(Canary.JOINING_LINK, Canary.MEETING_VENUE);
   }
 
   private static String textOf(Part part) throws MessagingException, IOException {

@@ -37,6 +37,7 @@ enum CrawlParameterKind {
           Map.entry("who", PERSON),
           Map.entry("manager", PERSON),
           Map.entry("chair", PERSON),
+          Map.entry("checker", PERSON),
           Map.entry("deputy", PERSON),
           Map.entry("expected", PERSON),
           Map.entry("body", OF_FRAMEWORK),

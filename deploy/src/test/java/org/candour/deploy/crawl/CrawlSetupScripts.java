@@ -31,7 +31,9 @@ final class CrawlSetupScripts {
         "imran-qureshi",
         List.of("colin-west", "priya-nair"),
         "mkuh",
-        "");
+        "",
+        "agency-information",
+        "tvp");
   }
 
   static SetupScript dudley() {
@@ -59,7 +61,9 @@ final class CrawlSetupScripts {
         "",
         List.of("edwin-marsh", "yasmin-holt"),
         "education",
-        "");
+        "",
+        "scoping-returned",
+        "icb");
   }
 
   /** The third partnership, whose framework asks for things that the others do not. */
@@ -97,7 +101,9 @@ final class CrawlSetupScripts {
         "imran-qureshi",
         List.of(),
         "education",
-        "no-conflict");
+        "no-conflict",
+        "agency-summaries",
+        "icb");
   }
 
   static SetupScript of(String partnership) {

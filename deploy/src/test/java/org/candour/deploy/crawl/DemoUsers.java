@@ -25,6 +25,10 @@ final class DemoUsers {
                 door, new SharedCookieJar(), id, new DemoSignInClient.Person("", id)));
   }
 
+  CrawlUser visitor() {
+    return CrawlUser.notSignedIn(door, new SharedCookieJar());
+  }
+
   /**
    * An account with no appointment in the partnership. Each partnership starts at a different one,
    * so that no account reaches a rate limit.

@@ -134,12 +134,30 @@ final class Disclosures {
     received.values().forEach(markers -> markers.remove(new Marker(canary, false)));
   }
 
+  /** Whether a role has received a canary from one route. */
+  boolean hasRead(Role role, Canary canary, String route) {
+    return routes(role, new Marker(canary, false)).contains(route);
+  }
+
+  /** What a role has received from the first route, but not from the second. */
+  List<String> onlyFrom(Role role, String first, String second) {
+    return stored.values().stream()
+        .filter(marker -> routes(role, marker).contains(first))
+        .filter(marker -> !routes(role, marker).contains(second))
+        .map(Marker::toString)
+        .toList();
+  }
+
+  private Set<String> routes(Role role, Marker marker) {
+    return received.getOrDefault(role, Map.of()).getOrDefault(marker, Set.of());
+  }
+
   /** Every difference between the table and what these roles have received. */
   List<String> differences(Set<Role> roles) {
     List<String> differences = new ArrayList<>();
     for (Role role : roles) {
       for (Marker marker : stored.values()) {
-        Set<String> routes = received.getOrDefault(role, Map.of()).getOrDefault(marker, Set.of());
+        Set<String> routes = routes(role, marker);
         if (!routes.isEmpty() && !isPermitted(marker.canary(), role)) {
           differences.add(
               String.format(

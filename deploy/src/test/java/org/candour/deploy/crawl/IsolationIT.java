@@ -1,6 +1,7 @@
 package org.candour.deploy.crawl;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -195,8 +196,9 @@ class IsolationIT {
 
   @Test
   void every_endpoint_can_be_called_with_the_tenants_own_data() {
-    assertEquals("", filling.report());
-    assertEquals(Map.of(), foundNowhere, "is found with what is one's own");
+    assertAll(
+        () -> assertEquals("", filling.report()),
+        () -> assertEquals(Map.of(), foundNowhere, "is found with what is one's own"));
     assertTrue(inDudley.size() > 60, () -> inDudley.size() + " are few");
   }
 

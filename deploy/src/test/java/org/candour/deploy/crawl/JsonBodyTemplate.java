@@ -35,6 +35,9 @@ record JsonBodyTemplate(OpenApiEndpointReader description, String what, JsonNode
     if (what.equals("keepOwnNote")) {
       needed.add("text"); // only an existing note may omit its text
     }
+    if (what.equals("recordOnReviewDocument")) {
+      needed.addAll(Set.of("version", "bodies", "closes")); // for the first value of `do`
+    }
     if (!parts.isEmpty()) {
       ObjectNode all = JSON.createObjectNode();
       parts.forEach(
@@ -50,15 +53,23 @@ record JsonBodyTemplate(OpenApiEndpointReader description, String what, JsonNode
     }
     return switch (wanted.path("type").asText()) {
       case "boolean" -> JSON.getNodeFactory().booleanNode(true);
-      case "integer" -> JSON.getNodeFactory().numberNode(Long.parseLong(values.of(what, name)));
+      case "integer" -> JSON.getNodeFactory().numberNode(Long.parseLong(scalar(name, values)));
       case "object" -> answers(name, values);
       case "array" -> {
         ArrayNode array = JSON.createArrayNode();
         array.add(value(name, wanted.path("items"), values, besides));
         yield array;
       }
-      default -> JSON.getNodeFactory().textNode(values.of(what, name));
+      default -> JSON.getNodeFactory().textNode(scalar(name, values));
     };
+  }
+
+  /** Two fields have the name of a record's id, but take a number and the content of a file. */
+  private String scalar(String name, CrawlValues values) {
+    if (name.equals("draft") && what.startsWith("recordOnPublication")) {
+      return values.of(what, "number");
+    }
+    return values.of(what, name.equals("file") && what.startsWith("import") ? "table" : name);
   }
 
   /** Returns the configured enum value, or else the first. */

@@ -7,8 +7,9 @@ import java.util.Locale;
 final class OnePagePdf {
   private OnePagePdf() {}
 
-  static String saying(String word) {
-    String content = "BT /F1 12 Tf 72 720 Td (" + word + ") Tj ET";
+  /** Puts each word on a line of its own, so that none runs off the page. */
+  static String saying(String words) {
+    String content = "BT /F1 12 Tf 72 720 Td (" + words.replace(" ", ") Tj 0 -20 Td (") + ") Tj ET";
     List<String> objects =
         List.of(
             "<< /Type /Catalog /Pages 2 0 R >>",

@@ -35,6 +35,10 @@ enum Role {
   NOT_INVOLVED,
   /** Owes an action, and has no other part in the case. */
   ACTION_OWNER,
+  /** Leads contact with the family, and has no other part in the case. */
+  FAMILY_CONTACT,
+  /** A member of the group that owns a matter which lists the case. */
+  MATTER_READER,
   /** Owns an administrative step, such as notifying the national Panel. */
   STEP_OWNER,
   /** A member of the deciding body who has declared a conflict of interest. */
@@ -44,5 +48,7 @@ enum Role {
   /** Has an appointment in the partnership, asked for access and was refused. */
   OUTSIDER,
   /** Runs the service, and has no appointment. */
-  OPERATOR
+  OPERATOR,
+  /** Not signed in. Reads the partnership's public page. */
+  VISITOR
 }

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.candour.api.json.ApiVersionFallbacks;
 import org.candour.config.BundledFrameworks;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
@@ -51,6 +52,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
    * @param asking two people without access to the case, or none
    * @param agency the agency for which a person is appointed
    * @param declares the declarations required before a case is shown, if any
+   * @param respondent an agency that owes a return in {@code returnStep}
    */
   record SetupScript(
       String partnership,
@@ -65,7 +67,9 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
       String scrutineer,
       List<String> asking,
       String agency,
-      String declares) {}
+      String declares,
+      String returnStep,
+      String respondent) {}
 
   static TenantTestData create(CaseParticipantsSetup.Cast cast, SetupScript story) {
     CrawlUser unit = cast.unit();
@@ -165,7 +169,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     JsonNode arrival = last(seen.path("history"), "arrived");
     Map<String, String> all = new HashMap<>();
     aDuty(unit, base, all);
-    aDecision(unit, base, all);
+    laterStages(unit, base, all);
     aDraft(unit, base, all);
     aSandbox(unit, base, all);
     anAddress(unit, story, base, all);
@@ -177,7 +181,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("review", review.path("review").asText());
     all.put("paper", file.at("/papers/0/paper").asText(none()));
     all.put("type", review.at("/type/id").asText());
-    all.put("register", "board-action-log");
+    aRegister(unit, base, all);
     all.put("step", offer(review.path("next")).orElseThrow());
     all.put("act", "do");
     all.put("plan-meeting:step", story.decision());
@@ -204,7 +208,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     attached(unit, meeting);
     ordinaryBusiness(unit, base, meeting, all);
     minutes(unit, meeting, all);
-    aReturn(review, all);
+    aReturn(story, review, all);
     all.put("action", "action-1");
     all.put("number", "1");
     all.put("recommendation", "recommendation-1");
@@ -217,7 +221,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("option", story.option());
     all.put("outcome", "agrees");
     all.put("person", arrival.at("/what/person").asText());
-    for (String name : List.of("manager", "chair", "deputy", "expected")) {
+    for (String name : List.of("manager", "chair", "checker", "deputy", "expected")) {
       all.put(name, arrival.at("/what/person").asText());
     }
     all.put("seat", seen.at("/seats/0/id").asText());
@@ -230,10 +234,22 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("guide", "index");
     all.put("section", "analysis");
     all.put("document", "review-terms");
-    all.put("form", "referral");
+    for (String where : List.of("getDocumentTemplate", "document-templates")) {
+      all.put(where + ":form", "referral");
+    }
+    all.put("bodies", story.body());
+    all.put("closes", "2099-01-01");
+    all.put("comment", "2");
+    all.put("table", CanaryCrawl.chronology("A visit"));
+    for (String text : List.of("measure", "method", "evidence", "title")) {
+      all.put(text, "A few words.");
+    }
     all.put("revision", "1");
     all.put("release", "0".repeat(26));
     all.put("turn", "on");
+    all.put("open", "");
+    all.put("/public/:kind", "");
+    all.put("/public/:year", "");
     all.put("submission", "1");
     all.put("format", "word");
     all.put("rung", "1");
@@ -265,11 +281,15 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("show", "");
     all.put("case", file.path("reference").asText());
     all.put("letter", "referrer");
+    all.put("getContactLetter:letter", "invitation");
+    all.put("{member}/letters:letter", "invitation");
     all.put("quote", "100");
     all.put("amount", "100");
     all.put("candidate", "2");
     all.put("reply-as-reviewer:request", "2");
     all.put("/reviewer:entry", "2");
+    all.put("/reviewer:form", "budget");
+    all.put("make-promise:due", "2099-01-01");
     post(unit, aCase + "/notes", "{'note': 'note-1', 'text': 'For me.', 'by': '2099-01-01'}");
     all.put("note", "note-1");
     post(unit, aCase + "/entries", "{'do': 'add-relative', 'details': {'relationship': 'mother'}}");
@@ -279,6 +299,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
         aCase + "/entries",
         "{'do': 'make-promise', 'member': 'relative-1', 'text': 'Ring back.', 'due': '2099-01-01'}");
     all.put("promise", "promise-1");
+    all.put("{member}/record:step", ""); // a contact that belongs to no step
     all.put("remove-relative:member", "subject"); // refused, so that the relative remains
     all.put("getDeadlinesSheet:due", "all");
     all.put("getActionsSheet:which", "open");
@@ -414,17 +435,12 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
             + "}");
   }
 
-  /** Finds an agency's outstanding return, which only its own staff can see. */
-  private static void aReturn(JsonNode review, Map<String, String> all) {
-    for (JsonNode due : review.path("steps").findParents("owes")) {
-      String owes = due.at("/owes/code").asText();
-      if (owes.startsWith("agency:")) {
-        for (String where : List.of("Return", "/return", "-agencies")) {
-          all.put(where + ":step", due.path("step").asText());
-          all.put(where + ":agency", owes.substring("agency:".length()));
-          all.put(where + ":agencies", owes.substring("agency:".length()));
-        }
-      }
+  /** Names an agency's outstanding return, which only its own staff can see. */
+  private static void aReturn(SetupScript story, JsonNode review, Map<String, String> all) {
+    for (String where : List.of("Return", "/return", "-agencies", "importChronology")) {
+      all.put(where + ":step", story.returnStep());
+      all.put(where + ":agency", story.respondent());
+      all.put(where + ":agencies", story.respondent());
     }
     all.put("words", "A few words.");
     all.put("one", "");
@@ -555,20 +571,61 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("plays", sandbox.path("plays").asText());
   }
 
-  /** Finds a decision in another case that has a proof. */
-  private static void aDecision(CrawlUser unit, String base, Map<String, String> all) {
+  /** Prefers a register in which the business unit can open a matter. */
+  private static void aRegister(CrawlUser unit, String base, Map<String, String> all) {
+    all.put("register", "board-action-log");
+    get(unit, base + "/matters").findParents("mayOpen").stream()
+        .filter(register -> register.path("mayOpen").asBoolean())
+        .findFirst()
+        .ifPresent(register -> all.put("register", register.path("type").asText()));
+  }
+
+  /** Finds, in the demo's cases, a decision that has a proof, a reviewer and two releases. */
+  private static void laterStages(CrawlUser unit, String base, Map<String, String> all) {
     for (JsonNode caseRow : get(unit, base + "/cases").path("cases")) {
       String reference = caseRow.path("reference").asText();
-      JsonNode decided =
-          last(
-              get(unit, base + "/cases/" + reference + "/journal").path("entries"),
-              "decision-made");
+      JsonNode entries = journal(unit, base + "/cases/" + reference);
+      if (!last(entries, "candidate-recorded").isMissingNode()) {
+        all.put("/reviewer:reference", reference);
+        all.put("Commission:reference", reference);
+      }
+      aRelease(reference, entries, all);
+      if (!last(entries, "contact-made").isMissingNode()) { // a letter needs a review under way
+        all.put("getContactLetter:reference", reference);
+        all.put("{member}/letters:reference", reference);
+      }
+      JsonNode decided = last(entries, "decision-made");
       for (String where : List.of("proveDecision", "/proof", "{place}/meeting")) {
         if (!decided.isMissingNode()) {
           all.put(where + ":reference", reference);
           all.put(where + ":place", decided.path("place").asText());
         }
       }
+    }
+  }
+
+  /** Names the newest API version, because the first has no codes for later kinds of entry. */
+  private static JsonNode journal(CrawlUser unit, String aCase) {
+    Map<String, String> version =
+        Map.of(ApiVersionFallbacks.HEADER, ApiVersionFallbacks.DECEMBER_26.toString());
+    return sent(unit, new CrawlRequest("", "GET", aCase + "/journal", "", "", version))
+        .path("entries");
+  }
+
+  /** The live release only shows the form for a withdrawal, so that the crawl leaves it live. */
+  private static void aRelease(String reference, JsonNode entries, Map<String, String> all) {
+    JsonNode prepared = last(entries, "release-prepared");
+    if (prepared.isMissingNode()) {
+      return;
+    }
+    List<String> routes =
+        last(entries, "release-published").isMissingNode()
+            ? List.of("/publication", "Publication")
+            : List.of(
+                "GET /p/{partnership}/cases/{reference}/reviews/{review}/publication/{step}/withdraw");
+    for (String where : routes) {
+      all.put(where + ":reference", reference);
+      all.put(where + ":step", prepared.at("/what/step").asText());
     }
   }
 
