@@ -484,6 +484,7 @@ examples:
       - { when: { decide: decision, option: alternative, present: [practice-review-group/health], without: why-no-more-learning }, then: { refused: [KE-I-05] } }
       - { when: { decide: decision, option: lcspr, present: [practice-review-group/health], without: why-no-more-learning }, then: { steps: { decision: met } } }
       - { when: { decide: decision, option: none, present: [practice-review-group/health] }, then: { steps: { reviewer-commissioned: not asked, rationale-shared: open } } }
+      - { when: { decide: decision, option: alternative, present: [practice-review-group/health] }, then: { steps: { reviewer-commissioned: open, terms-drafted: open, published: waits } } }
 
   practice-review-reviewer:
     name: For a Practice Review Group case, the reviewer's conflicts of interest must be considered
@@ -571,6 +572,13 @@ examples:
       - { when: { do: reviewer-commissioned, answer: conflict, without: despite-conflict }, then: { refused: [KE-B-04] } }
       - { when: { do: reviewer-commissioned, answer: no-conflict, without: despite-conflict }, then: { steps: { reviewer-commissioned: met } } }
       - { when: { do: reviewer-commissioned, by: partnership-manager }, then: { refused: [KE-B-04] } }
+
+  alternative-review-is-overseen:
+    name: The group also commissions and oversees an alternative learning review
+    rules: [KE-B-04]
+    from: notified
+    given: [{ at: 2026-04-15, reach: outcome-to-panel, taking: { decision: alternative } }]
+    then: { steps: { reviewer-commissioned: open, terms-drafted: open, action-plans: waits, published: waits } }
 
   no-reviewer-without-a-review:
     name: No reviewer is commissioned if there is no practice review

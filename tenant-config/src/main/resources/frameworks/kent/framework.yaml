@@ -13,6 +13,7 @@ changes: >-
   Terms of reference, management reviews and reports are attached as documents. Drafts can be sent for comment, and a sign-off names one
   version or sends the draft back. The case report is compiled from the agency summaries.
   Referrals have optional questions on present safety and parallel proceedings, for the front sheet of the pack.
+  An alternative learning review is commissioned, overseen and published in the same way as a practice review, without the 6-month limit.
 
 documents:
   Framework: KSCMP Practice Improvement Framework, 2020
@@ -633,9 +634,9 @@ reviews:
         done: Reviewer commissioned
         who: safeguarding-partner
         appoints: independent-reviewer
-        phase: Local Child Safeguarding Practice Review, commissioning
+        phase: Local review, commissioning
         stage: Review
-        after: [{ decision: lcspr }]
+        after: [{ decision: [lcspr, alternative] }]
         rule: KE-B-04
         says: The safeguarding partners must consider whether the reviewer has any real or perceived conflict of interest.
         cites: "Framework, Commissioning a reviewer"
@@ -682,18 +683,18 @@ reviews:
             cites: Framework, Local Child Safeguarding Practice Reviews
             level: refuse
         set by case: The framework does not set a deadline.
-      family-told: { duty: Family told about the review and the sharing of their information, task: Tell the family about the review, done: Family told about the review, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-02, for each: family member, also carries: [KE-S-05] }
-      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-01, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-02, for each: family member }
-      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-03, for each: practitioner }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-03, for each: practitioner }
+      family-told: { duty: Family told about the review and the sharing of their information, task: Tell the family about the review, done: Family told about the review, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-02, for each: family member, also carries: [KE-S-05] }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-01, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-02, for each: family member }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-03, for each: practitioner }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-03, for each: practitioner }
       terms-drafted:
         duty: Terms of reference drafted
         task: Draft the terms of reference
         done: Terms of reference drafted
         who: partnership-manager
         stage: Review
-        after: [{ decision: lcspr }]
+        after: [{ decision: [lcspr, alternative] }]
         newly required: yes
         rule: KE-G-11
         asks:
@@ -790,7 +791,7 @@ reviews:
         done: Final report completed
         event: the final report was completed
         who: rapid-review-group
-        phase: Local Child Safeguarding Practice Review, drafting
+        phase: Local review, drafting
         stage: Review
         after: [reviewer-commissioned, { report-sign-off: signed-off }]
         rule: KE-G-12
@@ -830,7 +831,7 @@ reviews:
         makes: actions
         in place of: [every-recommendation]
         action types: { single-agency: Single-agency, multi-agency: Multi-agency }
-        phase: Local Child Safeguarding Practice Review, action plan
+        phase: Local review, action plan
         stage: Actions
         after: [recommendations-made]
         rule: KE-N-03
@@ -888,7 +889,7 @@ reviews:
         done: Publication decision recorded
         event: the group decided on publication
         who: rapid-review-group
-        phase: Local Child Safeguarding Practice Review, publication
+        phase: Local review, publication
         stage: Publication
         after: [final-report]
         rule: KE-P-01
@@ -968,6 +969,7 @@ reviews:
             cites: Working Together, chapter 5
             level: remind
             assumed: The 6 months run from the decision to hold the review.
+            when: { step: decision, came to: lcspr }
             within: 6 months
             of: decision
       board-informed:
@@ -1164,9 +1166,9 @@ reviews:
         done: Reviewer commissioned
         who: safeguarding-partner
         appoints: independent-reviewer
-        phase: Local Child Safeguarding Practice Review, commissioning
+        phase: Local review, commissioning
         stage: Review
-        after: [{ decision: lcspr }]
+        after: [{ decision: [lcspr, alternative] }]
         rule: KE-B-04
         answers: { no-conflict: No conflict of interest, conflict: A real or perceived conflict of interest }
         asks:
@@ -1199,18 +1201,18 @@ reviews:
             must be: yes
             rule: KE-L-12
         set by case: The framework does not set a deadline.
-      family-told: { duty: Family told about the review and the sharing of their information, task: Tell the family about the review, done: Family told about the review, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-02, for each: family member, also carries: [KE-S-05] }
-      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-01, for each: family member }
-      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-02, for each: family member }
-      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-03, for each: practitioner }
-      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: partnership-manager, after: [{ decision: lcspr }], rule: KE-S-03, for each: practitioner }
+      family-told: { duty: Family told about the review and the sharing of their information, task: Tell the family about the review, done: Family told about the review, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-02, for each: family member, also carries: [KE-S-05] }
+      family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-01, for each: family member }
+      family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-02, for each: family member }
+      practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-03, for each: practitioner }
+      practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-03, for each: practitioner }
       terms-drafted:
         duty: Terms of reference drafted
         task: Draft the terms of reference
         done: Terms of reference drafted
         who: partnership-manager
         stage: Review
-        after: [{ decision: lcspr }]
+        after: [{ decision: [lcspr, alternative] }]
         newly required: yes
         rule: KE-G-11
         asks:
@@ -1307,7 +1309,7 @@ reviews:
         done: Final report completed
         event: the final report was completed
         who: practice-review-group
-        phase: Local Child Safeguarding Practice Review, drafting
+        phase: Local review, drafting
         stage: Review
         after: [reviewer-commissioned, { report-sign-off: signed-off }]
         rule: KE-G-12
@@ -1341,7 +1343,7 @@ reviews:
         makes: actions
         in place of: [every-recommendation]
         action types: { single-agency: Single-agency, multi-agency: Multi-agency }
-        phase: Local Child Safeguarding Practice Review, action plan
+        phase: Local review, action plan
         stage: Actions
         after: [recommendations-made]
         rule: KE-N-03
@@ -1386,7 +1388,7 @@ reviews:
         done: Publication decision recorded
         event: the group decided on publication
         who: practice-review-group
-        phase: Local Child Safeguarding Practice Review, publication
+        phase: Local review, publication
         stage: Publication
         after: [final-report]
         rule: KE-P-01
@@ -1443,6 +1445,7 @@ reviews:
             rule: KE-P-04
         limits:
           - rule: NA-C-24
+            when: { step: decision, came to: lcspr }
             within: 6 months
             of: decision
       rationale-shared:

@@ -25,6 +25,8 @@ import org.candour.engine.assessment.StepStatus.State;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("Kent: a rapid review from the notification to the outcome sent")
 class KentTest {
@@ -136,6 +138,22 @@ class KentTest {
             "none",
             answers(Map.of("why-no-more-learning", text("Invented."))),
             ayes()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"lcspr, true", "alternative, false"})
+  void either_kind_of_review_is_overseen_but_only_a_practice_review_has_six_months(
+      String option, boolean limited) {
+    String meeting = meets();
+    Map<String, Value> why = limited ? Map.of() : Map.of("why-no-more-learning", text("Invented."));
+    path.does(path.decides(GROUP, meeting, "decision", option, answers(why), ayes()));
+
+    assertEquals(State.OPEN, path.step("reviewer-commissioned").state());
+    assertEquals(State.WAITS, path.step("published").state());
+    assertEquals(
+        limited,
+        path.step("published").due().stream()
+            .anyMatch(due -> due.rule().id().value().equals("NA-C-24")));
   }
 
   @Test
