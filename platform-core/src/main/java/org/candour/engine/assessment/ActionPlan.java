@@ -180,16 +180,9 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
             .toList());
   }
 
-  /** Returns the response to a recommendation. Agreeing an action for it accepts it. */
+  /** Returns the response recorded for a recommendation. An action does not imply one. */
   public Optional<RecommendationAnswered.Response> response(Recommendation recommendation) {
-    return recommendation
-        .answer()
-        .map(RecommendationAnswered::response)
-        .or(
-            () ->
-                actionsFor(Optional.of(recommendation.recommendation())).stream()
-                    .findAny()
-                    .map(action -> RecommendationAnswered.Response.ACCEPTED));
+    return recommendation.answer().map(RecommendationAnswered::response);
   }
 
   /** Returns the recommendations with no reason and no action, other than abandoned ones. */

@@ -79,7 +79,10 @@ public record ActionPlanPage(
                     : new Badge(
                         recommendation.needsNoAction() ? Badge.Look.REST : Badge.Look.DONE,
                         response.label()))
-        .orElse(new Badge(Badge.Look.RISK, "Awaiting a response"));
+        .orElse(
+            unanswered
+                ? new Badge(Badge.Look.RISK, "Awaiting a response")
+                : new Badge(Badge.Look.REST, "Action planned, no response recorded"));
   }
 
   private static String reason(ActionPlan.Recommendation recommendation) {

@@ -124,7 +124,9 @@ class ActionPagesTest {
     assertTrue(html.contains("Tell &lt;each other&gt; sooner."), html);
     assertTrue(html.contains("<strong>Impact:</strong> 14 calls in May."), html);
     assertTrue(html.contains("Who must be notified"), html);
-    assertTrue(html.contains("Measure: Ten calls.") && html.contains("Accepted"), html);
+    assertTrue(html.contains("Measure: Ten calls."), html);
+    assertTrue(
+        html.contains("Action planned, no response recorded") && !html.contains("Accepted"), html);
   }
 
   @Test
