@@ -41,7 +41,7 @@ reviews:
         who: director
         after: [write]
         rule: NS-G-01
-        options: { whole: Publish it, summary: Publish a summary, never: Do not publish }
+        options: { whole: Publish it, summary: Publish a summary, never: Do not publish, amend: { name: Sent back, reopens: [write] } }
         if they disagree: not set
         asks: { report: { name: Review report, takes: document, rule: NS-G-01, signs off: write } }
       notice:

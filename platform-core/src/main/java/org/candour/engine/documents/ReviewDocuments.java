@@ -9,11 +9,14 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.StepEvent;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.validation.KnownEntry;
@@ -162,6 +165,33 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
         ? version(document, DocumentBinder.agencyOf(known.what()), named.version())
             .filter(version -> !version.isErased())
         : Optional.empty();
+  }
+
+  /** Returns the version that was sent back, until the document is submitted or decided again. */
+  public Optional<DocumentVersion> sentBack(ReviewDocument document) {
+    Optional<DocumentVersion> returned = Optional.empty();
+    for (KnownEntry known : entries) {
+      if (!known.isActive()
+          || !(known.what() instanceof StepEvent event)
+          || !event.review().equals(review.review())) {
+        continue;
+      }
+      Optional<String> outcome = ReviewJournalIndex.outcomeOf(known.what());
+      if (outcome.isEmpty() && !(known.what() instanceof ProgressEvent.StepDone)) {
+        continue;
+      }
+      Optional<Step> signOff =
+          review.type().step(event.step()).filter(document.signOffs()::contains);
+      if (signOff.isPresent()) {
+        returned =
+            approves(signOff.get(), outcome.orElse(""))
+                ? Optional.empty()
+                : named(known, document.id());
+      } else if (event.step().equals(document.step().id())) {
+        returned = Optional.empty();
+      }
+    }
+    return returned;
   }
 
   /** Whether an outcome accepts the document, rather than sending it back. */

@@ -5,9 +5,13 @@ import java.util.List;
 import java.util.Map;
 import org.candour.application.cases.CaseView;
 import org.candour.application.returns.Respondents;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.documents.Gaps;
+import org.candour.engine.documents.ReviewDocuments;
 import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
 
 /** Finds the matters other than tasks that need attention in a case. */
 public record CaseNotices(CaseView view, String base, Map<String, Respondents> respondents) {
@@ -18,6 +22,9 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
     for (StepsPage.Recorded recorded : pages.recordsToConfirm()) {
       notices.add(Link.to("Confirm or dispute: " + recorded.what(), recorded.href()));
     }
+    view.assessment().reviews().stream()
+        .filter(review -> view.reads(review.review()))
+        .forEach(review -> notices.addAll(sentBack(review)));
     int findings = view.assessment().findings().size();
     if (findings > 0) {
       notices.add(
@@ -52,6 +59,23 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
               base + "/access"));
     }
     return notices;
+  }
+
+  private List<Link> sentBack(ReviewStatus review) {
+    List<Link> links = new ArrayList<>();
+    ReviewDocuments documents = ReviewDocuments.of(review, view.history());
+    for (ReviewDocument document : ReviewDocument.of(review.type())) {
+      documents
+          .sentBack(document)
+          .ifPresent(
+              version ->
+                  links.add(
+                      Link.to(
+                          "Version %d of “%s” was sent back for changes"
+                              .formatted(version.number(), document.name()),
+                          base + Urls.of("reviews", review.review(), "documents", document.id()))));
+    }
+    return links;
   }
 
   private String missingContact(String agency) {

@@ -22,6 +22,7 @@ import org.candour.web.form.Question;
  *
  * @param id the id of the file input, to which an error about the missing document links
  * @param attached links to the latest version of each target
+ * @param warning shown while the latest version is one that was sent back; otherwise empty
  * @param targets what it can be attached to; several if the user chooses an agency
  * @param then the path below the case to return to
  */
@@ -31,6 +32,7 @@ public record UploadForm(
     String hint,
     boolean required,
     List<Link> attached,
+    String warning,
     String templateHref,
     String action,
     List<Question.Pick> targets,
@@ -68,6 +70,14 @@ public record UploadForm(
             .flatMap(agency -> documents.latest(document.id(), agency).stream())
             .map(version -> link(view, version, owners.size() > 1))
             .toList(),
+        documents
+            .sentBack(document)
+            .filter(sent -> documents.latest(document.id(), sent.agency()).equals(Optional.of(sent)))
+            .map(
+                sent ->
+                    "Version %d was sent back for changes. Attach a new version, or the same one will be submitted again."
+                        .formatted(sent.number()))
+            .orElse(""),
         DocumentUrls.template(view.caller(), review, document),
         base + "/files",
         owners.stream()
