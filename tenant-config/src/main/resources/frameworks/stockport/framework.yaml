@@ -890,7 +890,7 @@ reviews:
         says: The Multi-Agency Learning Review panel agrees the key findings and recommendations.
         cites: Policy, Multi-Agency Learning Review
         level: refuse
-        answers: { review-report: Review report, case-summary: Case summary }
+        answers: { review-report: Findings set out in a review report, case-summary: Findings set out in a case summary }
         asks:
           what-must-change:
             name: What practice needs to change?
@@ -899,7 +899,7 @@ reviews:
             says: Recommendations set out what practice needs to change and how.
             cites: Policy, Process for Multi-Agency Learning Review
             level: refuse
-          how: { name: How should it change?, takes: text, rule: ST-N-04 }
+          how: { name: How do the recommendations say that practice should change?, takes: text, rule: ST-N-04 }
           panel-agreed:
             name: Has the review panel agreed the findings and recommendations?
             takes: yes or no

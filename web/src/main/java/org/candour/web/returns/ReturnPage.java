@@ -18,6 +18,7 @@ import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.DefaultReturnQuestion;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.web.cases.CaseHeader;
@@ -159,7 +160,7 @@ public record ReturnPage(
             List.of(view.at().agency()),
             url(view),
             wrong),
-        view.sent().map(ReturnPage::sent).orElse(""),
+        view.sent().map(sent -> sent(view, sent)).orElse(""),
         view.sent().filter(sent -> sent.read().isEmpty()).isPresent(),
         UUID.randomUUID().toString(),
         ErrorSummary.of(wrong));
@@ -215,10 +216,11 @@ public record ReturnPage(
         .orElse("");
   }
 
-  private static String sent(ReturnView.Sent sent) {
-    return "“"
-        + sent.answer()
-        + "” was sent by "
+  private static String sent(ReturnView view, ReturnView.Sent sent) {
+    boolean chosen =
+        view.status().step() instanceof Step.Obligation duty && !duty.answers().isEmpty();
+    return (chosen ? "“" + sent.answer() + "”" : "The return")
+        + " was sent by "
         + sent.by()
         + " on "
         + sent.when().words()

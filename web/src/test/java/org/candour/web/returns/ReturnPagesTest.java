@@ -25,6 +25,7 @@ import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
@@ -325,5 +326,37 @@ class ReturnPagesTest {
   private static boolean asks(CaseView view) {
     return of(view).asks().stream()
         .anyMatch(question -> question.field().kind() == FieldKind.NARRATIVE);
+  }
+
+  @Test
+  void a_return_with_no_choice_of_answer_is_confirmed_as_a_return() {
+    String html =
+        CasePageFixture.all()
+            .map(CasePageFixture::view)
+            .flatMap(
+                view ->
+                    view.assessment().reviews().get(0).steps().stream()
+                        .filter(step -> step.step().owner() instanceof Owner.ByAgency)
+                        .filter(step -> step.step() instanceof Step.Obligation duty && duty.answers().isEmpty())
+                        .map(step -> render(sentReturn(view, step), FormData.empty(), List.of())))
+            .findFirst()
+            .orElseThrow();
+
+    assertTrue(html.contains("The return was sent by Sam Field"), html);
+  }
+
+  private static ReturnView sentReturn(CaseView view, StepStatus step) {
+    JournalEntry entry = view.history().get(0);
+    return ReturnViewFixture.of(
+        view,
+        new ReturnLocator(view.reference(), "review-1", step.step().id(), "police"),
+        "The police",
+        step,
+        step.step().asks(),
+        Optional.empty(),
+        List.of(),
+        Optional.of(
+            new ReturnView.Sent(
+                entry.place(), "Sam Field", entry.metadata().happened(), "Done", Optional.empty())));
   }
 }

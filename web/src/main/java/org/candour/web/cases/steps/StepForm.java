@@ -174,7 +174,7 @@ final class StepForm {
       case DO ->
           stepStatus.step().owner() instanceof Owner.ByAgency
               ? "What did the agency reply?"
-              : "What is the answer?";
+              : "Which of these applies?";
       case ENDORSE ->
           view.isTheirs(place.review(), offer)
               ? "What is your response?"
