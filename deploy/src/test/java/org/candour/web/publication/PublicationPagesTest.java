@@ -5,12 +5,19 @@ import static org.candour.deploy.publication.PublishingCase.done;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.candour.application.cases.CaseView;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.publication.PublishingCase;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CommissionEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.http.PublicUrl;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Page;
@@ -52,6 +59,22 @@ class PublicationPagesTest {
         PublicationPage.of(review.view(person), Optional.empty(), FormData.empty(), List.of()));
   }
 
+  private String prepareForm() {
+    CaseView view = review.view("mo").caseView();
+    return render(
+        "prepare.vm",
+        PrepareReleasePage.of(
+            view, review.release(), PrepareReleasePage.initial(view, review.release()), List.of()));
+  }
+
+  private long attachToStep() {
+    return review.attach(
+        PublishingCase.STEP,
+        Optional.empty(),
+        "Redacted.txt",
+        "A child was seven.".getBytes(StandardCharsets.UTF_8));
+  }
+
   private PublicSite site(String partnership) {
     return new PublicSite(review.publicPage, TEMPLATES, partnership);
   }
@@ -66,7 +89,7 @@ class PublicationPagesTest {
                 PrepareReleasePage.of(
                     review.view("mo").caseView(),
                     review.release(),
-                    PrepareReleasePage.initial(review.release()),
+                    PrepareReleasePage.initial(review.view("mo").caseView(), review.release()),
                     List.of())))
         .contains("Review report, version 1", "value=\"" + report + "\" checked");
     done(review.prepare("Child A", report));
@@ -165,5 +188,106 @@ class PublicationPagesTest {
                 + review.partnership
                 + "/releases/"
                 + review.publicRow().id());
+  }
+
+  @Test
+  void a_name_in_the_full_report_is_removed_by_signing_off_a_new_version() {
+    done(review.prepare("Child A", review.signedOff("Nia was seven.", "whole")));
+    assertThat(prepareForm()).contains("attach a new version").doesNotContain("in its place");
+    assertThat(tab("mo"))
+        .contains("/documents/report\">attach a new version", "This reopens sign-off")
+        .doesNotContain("cannot be published");
+
+    attachToStep();
+    assertThat(prepareForm()).contains("cannot be published in place of “Review report”");
+
+    long clean = review.attachReport("A child was seven.");
+    assertThat(tab("mo"))
+        .contains("Version 2 of “Review report”</a> is waiting for sign-off")
+        .doesNotContain("cannot be published in place of");
+
+    review.signOff("whole");
+    assertThat(prepareForm())
+        .contains("value=\"" + clean + "\" checked")
+        .doesNotContain("waiting for sign-off");
+  }
+
+  @Test
+  void a_file_is_offered_in_place_of_a_report_that_is_withheld() {
+    review.signedOff("Nia was seven.", "summary");
+    long summary = attachToStep();
+
+    assertThat(prepareForm())
+        .contains("in its place", "value=\"" + summary + "\" checked")
+        .doesNotContain("attach a new version", "cannot be published");
+  }
+
+  @Test
+  void a_corrected_edition_does_not_start_with_a_withdrawn_file() {
+    long report = review.published();
+    String selected = "value=\"" + report + "\" checked";
+    assertThat(prepareForm()).contains(selected);
+
+    done(review.withdraw(true));
+    assertThat(prepareForm()).contains("(withdrawn)").doesNotContain(selected);
+
+    done(review.prepare("Child B", report));
+    assertThat(prepareForm()).contains(selected);
+  }
+
+  @Test
+  void the_form_starts_with_the_name_of_the_appointed_reviewer() {
+    review.signedOff("A child was seven.", "whole");
+    CaseView view =
+        withEvents(
+            review.view("mo").caseView(),
+            candidate("Una Chosen"),
+            candidate("Ruth Vale"),
+            new CommissionEvent.ReviewerAppointed(
+                PublishingCase.REVIEW, "hire", "author", "commission-1", 101, Map.of()));
+
+    assertThat(PrepareReleasePage.initial(view, review.release()).text(PublicationEvent.REVIEWER))
+        .isEqualTo("Ruth Vale");
+  }
+
+  private static JournalEvent candidate(String name) {
+    return new CommissionEvent.CandidateRecorded(
+        PublishingCase.REVIEW,
+        "hire",
+        Optional.empty(),
+        0,
+        Map.of(CommissionEvent.NAME, new Value.Text(name)));
+  }
+
+  /** Adds events to a view's history, numbered from 100. */
+  private static CaseView withEvents(CaseView view, JournalEvent... events) {
+    List<JournalEntry> history = new ArrayList<>(view.history());
+    JournalEntry last = history.get(history.size() - 1);
+    for (int i = 0; i < events.length; i++) {
+      history.add(
+          new JournalEntry(last.subject(), 100L + i, last.metadata(), events[i], last.verdict()));
+    }
+    return new CaseView(
+        view.caller(),
+        view.id(),
+        view.reference(),
+        view.title(),
+        view.framework(),
+        view.frameworks(),
+        view.assessment(),
+        history,
+        view.meetings(),
+        view.names(),
+        view.unseen(),
+        view.withheld(),
+        view.partly(),
+        view.answered(),
+        view.theirs(),
+        view.papers(),
+        view.toDeclare(),
+        view.limited(),
+        view.family(),
+        view.accessManagement(),
+        view.tag());
   }
 }

@@ -142,6 +142,15 @@ public record Commission(
     return engagements.stream().filter(Engagement::isCurrent).toList();
   }
 
+  /** Returns the names of the current reviewers, without any that have been erased. */
+  public List<String> reviewerNames() {
+    return current().stream()
+        .flatMap(engagement -> candidate(engagement.appointed().candidate()).stream())
+        .filter(candidate -> !candidate.isErased())
+        .map(Candidate::name)
+        .toList();
+  }
+
   public Optional<Engagement> current(String appointment) {
     return current().stream()
         .filter(engagement -> engagement.appointed().appointment().equals(appointment))

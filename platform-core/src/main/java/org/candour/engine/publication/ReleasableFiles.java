@@ -16,6 +16,7 @@ import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -44,6 +45,31 @@ public record ReleasableFiles(
   /** Returns the document that must be published, given the step's own answer. */
   public Optional<ReviewDocument> required(Optional<String> answer) {
     return document().filter(document -> !isWithheld(answer));
+  }
+
+  /** Returns the document that must be published whichever answer the step is given. */
+  public Optional<ReviewDocument> alwaysRequired() {
+    boolean answerWithholds =
+        review.type().step(step).orElse(null) instanceof Step.Obligation duty
+            && duty.answers().stream().anyMatch(answer -> rules.withheldIf().contains(answer.id()));
+    return answerWithholds ? Optional.empty() : required(Optional.empty());
+  }
+
+  /** Whether a file was attached to the step, but cannot replace the document. */
+  public boolean hasUnusableAttachment() {
+    return alwaysRequired().isPresent()
+        && attachedToStep(new ReviewDocuments(review, entries)).findAny().isPresent();
+  }
+
+  /** Returns the version of the document that is newer than the approved one, if there is one. */
+  public Optional<DocumentVersion> awaitingSignOff() {
+    return document()
+        .flatMap(this::approved)
+        .flatMap(
+            approved ->
+                new ReviewDocuments(review, entries)
+                    .latest(approved.document(), Optional.empty())
+                    .filter(latest -> latest.number() > approved.number()));
   }
 
   private Optional<ReviewDocument> document() {
@@ -145,7 +171,7 @@ public record ReleasableFiles(
                   "files",
                   "Version %d of “%s” is the signed-off one, and must be included."
                       .formatted(version.orElseThrow().number(), document.get().name()))
-              .withRemedy("Select it."));
+              .withRemedy("Select it, or attach a corrected version and have that signed off."));
     }
     if (!all(draft.answer()).stream().map(Releasable::place).toList().containsAll(draft.files())) {
       problems.add(

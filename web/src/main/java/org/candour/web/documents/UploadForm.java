@@ -72,7 +72,8 @@ public record UploadForm(
             .toList(),
         documents
             .sentBack(document)
-            .filter(sent -> documents.latest(document.id(), sent.agency()).equals(Optional.of(sent)))
+            .filter(
+                sent -> documents.latest(document.id(), sent.agency()).equals(Optional.of(sent)))
             .map(
                 sent ->
                     "Version %d was sent back for changes. Attach a new version, or the same one will be submitted again."

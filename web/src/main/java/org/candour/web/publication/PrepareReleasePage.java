@@ -11,8 +11,10 @@ import org.candour.application.command.PublicationCommand;
 import org.candour.application.publication.ReleaseView;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.pathway.Step;
+import org.candour.engine.commission.Commission;
 import org.candour.engine.publication.ReleaseDraft;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.web.cases.CaseHeader;
@@ -35,6 +37,7 @@ public record PrepareReleasePage(
     List<Question.Pick> answers,
     List<Question.Pick> files,
     String attachHref,
+    List<CorrectionGuide> guide,
     List<Question> questions,
     String key,
     ErrorSummary errors) {
@@ -64,8 +67,11 @@ public record PrepareReleasePage(
     return new Field(id, label, Optional.of(hint), kind, List.of(), true);
   }
 
-  /** Returns the form as it first appears: the current draft, or else the latest edition. */
-  static FormData initial(ReleaseView release) {
+  /**
+   * Returns the form as it first appears: the current draft, or else the latest edition. A file
+   * that was withdrawn is not selected until the user has chosen it again.
+   */
+  static FormData initial(CaseView view, ReleaseView release) {
     MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
     Optional<ReleaseDraft> source =
         release
@@ -78,18 +84,37 @@ public record PrepareReleasePage(
           fields.putSingle(PublicationEvent.SUMMARY, draft.summary());
           fields.putSingle(PublicationEvent.REVIEWER, draft.reviewer());
           draft.event().answer().ifPresent(answer -> fields.putSingle("answer", answer));
-          draft.event().files().forEach(place -> fields.add("files", Long.toString(place)));
         });
+    if (source.isEmpty()) {
+      fields.putSingle(
+          PublicationEvent.REVIEWER,
+          String.join(
+              " and ", Commission.in(view.history(), release.review().review()).reviewerNames()));
+    }
     release
         .status()
         .draft()
         .ifPresent(draft -> fields.putSingle(PublicationEvent.EDITION_NOTE, draft.editionNote()));
+    List<Long> selected = new ArrayList<>();
+    source.ifPresent(draft -> selected.addAll(draft.event().files()));
     if (release.draftFiles().isEmpty()) {
-      release.offered().stream()
-          .limit(1)
-          .forEach(file -> fields.add("files", Long.toString(file.file().place())));
+      release.offered().stream().limit(1).forEach(file -> selected.add(file.file().place()));
     }
+    long withdrawn = release.status().withdrawal().map(JournalEntry::place).orElse(0L);
+    if (source.filter(draft -> draft.number() < withdrawn).isPresent()) {
+      selected.removeAll(withdrawnFiles(release));
+    }
+    selected.forEach(place -> fields.add("files", Long.toString(place)));
     return new FormData(fields);
+  }
+
+  private static List<Long> withdrawnFiles(ReleaseView release) {
+    return release
+        .status()
+        .latest()
+        .filter(edition -> release.status().withdrawal().isPresent())
+        .map(edition -> edition.content().event().files())
+        .orElse(List.of());
   }
 
   static PublicationCommand command(String review, String step, FormData form) {
@@ -133,21 +158,24 @@ public record PrepareReleasePage(
                         new Question.Pick(
                             answer.id(), answer.label(), form.is("answer", answer.id())))
                 .toList(),
-        release.offered().stream().map(file -> pick(file, form)).toList(),
-        release.rules().document().isEmpty() || !release.rules().withheldIf().isEmpty()
+        release.offered().stream().map(file -> pick(release, file, form)).toList(),
+        CorrectionGuide.files(view, release).alwaysRequired().isEmpty()
             ? PublicationUrls.attach(view, release)
             : "",
+        CorrectionGuide.of(view, release),
         questions,
         UUID.randomUUID().toString(),
         ErrorSummary.of(errors));
   }
 
-  private static Question.Pick pick(ReleaseView.OfferedFile offered, FormData form) {
+  private static Question.Pick pick(
+      ReleaseView release, ReleaseView.OfferedFile offered, FormData form) {
     String place = Long.toString(offered.file().place());
     return new Question.Pick(
         place,
         offered.version().map(number -> offered.label() + ", version " + number + ": ").orElse("")
-            + offered.file().name(),
+            + offered.file().name()
+            + (withdrawnFiles(release).contains(offered.file().place()) ? " (withdrawn)" : ""),
         form.all("files").contains(place));
   }
 }

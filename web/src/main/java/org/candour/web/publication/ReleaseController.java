@@ -80,7 +80,7 @@ public class ReleaseController {
     PublicationView view = view(security);
     ReleaseView release = release(view);
     return release.canManage() && !release.isRuledOut()
-        ? prepareForm(200, view, PrepareReleasePage.initial(release), List.of())
+        ? prepareForm(200, view, PrepareReleasePage.initial(view.caseView(), release), List.of())
         : PageResponses.redirectTo(PublicationUrls.tab(view.caseView()));
   }
 

@@ -51,6 +51,7 @@ public record ReleasePanel(
     List<ChecklistLine> checklist,
     List<ReleaseArticle> preview,
     List<ReleaseSearch> search,
+    List<CorrectionGuide> guide,
     String matchReason,
     List<Published> published,
     List<String> editions,
@@ -128,6 +129,7 @@ public record ReleasePanel(
             .stream()
             .toList(),
         release.search().stream().toList(),
+        release.canManage() ? CorrectionGuide.of(caseView, release) : List.of(),
         status
             .submitted()
             .map(sent -> ReleaseDraft.text(sent, PublicationEvent.MATCH_REASON))

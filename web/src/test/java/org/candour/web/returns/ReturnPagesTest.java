@@ -337,7 +337,10 @@ class ReturnPagesTest {
                 view ->
                     view.assessment().reviews().get(0).steps().stream()
                         .filter(step -> step.step().owner() instanceof Owner.ByAgency)
-                        .filter(step -> step.step() instanceof Step.Obligation duty && duty.answers().isEmpty())
+                        .filter(
+                            step ->
+                                step.step() instanceof Step.Obligation duty
+                                    && duty.answers().isEmpty())
                         .map(step -> render(sentReturn(view, step), FormData.empty(), List.of())))
             .findFirst()
             .orElseThrow();
@@ -357,6 +360,10 @@ class ReturnPagesTest {
         List.of(),
         Optional.of(
             new ReturnView.Sent(
-                entry.place(), "Sam Field", entry.metadata().happened(), "Done", Optional.empty())));
+                entry.place(),
+                "Sam Field",
+                entry.metadata().happened(),
+                "Done",
+                Optional.empty())));
   }
 }
