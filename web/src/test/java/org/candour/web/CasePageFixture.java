@@ -23,6 +23,7 @@ import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.body.Actor;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
+import org.candour.domain.body.Post;
 import org.candour.domain.body.Seat;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Appointments;
@@ -61,6 +62,7 @@ import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.BusinessSitting;
 import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 
@@ -316,6 +318,45 @@ public final class CasePageFixture {
 
   private CaseView view(Caller caller, List<JournalEntry> history, List<PaperStatus> papers) {
     return view(caller, history, papers, Engine.assess(caseFile(), NOW, NOW));
+  }
+
+  /**
+   * Returns the whole case for a member of the business unit who holds no seat and no other post.
+   */
+  public CaseView viewAsClerk() {
+    PersonId clerk = new PersonId("clerk");
+    for (Post post : framework.posts().values()) {
+      appoint(clerk, post.agency().orElse("team"), new HoldsPost(post.id()));
+      if (Authority.at(NOW, caseFile().frameworks(), caseFile().appointments())
+          .isBusinessUnit(clerk)) {
+        break;
+      }
+      appointments.remove(appointments.size() - 1);
+    }
+    CaseView all = view();
+    return new CaseView(
+        all.caller(),
+        all.id(),
+        all.reference(),
+        all.title(),
+        all.framework(),
+        all.frameworks(),
+        all.assessment(),
+        all.history(),
+        all.meetings(),
+        all.names(),
+        all.unseen(),
+        all.withheld(),
+        all.partly(),
+        all.answered(),
+        all.theirs(),
+        List.copyOf(Engine.reportOnlyTasks(caseFile(), all.assessment(), clerk)),
+        all.papers(),
+        all.toDeclare(),
+        all.limited(),
+        all.family(),
+        all.accessManagement(),
+        all.tag());
   }
 
   /** Returns the whole case with another assessment. */

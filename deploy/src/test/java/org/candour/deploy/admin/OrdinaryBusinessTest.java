@@ -43,6 +43,7 @@ import org.candour.application.files.FileStorageConfig;
 import org.candour.application.files.FileView;
 import org.candour.application.files.IncomingFile;
 import org.candour.application.minutes.MinutesPaper;
+import org.candour.application.minutes.MinutesPart;
 import org.candour.application.minutes.MinutesView;
 import org.candour.application.publication.PublicPageService;
 import org.candour.application.request.ReferenceDataCache;
@@ -532,6 +533,21 @@ class OrdinaryBusinessTest {
     assertThat(published(id).toString()).doesNotContain("Wardens", "lively");
     done(by("clerk", new BusinessCommand.PublishMeeting(false)));
     assertThat(published(id).withdrawn()).isTrue();
+  }
+
+  @Test
+  void the_chair_confirms_every_item_of_the_draft_even_one_without_an_outcome() {
+    hold(VOTERS);
+    MinutesView draft = minute("clerk", new MinutesCommand.SendMinutes(Optional.empty()));
+    MinutesView confirmed =
+        minute(
+            "chair",
+            new MinutesCommand.AnswerMinutes(draft.sent().orElseThrow().place(), true, ""));
+
+    assertThat(confirmed.parts().stream().map(MinutesPart::title))
+        .contains("Domestic homicide reviews")
+        .containsExactlyElementsOf(draft.parts().stream().map(MinutesPart::title).toList());
+    assertThat(confirmed.parts()).noneMatch(MinutesPart::kept);
   }
 
   @Test

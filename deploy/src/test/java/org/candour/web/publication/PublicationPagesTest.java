@@ -283,6 +283,7 @@ class PublicationPagesTest {
         view.partly(),
         view.answered(),
         view.theirs(),
+        view.reportOnly(),
         view.papers(),
         view.toDeclare(),
         view.limited(),

@@ -34,6 +34,7 @@ import org.candour.engine.text.CaseEntryFormatter;
  * @param partly the sequence numbers of the redacted entries
  * @param answered the sequence numbers of answers that only their authors may correct
  * @param theirs the available actions that are assigned to the viewer
+ * @param reportOnly those of them that the viewer can only report once their owners have done them
  * @param papers the papers of the case's reviews, with who may see each
  * @param toDeclare the declarations the viewer must make before any of the case is shown
  * @param limited the reviews that this person does not read in full
@@ -58,6 +59,7 @@ public record CaseView(
     Set<Long> partly,
     Set<Long> answered,
     List<AssignedTask> theirs,
+    List<AssignedTask> reportOnly,
     List<PaperStatus> papers,
     List<CaseAccessRules.Declaration> toDeclare,
     Set<String> limited,
@@ -72,6 +74,7 @@ public record CaseView(
     partly = Set.copyOf(partly);
     answered = Set.copyOf(answered);
     theirs = LazyList.orCopy(theirs);
+    reportOnly = LazyList.orCopy(reportOnly);
     papers = List.copyOf(papers);
     toDeclare = List.copyOf(toDeclare);
   }
@@ -111,6 +114,7 @@ public record CaseView(
         partly,
         answered,
         List.copyOf(AssignedTask.all(assessment)),
+        List.of(),
         papers,
         toDeclare,
         Set.of(),
@@ -140,6 +144,11 @@ public record CaseView(
   /** Returns whether the offered action is assigned to the viewer. */
   public boolean isTheirs(String review, Offer offer) {
     return theirs.contains(new AssignedTask(review, offer.step(), offer.act()));
+  }
+
+  /** Returns whether the viewer can only report the offered action, rather than take it. */
+  public boolean isReportOnly(String review, Offer offer) {
+    return reportOnly.contains(new AssignedTask(review, offer.step(), offer.act()));
   }
 
   /** Returns a formatter for the case's entries that shows people by name. */

@@ -63,6 +63,7 @@ public record CaseViewBuilder(RequestContext request) {
         visible.partly(),
         answered(visible.journal()),
         new LazyList<>(() -> List.copyOf(Engine.assignedTasks(caseFile, assessment, person))),
+        new LazyList<>(() -> List.copyOf(Engine.reportOnlyTasks(caseFile, assessment, person))),
         visible.papers(),
         visible.toDeclare(),
         visible.limited(),

@@ -145,6 +145,10 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
             answers.put(part, new Value.Text(text));
           }
         });
+    // An empty note records that a standing item was in the draft, so that the chair gets it too.
+    generator.business().agenda().stream()
+        .filter(item -> !item.item().isTouched())
+        .forEach(item -> answers.putIfAbsent(item.item().id(), new Value.Text("")));
     JournalEntry entry =
         new BodyJournal(context, body).add(meeting, new MinutesSent(meeting, chair, answers));
     rows.keySet()

@@ -90,7 +90,7 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
             .collect(Collectors.toMap(MinutesGenerator.Part::id, part -> part));
     Optional<MinutesGenerator> then =
         MinutesGenerator.of(request, body, meeting, Optional.of(sent.at()));
-    // A standing item with no outcome and no notes was not taken, and is not minuted.
+    // Minutes that were sent without a standing item must not gain it afterwards.
     Set<String> untaken =
         then.stream()
             .flatMap(known -> known.business().items().stream())
@@ -172,7 +172,7 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
         .orElse(Map.of())
         .forEach(
             (part, value) -> {
-              if (value.open() instanceof Value.Text text) {
+              if (value.open() instanceof Value.Text text && !text.text().isEmpty()) {
                 before.put(part, text.text());
               }
             });

@@ -56,7 +56,7 @@ record RequiredReasons(Step step, Facts facts) {
         "why",
         "“"
             + step.name()
-            + "Enter a reason for “"
+            + "” needs a reason"
             + (because.isEmpty() ? "" : ", because " + String.join(", and ", because))
             + ".");
   }

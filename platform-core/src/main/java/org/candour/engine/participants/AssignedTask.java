@@ -1,9 +1,13 @@
 package org.candour.engine.participants;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
@@ -42,6 +46,56 @@ public record AssignedTask(String review, String step, Offer.Act act) {
                             offer -> may(person, review, offer, authority, caseFile, assessment))
                         .map(offer -> of(review, offer)))
             .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /**
+   * Returns the actions that a member of the business unit can only report afterwards, because they
+   * belong to a role that this person does not hold.
+   */
+  public static Set<AssignedTask> reportOnly(
+      PersonId person, CaseFile caseFile, Assessment assessment) {
+    Authority authority =
+        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
+    if (!authority.isBusinessUnit(person)) {
+      return Set.of();
+    }
+    Set<AssignedTask> tasks = new HashSet<>();
+    for (ReviewStatus review : assessment.all()) {
+      Optional<Owner.ResolutionContext> seats =
+          caseFile
+              .frameworks()
+              .version(review.version())
+              .map(version -> authority.seats(version, assessment.facts()));
+      for (Offer offer : review.offers()) {
+        List<Owner> owners =
+            review.step(offer.step()).stream()
+                .flatMap(step -> requiredOwners(step, offer.act(), assessment))
+                .filter(owner -> !(owner instanceof Owner.Outside))
+                .toList();
+        if (!owners.isEmpty()
+            && seats.isPresent()
+            && owners.stream().noneMatch(o -> o.isHeldBy(person, authority.day(), seats.get()))) {
+          tasks.add(of(review, offer));
+        }
+      }
+    }
+    return Set.copyOf(tasks);
+  }
+
+  /** Returns the roles of which even the business unit needs one to act; none if it needs none. */
+  private static Stream<Owner> requiredOwners(
+      StepStatus status, Offer.Act act, Assessment assessment) {
+    if (act == Offer.Act.DO && status.step() instanceof Step.Obligation duty) {
+      if (duty.owner() instanceof Owner.ByAgency) {
+        return status.agencies().stream().map(agency -> new Owner.OfAgency(agency, agency));
+      }
+      return duty.metByMeetingOf().isPresent() ? Stream.empty() : Stream.of(duty.owner());
+    }
+    return act == Offer.Act.DECIDE
+            || act == Offer.Act.ENDORSE
+            || act == Offer.Act.SETTLE_DISAGREEMENT
+        ? permittedOwners(status, act, assessment)
+        : Stream.empty();
   }
 
   private static boolean may(

@@ -8,6 +8,7 @@ import org.candour.application.returns.Respondents;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.web.common.Link;
@@ -25,6 +26,15 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
     view.assessment().reviews().stream()
         .filter(review -> view.reads(review.review()))
         .forEach(review -> notices.addAll(sentBack(review)));
+    for (StepStatus step : new DependentSteps(view).outdated()) {
+      notices.add(
+          Link.to(
+              "“"
+                  + step.step().doneName()
+                  + "” relates to a decision that was withdrawn. If it must be done again, withdraw"
+                  + " this entry to reopen the task",
+              base + "/history#entry-" + step.place().orElseThrow()));
+    }
     int findings = view.assessment().findings().size();
     if (findings > 0) {
       notices.add(

@@ -18,6 +18,7 @@ import org.candour.domain.rule.Reason;
  * @param asksWhy whether a rule can be overridden with a reason
  * @param seen the version tag for optimistic locking
  * @param key the idempotency key
+ * @param onlyBy who must do it, if the user can only report it; otherwise empty
  */
 public record CommandOptionFields(
     boolean report,
@@ -27,7 +28,8 @@ public record CommandOptionFields(
     String why,
     String whyError,
     String seen,
-    String key) {
+    String key,
+    String onlyBy) {
   static final String HAPPENED = "happened";
   private static final String WHY = "why";
   private static final String SEEN = "seen";
@@ -44,7 +46,14 @@ public record CommandOptionFields(
         formData.text(WHY),
         FieldError.messageFor(WHY, wrong),
         seen,
-        UUID.randomUUID().toString());
+        UUID.randomUUID().toString(),
+        "");
+  }
+
+  /** Returns a copy that offers only to report what this owner has done. */
+  public CommandOptionFields reportingFor(String owner) {
+    return new CommandOptionFields(
+        true, happened, happenedError, asksWhy, why, whyError, seen, key, owner);
   }
 
   /**

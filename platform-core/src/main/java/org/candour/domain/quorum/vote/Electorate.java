@@ -38,7 +38,8 @@ public record Electorate(Optional<String> seatTag, String label, boolean inRoomO
         .toList();
   }
 
-  Headcount among(List<Attendee> present) {
+  /** Returns the attendees who have a vote, and why the others have none. */
+  public Headcount among(List<Attendee> present) {
     return Headcount.of(present, this::refusal);
   }
 

@@ -11,6 +11,9 @@ public sealed interface Voting
   /** Evaluates the poll. Invalid votes are left out of the count and refused with a reason. */
   VoteVerdict evaluate(Poll poll);
 
+  /** Returns who may vote under this rule. */
+  Electorate electorate();
+
   /** Describes the rule. */
   String words();
 

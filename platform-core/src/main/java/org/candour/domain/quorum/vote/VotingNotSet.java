@@ -28,6 +28,14 @@ public record VotingNotSet(Optional<Voting> recommended, boolean adopted) implem
         NOT_SET + votes + recommended.map(voting -> recommendationResult(voting, poll)).orElse(""));
   }
 
+  @Override
+  public Electorate electorate() {
+    return recommended
+        .filter(voting -> adopted)
+        .map(Voting::electorate)
+        .orElse(Electorate.members());
+  }
+
   private static String recommendationResult(Voting voting, Poll poll) {
     boolean met = voting.evaluate(poll).state() == VoteVerdict.State.CARRIED;
     return recommendation(voting)

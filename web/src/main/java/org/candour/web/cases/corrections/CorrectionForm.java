@@ -20,6 +20,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.rule.Reason;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CorrectableEntry;
+import org.candour.web.cases.DependentSteps;
 import org.candour.web.common.Urls;
 import org.candour.web.form.AnswerLine;
 import org.candour.web.form.CommandOptionFields;
@@ -112,6 +113,8 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
         Question.Parts.of(WHEN, formData),
         FieldError.messageFor(WHEN, wrong),
         withdraws(),
+        new DependentSteps(view)
+            .of(originalEntry()).stream().map(step -> step.step().doneName()).toList(),
         formData.carried(),
         dateWarnings().map(DateWarnings::asked).orElse(""),
         CommandOptionFields.of(formData, false, view.tag(), wrong),

@@ -12,6 +12,7 @@ import org.candour.web.form.Question;
  * @param withdrawable whether the whole entry may be withdrawn
  * @param field the field to correct; empty until chosen
  * @param questions the question to answer again; empty when correcting the time or withdrawing
+ * @param dependents the completed steps that relied on this entry
  * @param sure the dates that the user is asked to confirm
  */
 public record CorrectionPage(
@@ -31,6 +32,7 @@ public record CorrectionPage(
     Question.Parts when,
     String whenError,
     boolean withdraws,
+    List<String> dependents,
     List<HiddenField> carried,
     String sure,
     CommandOptionFields commandOptions,

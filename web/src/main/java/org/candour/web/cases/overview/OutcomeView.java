@@ -11,6 +11,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewOutcome;
+import org.candour.web.cases.DependentSteps;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.reports.ReportSummary;
@@ -30,9 +31,10 @@ public record OutcomeView(String decision, String outcome, List<String> details,
             + LondonTime.format(outcome.decided().day())
             + decision.takenBy(view.assessment().facts()).map(by -> " by " + by.said()).orElse("")
             + ".");
+    List<StepStatus> outdated = new DependentSteps(view).outdated();
     review.steps().stream()
         .filter(step -> reportsOn(step.step(), decision.step()))
-        .forEach(step -> completion(step).ifPresent(details::add));
+        .forEach(step -> completion(step, outdated.contains(step)).ifPresent(details::add));
     if (wasSentUnsigned(review, view)) {
       details.add("The chair has not signed off the report in Candour.");
     }
@@ -70,7 +72,7 @@ public record OutcomeView(String decision, String outcome, List<String> details,
         && step.labels().stage().equals(decision.labels().stage());
   }
 
-  private static Optional<String> completion(StepStatus step) {
+  private static Optional<String> completion(StepStatus step, boolean outdated) {
     boolean late = step.due().stream().anyMatch(due -> due.state() == StepDeadline.State.MET_LATE);
     return step.met()
         .map(
@@ -78,7 +80,8 @@ public record OutcomeView(String decision, String outcome, List<String> details,
                 step.step().doneName()
                     + " on "
                     + LondonTime.format(when.day())
-                    + (late ? ", after its due date." : "."));
+                    + (late ? ", after its due date." : ".")
+                    + (outdated ? " That was for an earlier decision, which was withdrawn." : ""));
   }
 
   private static Optional<Link> meeting(StepStatus decision, CaseView view) {

@@ -14,11 +14,13 @@ import org.candour.application.command.ReviewCommand;
 import org.candour.application.request.Caller;
 import org.candour.domain.body.Agency;
 import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.ReasonView;
@@ -56,14 +58,9 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
         FieldError.messageFor("agency", wrong),
         AnswerLine.of(known(), knownFacts().values()),
         into.map(v -> CaseHeader.url(caller, v.reference()) + "/facts").orElse(""),
-        fields().stream()
-            .map(
-                f ->
-                    Question.of(
-                        FormAnswers.FACT + f.id(), f, Optional.empty(), true, formData, wrong))
-            .toList(),
+        fields().stream().map(f -> factQuestion(f, wrong)).toList(),
         type.referral().asks().stream()
-            .filter(a -> !isFamilyQuestion(a))
+            .filter(a -> !isFamilyQuestion(a) && !isFact(a))
             .map(a -> question(a, wrong))
             .toList(),
         answers(),
@@ -94,19 +91,90 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
     return family().isPresent() && ReferralFamilyForm.canAnswer(question.field());
   }
 
-  /** Returns the answers to the referral's questions, including the one made from the relatives. */
+  /** Whether the question is also one of the case details, where it is asked instead. */
+  private boolean isFact(PathwayQuestion question) {
+    return type.referral().facts().contains(question.field().id()) && !isFamilyQuestion(question);
+  }
+
+  /** Returns the answers to the referral's questions, wherever on the form they were given. */
   private FormAnswers questionAnswers() {
-    Optional<PathwayQuestion> asked = familyQuestion();
-    if (asked.isEmpty()) {
-      return FormAnswers.of(asks(), formData);
-    }
-    FormAnswers others =
-        FormAnswers.of(asks().stream().filter(a -> !isFamilyQuestion(a)).toList(), formData);
-    FormAnswers family = family().orElseThrow().answer(asked.get());
-    Map<String, Value> values = new LinkedHashMap<>(others.values());
-    values.putAll(family.values());
+    List<PathwayQuestion> asks = asks();
+    List<FormAnswers> parts = new ArrayList<>();
+    asks.stream().filter(this::isFact).map(this::answerFromFact).forEach(parts::add);
+    parts.add(
+        FormAnswers.of(
+            asks.stream().filter(a -> !isFamilyQuestion(a) && !isFact(a)).toList(), formData));
+    familyQuestion().ifPresent(asked -> parts.add(family().orElseThrow().answer(asked)));
+    Map<String, Value> values = new LinkedHashMap<>();
+    parts.forEach(part -> values.putAll(part.values()));
+    return new FormAnswers(values, parts.stream().flatMap(part -> part.errors().stream()).toList());
+  }
+
+  private FormAnswers answerFromFact(PathwayQuestion question) {
+    String id = question.field().id();
+    Map<String, Value> answer =
+        allFacts().said(id).map(value -> Map.of(id, value.open())).orElse(Map.of());
     return new FormAnswers(
-        values, Stream.concat(others.errors().stream(), family.errors().stream()).toList());
+        answer,
+        question.validate(answer).filter(reason -> !isInvalid(id)).stream()
+            .map(reason -> FieldError.of(reason, factControl(id)))
+            .toList());
+  }
+
+  private boolean isInvalid(String fact) {
+    return !FieldError.messageFor(FormAnswers.FACT + fact, facts().errors()).isEmpty();
+  }
+
+  /** Returns the name of a fact's control; empty if the fact is known, and so has none. */
+  private String factControl(String fact) {
+    return fields().stream().anyMatch(f -> f.id().equals(fact)) ? FormAnswers.FACT + fact : "";
+  }
+
+  private Question factQuestion(Field fact, List<FieldError> wrong) {
+    String name = FormAnswers.FACT + fact.id();
+    if (decidesEligibility(fact)) {
+      return Question.of(name, fact, Optional.empty(), false, formData, wrong).asRequired();
+    }
+    Optional<PathwayQuestion> asked =
+        type.referral().asks().stream().filter(a -> a.field().id().equals(fact.id())).findFirst();
+    return Question.of(
+        name,
+        fact,
+        asked.flatMap(PathwayQuestion::rule),
+        asked.map(a -> a.mustBe().isEmpty()).orElse(true),
+        formData,
+        wrong);
+  }
+
+  /** Whether the referral is always refused while this fact is unknown. */
+  private boolean decidesEligibility(Field fact) {
+    return type.rule().level() == Enforcement.REFUSE
+        && type.onlyWhen().stream().flatMap(ReferralForm::neededBy).anyMatch(fact.id()::equals);
+  }
+
+  /** Returns the facts that must be known for a condition to be met. */
+  private static Stream<String> neededBy(Criterion condition) {
+    if (condition instanceof Criterion.All) {
+      return condition.subConditions().stream().flatMap(ReferralForm::neededBy);
+    }
+    Stream<Criterion> tests =
+        condition instanceof Criterion.None
+            ? condition.subConditions().stream()
+            : Stream.of(condition);
+    return tests.filter(Criterion.FactIs.class::isInstance).flatMap(Criterion::factIds);
+  }
+
+  private List<FieldError> missingFacts() {
+    Facts facts = allFacts();
+    return fields().stream()
+        .filter(f -> decidesEligibility(f) && !isInvalid(f.id()))
+        .filter(f -> facts.of(f.id()).open() instanceof Value.NotKnown)
+        .map(
+            f ->
+                FieldError.input(
+                    FormAnswers.FACT + f.id(),
+                    "“" + f.label() + "” needs an answer for this type of review."))
+        .toList();
   }
 
   private boolean needsOverrideReason(List<FieldError> wrong) {
@@ -202,6 +270,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
     }
     wrong.addAll(concurrentEdits());
     wrong.addAll(facts().errors());
+    wrong.addAll(missingFacts());
     wrong.addAll(dateWarnings().errors());
     wrong.addAll(questionAnswers().errors());
     wrong.addAll(CommandOptionFields.validate(formData));
@@ -220,11 +289,12 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
   /** Maps a refusal reason from the engine to the field it concerns. */
   FieldError errors(Reason reason) {
     String field = reason.field().orElse("");
-    boolean asked = type.referral().asks().stream().anyMatch(a -> a.field().id().equals(field));
+    boolean asked =
+        type.referral().asks().stream().anyMatch(a -> a.field().id().equals(field) && !isFact(a));
     String control =
         asked
             ? FormAnswers.ANSWER + field
-            : type.referral().facts().contains(field) ? FormAnswers.FACT + field : ownField(field);
+            : type.referral().facts().contains(field) ? factControl(field) : ownField(field);
     return FieldError.of(reason, control);
   }
 
@@ -245,6 +315,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
     lines.addAll(
         AnswerLine.of(
             asks().stream()
+                .filter(a -> !isFact(a))
                 .filter(a -> !isFamilyQuestion(a) || family().orElseThrow().relatives().isEmpty())
                 .map(PathwayQuestion::field)
                 .toList(),

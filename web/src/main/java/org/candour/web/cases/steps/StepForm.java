@@ -126,12 +126,19 @@ final class StepForm {
         asksReason,
         formData.text("reason"),
         FieldError.messageFor("reason", wrong),
-        CommandOptionFields.of(formData, needsOverrideReason(wrong), view.tag(), wrong),
+        commandOptions(wrong),
         ErrorSummary.of(wrong),
         notice,
         ReportSummary.sentAt(view, place.review(), place.step()).stream().toList(),
         answeredByReport(),
         documents(wrong));
+  }
+
+  private CommandOptionFields commandOptions(List<FieldError> wrong) {
+    CommandOptionFields fields =
+        CommandOptionFields.of(formData, needsOverrideReason(wrong), view.tag(), wrong);
+    Owner owner = stepStatus.takenBy(view.assessment().facts()).orElse(stepStatus.step().owner());
+    return view.isReportOnly(place.review(), offer) ? fields.reportingFor(owner.said()) : fields;
   }
 
   private StepDocuments documents(List<FieldError> wrong) {

@@ -1,16 +1,22 @@
 package org.candour.web.meetings.decision;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Constitution;
+import org.candour.domain.quorum.Headcount;
+import org.candour.domain.quorum.UncountedAttendee;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.CastingVote;
+import org.candour.domain.quorum.vote.Electorate;
 import org.candour.domain.quorum.vote.Poll;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.quorum.vote.VoteVerdict;
@@ -37,12 +43,38 @@ record BallotFields(
   private static final String VOTE = "vote-";
   private static final String CASTING = "casting-vote";
 
-  private List<Attendee> voters() {
+  /** Returns those present in a voting seat, whether or not they have a vote on this item. */
+  private List<Attendee> members() {
     Map<PersonId, Attendee> voters = new LinkedHashMap<>();
     item.sitting().present().stream()
         .filter(a -> a.as().seated() && a.seat().isPresent() && a.terms().votes())
         .forEach(a -> voters.putIfAbsent(a.person(), a));
     return List.copyOf(voters.values());
+  }
+
+  private Headcount headcount() {
+    return constitution()
+        .map(c -> c.voting().electorate())
+        .orElse(Electorate.members())
+        .among(item.sitting().present());
+  }
+
+  /** Returns those whose vote the engine will count, each in a seat that gives them one. */
+  private List<Attendee> voters() {
+    return headcount().heads().stream().map(person -> person.seats().get(0)).toList();
+  }
+
+  /** Explains, for each member or deputy who has no vote on this item, why not. */
+  List<String> withoutVote() {
+    Set<PersonId> listed = new HashSet<>(voters().stream().map(Attendee::person).toList());
+    List<String> reasons = new ArrayList<>();
+    for (UncountedAttendee uncounted : headcount().notCounted()) {
+      Attendee attendee = uncounted.attendee();
+      if (attendee.as().seated() && listed.add(attendee.person())) {
+        reasons.add(name(attendee) + " " + uncounted.why() + ".");
+      }
+    }
+    return reasons;
   }
 
   List<DecisionPage.Ballot> list() {
@@ -89,9 +121,9 @@ record BallotFields(
         .toList();
   }
 
-  /** Returns the names of the voters who have yet to declare their interests in a case. */
+  /** Returns the names of the members who have yet to declare their interests in a case. */
   List<String> undeclaredVoters(String reference) {
-    return voters().stream()
+    return members().stream()
         .filter(voter -> meeting.undeclaredCases(voter.person()).contains(reference))
         .map(this::name)
         .toList();
@@ -99,7 +131,7 @@ record BallotFields(
 
   /** Whether members are present and the policy says who chairs them. */
   boolean needsChair() {
-    return !voters().isEmpty() && constitution().flatMap(Constitution::chairRule).isPresent();
+    return !members().isEmpty() && constitution().flatMap(Constitution::chairRule).isPresent();
   }
 
   /** Validates the submitted votes. */

@@ -129,6 +129,7 @@ record DecisionForm(
             .map(t -> new AnswerLine(t.test().name(), TestView.label(t.finding().answer())))
             .toList(),
         ballots().list(),
+        ballots().withoutVote(),
         ballots().rule(),
         FieldError.messageFor("votes", wrong),
         adoptable(),
@@ -291,7 +292,7 @@ record DecisionForm(
           FieldError.input(
               "votes",
               Sentence.and(undeclared)
-                  + " must declare any interests before voting. The meeting page has a link to record each declaration"));
+                  + " must declare any interests before the vote. The meeting page has a link to record each declaration"));
     }
     if (item.sitting().chair().isEmpty() && ballots().needsChair()) {
       wrong.add(

@@ -20,6 +20,7 @@ import org.candour.web.meetings.ChallengeView;
  * @param settles the disagreement that it settles; empty for an ordinary decision
  * @param challenges the scrutineer's unanswered challenges in the case
  * @param earlier the decisions that this one responds to
+ * @param withoutVote why each member who is present but has no vote has none
  * @param adoptable the reports without effect that this decision may adopt
  * @param ladder where a disagreement is escalated; empty if the framework sets no path or there is
  *     no higher level
@@ -48,6 +49,7 @@ public record DecisionPage(
     List<Question> questions,
     List<AnswerLine> tests,
     List<Ballot> ballots,
+    List<String> withoutVote,
     String voting,
     String votesError,
     List<Question.Pick> adoptable,

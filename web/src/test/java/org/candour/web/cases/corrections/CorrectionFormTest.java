@@ -1,5 +1,6 @@
 package org.candour.web.cases.corrections;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,17 +8,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.CorrectionCommand;
 import org.candour.application.request.Caller;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.time.OnDate;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.CaseNotices;
 import org.candour.web.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -127,5 +136,67 @@ class CorrectionFormTest {
 
   private static JournalEntry entry(CaseView view, Class<?> what) {
     return view.history().stream().filter(e -> what.isInstance(e.what())).findFirst().orElseThrow();
+  }
+
+  @Test
+  void warns_before_and_after_withdrawing_a_decision_that_later_entries_depend_on() {
+    CasePageFixture scenes = CasePageFixture.withStep("stockport", "chair-decision").advance();
+    Step.Decision panel = (Step.Decision) scenes.type.step("panel-decision").orElseThrow();
+    Sitting met = scenes.meeting(panel).status().items().get(0).sitting();
+    Optional<Sitting> chaired =
+        Optional.of(
+            new Sitting(
+                met.body(),
+                met.meeting(),
+                met.item(),
+                met.place(),
+                met.hash(),
+                Optional.of(met.present().get(0).person()),
+                met.present(),
+                met.votes(),
+                met.withdrawn(),
+                met.filled(),
+                met.aside()));
+    decide(scenes, panel.id(), "scr-consideration", chaired);
+    decide(scenes, "service-director-recommendation", "scr-required", Optional.empty());
+    String later = scenes.type.step("service-director-recommendation").orElseThrow().doneName();
+    JournalEntry decision = entry(scenes.view(), DecisionEvent.DecisionMade.class);
+    CorrectionForm form =
+        form(scenes.view(), scenes.caller(), decision, "field", "withdrawn").orElseThrow();
+
+    assertThat(form.page(List.of()).dependents()).containsExactly(later);
+    assertThat(render("check", form)).contains("Later entries depend on this one");
+    assertThat(notices(scenes)).doesNotContain("a decision that was withdrawn");
+
+    scenes.with(
+        new Corrected(
+            decision.place(),
+            Corrected.WITHDRAWN,
+            Map.of(Corrected.WITHDRAWN, new Value.YesNo(true))));
+    assertThat(notices(scenes)).contains(later + "” relates to a decision that was withdrawn");
+
+    decide(scenes, panel.id(), "scr-consideration", chaired);
+    assertThat(notices(scenes)).doesNotContain("a decision that was withdrawn");
+  }
+
+  private static String notices(CasePageFixture scenes) {
+    return new CaseNotices(scenes.view(), "/case", Map.of()).links().toString();
+  }
+
+  private static void decide(
+      CasePageFixture scenes, String step, String option, Optional<Sitting> sitting) {
+    Facts facts = scenes.view().assessment().facts();
+    List<PathwayQuestion> asks =
+        scenes.type.step(step).orElseThrow().asks().stream()
+            .filter(question -> question.applies(option, facts))
+            .toList();
+    scenes.reported(
+        new DecisionEvent.DecisionMade(
+            "review-1",
+            step,
+            option,
+            CasePageFixture.answers(asks, 0, true),
+            sitting,
+            Optional.empty()));
   }
 }

@@ -9,6 +9,7 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
@@ -16,6 +17,7 @@ import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
+import org.candour.web.form.Question;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,5 +138,57 @@ class ReferralFormTest {
     assertThat(askingForFamily("answer-family-none", "yes", "relative-1-name", "Sam").errors())
         .extracting(FieldError::control)
         .contains("answer-family");
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void asks_each_question_once(CasePageFixture scenes) {
+    ReferralPage page =
+        ReferralForm.of(scenes.type, scenes.caller(), FormData.empty()).page("/refer", List.of());
+
+    assertThat(Stream.concat(page.facts().stream(), page.asks().stream()).map(Question::label))
+        .doesNotHaveDuplicates();
+  }
+
+  private static ReferralForm domesticHomicide(Map<String, String> fields) {
+    CasePageFixture fixture =
+        CasePageFixture.all()
+            .filter(each -> each.type.id().equals("domestic-homicide-rapid-review"))
+            .findFirst()
+            .orElseThrow();
+    return ReferralForm.of(
+        fixture.type, fixture.caller(), new FormData(new MultivaluedHashMap<>(fields)));
+  }
+
+  @Test
+  void a_case_detail_answers_the_same_question_of_the_referral() {
+    ReferralForm form =
+        domesticHomicide(
+            Map.of(
+                "fact-domestic-death", "yes",
+                "fact-dhr-route", "police-notice",
+                "answer-written-notice", "yes",
+                "answer-reason", "A death at home."));
+
+    assertThat(form.errors())
+        .extracting(FieldError::control)
+        .noneMatch(control -> control.startsWith("fact-") || control.startsWith("answer-"));
+    assertThat(form.command().answers())
+        .containsEntry("dhr-route", new Value.Choice("police-notice"))
+        .containsEntry("written-notice", new Value.YesNo(true));
+  }
+
+  @Test
+  void marks_the_case_details_that_it_needs_and_points_to_those_left_blank() {
+    ReferralForm form = domesticHomicide(Map.of());
+
+    assertThat(form.page("/refer", List.of()).facts())
+        .filteredOn(Question::required)
+        .extracting(Question::name)
+        .containsExactlyInAnyOrder("fact-domestic-death", "fact-dhr-route");
+    assertThat(form.errors())
+        .extracting(FieldError::control)
+        .contains("fact-domestic-death", "fact-dhr-route")
+        .doesNotContain("answer-dhr-route", "answer-written-notice");
   }
 }

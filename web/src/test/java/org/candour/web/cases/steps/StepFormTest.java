@@ -8,18 +8,29 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.ProgressCommand;
+import org.candour.domain.body.Actor;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.Engine;
 import org.candour.engine.assessment.Offer;
+import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.Ruling;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
@@ -206,5 +217,41 @@ class StepFormTest {
         TestPageRenderer.page(
             "cases/steps/facts.vm", CaseHeader.subpage(view, "Facts"), form.page(List.of()));
     assertTrue(html.contains(" checked"), html);
+  }
+
+  @Test
+  void offers_the_business_unit_to_do_now_only_what_the_engine_lets_it_do() {
+    List<Boolean> offered = new ArrayList<>();
+    for (CasePageFixture scenes : CasePageFixture.all().toList()) {
+      CaseView view = scenes.viewAsClerk();
+      for (Offer offer : view.assessment().reviews().get(0).offers()) {
+        Step step = scenes.type.step(offer.step()).orElseThrow();
+        if (offer.act() == Offer.Act.DO && !(step.owner() instanceof Owner.ByAgency)) {
+          String html = render(scenes, view, offer, FormData.empty(), List.of());
+          if (html.contains("How are you recording this?")) {
+            boolean now = html.contains("I am doing it now");
+            assertThat(now).as("%s: %s", scenes, step.id()).isEqualTo(clerkMayDo(scenes, step));
+            assertThat(html).contains(now ? "value=\"act\" checked" : "value=\"report\" checked");
+            offered.add(now);
+          }
+        }
+      }
+    }
+    assertThat(offered).contains(true, false);
+  }
+
+  private static boolean clerkMayDo(CasePageFixture scenes, Step step) {
+    Proposal proposal =
+        new Proposal(
+            List.of(
+                new ProgressEvent.StepDone(
+                    "review-1", step.id(), Optional.empty(), Optional.empty(), Map.of())),
+            new AtInstant(CasePageFixture.NOW),
+            CasePageFixture.NOW,
+            new Actor(new PersonId("clerk"), "Business unit"),
+            EntryBasis.ACT,
+            Optional.empty());
+    return !(Engine.validate(scenes.caseFile(), proposal) instanceof Ruling.Refused refused
+        && refused.reasons().stream().anyMatch(reason -> reason.says().contains("can do this")));
   }
 }

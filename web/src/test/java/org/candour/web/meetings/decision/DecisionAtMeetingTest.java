@@ -4,18 +4,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.command.AgendaCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingViewFixture;
+import org.candour.domain.body.Actor;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.quorum.vote.Poll;
+import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.engine.Engine;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.engine.validation.Proposal;
 import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
+import org.candour.web.meetings.MeetingPage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class DecisionAtMeetingTest {
   private final CasePageFixture kent =
@@ -141,5 +160,124 @@ class DecisionAtMeetingTest {
         .contains("chairing");
     fields.putSingle("basis", "report");
     assertThat(FieldError.messageFor("", form().errors())).isEmpty();
+  }
+
+  @Test
+  void offers_no_vote_to_a_second_holder_of_a_seat_and_says_so() {
+    ItemStanding item = meeting.status().items().get(0);
+    Attendee first =
+        item.sitting().present().stream()
+            .filter(a -> a.terms().votes() && a.terms().places() == 1)
+            .findFirst()
+            .orElseThrow();
+    List<Attendee> present = new ArrayList<>(item.sitting().present());
+    present.add(
+        new Attendee(
+            new PersonId("second"),
+            first.agency(),
+            first.agencyTags(),
+            first.posts(),
+            first.seat(),
+            first.seatTags(),
+            first.as(),
+            first.mode(),
+            "Sam Second",
+            first.terms()));
+    present.forEach(a -> fields.putSingle("vote-" + a.person().value(), "AYE"));
+    DecisionForm form =
+        DecisionForm.of(
+                meeting,
+                attendedBy(item, present),
+                kent.view(),
+                kent.caller(),
+                new FormData(fields))
+            .orElseThrow();
+
+    assertThat(((AgendaCommand.DecideItem) form.command()).votes())
+        .extracting(vote -> vote.person().value())
+        .contains(first.person().value())
+        .doesNotContain("second");
+    assertThat(FieldError.messageFor("votes", form.errors())).isEmpty();
+    assertThat(
+            TestPageRenderer.page(
+                "meetings/decision/answer.vm",
+                MeetingPage.subpage(kent.caller(), meeting, "Decide"),
+                form.page(List.of())))
+        .contains("Sam Second is attending for a place that is already filled.")
+        .doesNotContain("name=\"vote-second\" type=\"radio\"");
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#all")
+  void offers_only_votes_that_the_voting_rule_accepts(CasePageFixture scenes) {
+    Facts facts = scenes.view().assessment().facts();
+    for (Step.Decision step : scenes.decidedByBodies()) {
+      MeetingView held = scenes.meeting(step);
+      ItemStanding item = held.status().items().get(0);
+      List<Attendee> present = item.sitting().present();
+      present.forEach(a -> fields.putSingle("vote-" + a.person().value(), "AYE"));
+      Optional<String> business = step.businessIn(facts);
+      Constitution rules = scenes.framework.bodies().get(held.status().body()).on(business);
+      List<Vote> votes =
+          new BallotFields(held, item, business, facts, new FormData(fields)).votes();
+
+      assertThat(
+              rules
+                  .voting()
+                  .evaluate(new Poll(rules.body().seatsFor(facts), present, votes))
+                  .refused())
+          .isEmpty();
+    }
+  }
+
+  private static ItemStanding attendedBy(ItemStanding item, List<Attendee> present) {
+    Sitting was = item.sitting();
+    return new ItemStanding(
+        item.item(),
+        item.caseId(),
+        item.review(),
+        item.step(),
+        item.quorum(),
+        item.chair(),
+        item.designatedChair(),
+        item.mayChair(),
+        item.underChair(),
+        new Sitting(
+            was.body(),
+            was.meeting(),
+            was.item(),
+            was.place(),
+            was.hash(),
+            was.chair(),
+            present,
+            was.votes(),
+            was.withdrawn(),
+            was.filled(),
+            was.aside()),
+        item.concluded(),
+        item.invited());
+  }
+
+  @Test
+  void says_in_a_whole_sentence_why_an_online_meeting_needs_a_reason() {
+    Proposal proposal =
+        new Proposal(
+            List.of(
+                new DecisionEvent.DecisionMade(
+                    "review-1",
+                    "decision",
+                    "lcspr",
+                    Map.of(),
+                    Optional.of(meeting.status().items().get(0).sitting()),
+                    Optional.empty())),
+            new AtInstant(CasePageFixture.NOW),
+            CasePageFixture.NOW,
+            new Actor(kent.caller().who().person(), "Business unit"),
+            EntryBasis.REPORT,
+            Optional.empty());
+
+    assertThat(Engine.validate(kent.caseFile(), proposal).toString())
+        .contains(
+            "“Rapid review decision” needs a reason, because no member is attending in person.");
   }
 }

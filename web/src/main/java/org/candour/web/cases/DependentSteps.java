@@ -1,0 +1,96 @@
+package org.candour.web.cases;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.DecisionEvent.DecisionMade;
+import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+
+/** Finds the completed steps that relied on an earlier entry. Withdrawing it reopens none. */
+public record DependentSteps(CaseView view) {
+
+  /** Returns the steps that were completed later and depend on the step that this entry met. */
+  public List<StepStatus> of(JournalEntry entry) {
+    return status(entry).flatMap(StepStatus::place).equals(Optional.of(entry.place()))
+        ? completedAfter(entry).toList()
+        : List.of();
+  }
+
+  /** Returns the steps that were completed for a decision that was withdrawn and not repeated. */
+  public List<StepStatus> outdated() {
+    return view.history().stream()
+        .filter(JournalEntry::effective)
+        .flatMap(this::outdatedBy)
+        .distinct()
+        .toList();
+  }
+
+  private Stream<StepStatus> outdatedBy(JournalEntry withdrawal) {
+    if (!(withdrawal.what() instanceof Corrected corrected)
+        || !corrected.field().equals(Corrected.WITHDRAWN)) {
+      return Stream.empty();
+    }
+    return view.history().stream()
+        .filter(entry -> entry.place() == corrected.place() && isSupersededDecision(entry))
+        .flatMap(this::completedAfter)
+        .filter(step -> step.place().orElseThrow() < withdrawal.place());
+  }
+
+  private boolean isSupersededDecision(JournalEntry entry) {
+    Optional<String> option =
+        entry.what() instanceof DecisionMade made
+            ? Optional.of(made.option())
+            : entry.what() instanceof DisagreementSettled settled
+                ? Optional.of(settled.option())
+                : Optional.empty();
+    return option.isPresent() && !status(entry).flatMap(StepStatus::outcome).equals(option);
+  }
+
+  private Optional<StepStatus> status(JournalEntry entry) {
+    return ReviewStepKey.from(entry.what())
+        .flatMap(key -> view.assessment().review(key.review()).flatMap(r -> r.step(key.step())));
+  }
+
+  private Stream<StepStatus> completedAfter(JournalEntry entry) {
+    return ReviewStepKey.from(entry.what()).stream()
+        .filter(key -> view.reads(key.review()))
+        .flatMap(
+            key ->
+                view.assessment().review(key.review()).stream()
+                    .flatMap(review -> following(review, key.step())))
+        .filter(step -> step.place().filter(place -> place > entry.place()).isPresent());
+  }
+
+  private static Stream<StepStatus> following(ReviewStatus review, String first) {
+    Set<String> reached = new HashSet<>(Set.of(first));
+    boolean grew = true;
+    while (grew) {
+      grew = false;
+      for (StepStatus status : review.steps()) {
+        if (prerequisites(status.step()).anyMatch(reached::contains)) {
+          grew |= reached.add(status.step().id());
+        }
+      }
+    }
+    reached.remove(first);
+    return review.steps().stream().filter(status -> reached.contains(status.step().id()));
+  }
+
+  private static Stream<String> prerequisites(Step step) {
+    return Stream.concat(
+        step.guard().prerequisites().map(StepGuard.After::step),
+        step instanceof Step.Endorsement endorsement
+            ? Stream.of(endorsement.of())
+            : Stream.empty());
+  }
+}
