@@ -10208,6 +10208,7 @@ components:
         step: { type: string }
         approved: { type: integer, description: "The number of the version that is signed off." }
         commentsFrom: { type: array, items: { type: string }, description: "The bodies to which a draft may be sent." }
+        missingSections: { type: array, items: { type: string }, description: "The headings of the policy's template that the latest version lacks. Absent if there is no template or no readable text." }
         versions: { type: array, items: { $ref: "#/components/schemas/DocumentVersion" } }
         circulations: { type: array, items: { $ref: "#/components/schemas/DraftCirculation" } }
         comments: { type: array, items: { $ref: "#/components/schemas/DraftComment" } }

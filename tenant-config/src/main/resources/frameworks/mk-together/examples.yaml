@@ -2360,6 +2360,33 @@ examples:
     when: { decide: inspection-received, option: monitor, present: [assurance/council-adults, assurance/health, assurance/police], answers: { update-due: 2026-05-29 } }
     then: { steps: { plan-update: open }, due: { MK-Q-11: 2026-05-29 } }
 
+  serious-violence-report-considered:
+    name: The Assurance Group considers the update on the Serious Violence Duty and can ask for more information
+    rules: [MK-Q-12]
+    review: serious-violence-report
+    given: [{ at: 2026-03-02, by: assurance/health, refer: serious-violence-report, answers: { report-due: 2026-05-29 } }, { by: assurance/health, do: received }]
+    rows:
+      - { when: { decide: assurance-given, option: assured, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { received: met, assurance-given: met } } }
+      - { when: { decide: assurance-given, option: more-needed, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { due: { MK-Q-12: 2026-05-29 } } }
+
+  domestic-abuse-report-considered:
+    name: The Assurance Group considers the update on the Domestic Abuse Duty and can ask for more information
+    rules: [MK-Q-12]
+    review: domestic-abuse-report
+    given: [{ at: 2026-03-02, by: assurance/health, refer: domestic-abuse-report, answers: { report-due: 2026-05-29 } }, { by: assurance/health, do: received }]
+    rows:
+      - { when: { decide: assurance-given, option: assured, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { received: met, assurance-given: met } } }
+      - { when: { decide: assurance-given, option: more-needed, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { due: { MK-Q-12: 2026-05-29 } } }
+
+  rough-sleeping-report-considered:
+    name: The Assurance Group considers the report on rough sleeping and can ask for more information
+    rules: [MK-Q-13]
+    review: rough-sleeping-report
+    given: [{ at: 2026-03-02, by: assurance/health, refer: rough-sleeping-report, answers: { report-due: 2026-05-29 } }, { by: assurance/health, do: received }]
+    rows:
+      - { when: { decide: assurance-given, option: assured, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { received: met, assurance-given: met } } }
+      - { when: { decide: assurance-given, option: more-needed, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { due: { MK-Q-13: 2026-05-29 } } }
+
   dispute-facilitated:
     name: The scrutineer facilitates a dispute only if the partners have no majority view
     rules: [MK-J-04]

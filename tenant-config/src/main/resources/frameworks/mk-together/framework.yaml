@@ -379,6 +379,7 @@ bodies:
       serious-violence-update:
         duty: Update received on the Serious Violence Duty
         who: assurance
+        opens: serious-violence-report
         rule: MK-Q-12
         says: The Assurance Group receives annual updates on compliance with the Serious Violence Duty and the Domestic Abuse Duty.
         cites: Handbook, Assurance terms of reference
@@ -386,10 +387,11 @@ bodies:
         assumed: A year is a calendar year.
         at least: 1
         in each: year
-      domestic-abuse-update: { duty: Update received on the Domestic Abuse Duty, who: assurance, rule: MK-Q-12, at least: 1, in each: year }
+      domestic-abuse-update: { duty: Update received on the Domestic Abuse Duty, who: assurance, opens: domestic-abuse-report, rule: MK-Q-12, at least: 1, in each: year }
       rough-sleeping-assurance:
         duty: Assurance sought on the safeguarding of rough sleepers
         who: assurance
+        opens: rough-sleeping-report
         rule: MK-Q-13
         says: The Assurance Group seeks assurance that the safeguarding needs of rough sleepers are being met.
         cites: Handbook, Assurance terms of reference
@@ -3344,6 +3346,120 @@ reviews:
         options: { approved: Approved, amend: { name: Send it back for changes, reopens: written } }
         if they disagree: not set
         asks: { period-report: { name: Report, takes: document, rule: MK-Q-09, signs off: written } }
+
+  serious-violence-report:
+    name: Serious Violence Duty update
+    concept: report
+    rule: MK-Q-12
+    matter: yes
+    reference prefix: SVD
+    register: Serious Violence Duty updates
+    columns: [period-covered, report-due]
+    next agenda: [assurance-given]
+    referral:
+      rule: MK-Q-12
+      by: assurance
+      asks:
+        period-covered: { name: Period covered, takes: short text, rule: MK-Q-12 }
+        report-due: { name: Draft due, takes: date, personal: no, rule: MK-Q-12 }
+    steps:
+      received:
+        duty: Update received
+        task: Attach the update
+        done: Update received
+        who: assurance
+        phase: Awaiting the update
+        rule: MK-Q-12
+        by: { answer: report-due }
+        asks:
+          period-report: { name: Report, takes: document, rule: MK-Q-12 }
+      assurance-given:
+        decision: Assurance Group's view on the update
+        task: Consider the update
+        done: Update considered
+        who: assurance
+        phase: Awaiting consideration
+        after: [received]
+        rule: MK-Q-12
+        options: { assured: Assured, more-needed: { name: More information is needed, reopens: received } }
+        if they disagree: not set
+        asks: { period-report: { name: Report, takes: document, rule: MK-Q-12, signs off: received } }
+
+  domestic-abuse-report:
+    name: Domestic Abuse Duty update
+    concept: report
+    rule: MK-Q-12
+    matter: yes
+    reference prefix: DAD
+    register: Domestic Abuse Duty updates
+    columns: [period-covered, report-due]
+    next agenda: [assurance-given]
+    referral:
+      rule: MK-Q-12
+      by: assurance
+      asks:
+        period-covered: { name: Period covered, takes: short text, rule: MK-Q-12 }
+        report-due: { name: Draft due, takes: date, personal: no, rule: MK-Q-12 }
+    steps:
+      received:
+        duty: Update received
+        task: Attach the update
+        done: Update received
+        who: assurance
+        phase: Awaiting the update
+        rule: MK-Q-12
+        by: { answer: report-due }
+        asks:
+          period-report: { name: Report, takes: document, rule: MK-Q-12 }
+      assurance-given:
+        decision: Assurance Group's view on the update
+        task: Consider the update
+        done: Update considered
+        who: assurance
+        phase: Awaiting consideration
+        after: [received]
+        rule: MK-Q-12
+        options: { assured: Assured, more-needed: { name: More information is needed, reopens: received } }
+        if they disagree: not set
+        asks: { period-report: { name: Report, takes: document, rule: MK-Q-12, signs off: received } }
+
+  rough-sleeping-report:
+    name: Rough sleeping assurance report
+    concept: report
+    rule: MK-Q-13
+    matter: yes
+    reference prefix: RSA
+    register: Rough sleeping assurance reports
+    columns: [period-covered, report-due]
+    next agenda: [assurance-given]
+    referral:
+      rule: MK-Q-13
+      by: assurance
+      asks:
+        period-covered: { name: Period covered, takes: short text, rule: MK-Q-13 }
+        report-due: { name: Draft due, takes: date, personal: no, rule: MK-Q-13 }
+    steps:
+      received:
+        duty: Update received
+        task: Attach the update
+        done: Update received
+        who: assurance
+        phase: Awaiting the update
+        rule: MK-Q-13
+        by: { answer: report-due }
+        asks:
+          period-report: { name: Report, takes: document, rule: MK-Q-13 }
+      assurance-given:
+        decision: Assurance Group's view on the update
+        task: Consider the update
+        done: Update considered
+        who: assurance
+        phase: Awaiting consideration
+        after: [received]
+        rule: MK-Q-13
+        options: { assured: Assured, more-needed: { name: More information is needed, reopens: received } }
+        if they disagree: not set
+        asks: { period-report: { name: Report, takes: document, rule: MK-Q-13, signs off: received } }
 
   child-death-annual-report:
     name: Child Death Group annual report

@@ -194,7 +194,7 @@ public class Casework {
   }
 
   public DocumentService documents() {
-    return new DocumentService(runner, queries);
+    return new DocumentService(runner, queries, attachments);
   }
 
   public ReportService reports() {

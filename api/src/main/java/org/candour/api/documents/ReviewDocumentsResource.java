@@ -48,7 +48,7 @@ public class ReviewDocumentsResource {
         .documents()
         .view(callers.tenantUser(partnership), reference)
         .filter(view -> view.caseView().assessment().review(review).isPresent())
-        .map(view -> ReviewDocumentsResponse.of(view, review))
+        .map(view -> ReviewDocumentsResponse.of(view, review, casework.documents()))
         .orElseThrow(ProblemException::notFound);
   }
 
@@ -66,6 +66,6 @@ public class ReviewDocumentsResource {
     return OutcomeResponses.withoutETag(
         casework.documents().execute(user, reference, command, options),
         Response.Status.OK,
-        view -> ReviewDocumentsResponse.of(view, review));
+        view -> ReviewDocumentsResponse.of(view, review, casework.documents()));
   }
 }

@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
+import org.candour.application.documents.DocumentService;
 import org.candour.application.documents.DocumentView;
 import org.candour.application.documents.DocumentsView;
 import org.candour.domain.journal.CommentEvent;
@@ -26,6 +27,7 @@ public record ReviewDocumentsResponse(List<DocumentResponse> documents) implemen
       String step,
       Optional<Integer> approved,
       List<String> commentsFrom,
+      Optional<List<String>> missingSections,
       List<VersionResponse> versions,
       List<CirculationResponse> circulations,
       List<CommentResponse> comments) {}
@@ -64,12 +66,15 @@ public record ReviewDocumentsResponse(List<DocumentResponse> documents) implemen
       Optional<Boolean> accepted,
       Optional<String> reply) {}
 
-  static ReviewDocumentsResponse of(DocumentsView view, String review) {
+  static ReviewDocumentsResponse of(DocumentsView view, String review, DocumentService service) {
     return new ReviewDocumentsResponse(
-        view.of(review).stream().map(document -> of(view, document)).toList());
+        view.of(review).stream()
+            .map(document -> of(view, document, service.missingSections(view, document)))
+            .toList());
   }
 
-  private static DocumentResponse of(DocumentsView all, DocumentView view) {
+  private static DocumentResponse of(
+      DocumentsView all, DocumentView view, Optional<List<String>> missingSections) {
     ReviewDocument document = view.document();
     return new DocumentResponse(
         document.id(),
@@ -77,6 +82,7 @@ public record ReviewDocumentsResponse(List<DocumentResponse> documents) implemen
         document.step().id(),
         view.approved().map(approved -> approved.version().number()),
         document.rules().commentsFrom(),
+        missingSections,
         view.versions().stream().map(ReviewDocumentsResponse::of).toList(),
         view.rounds().stream().map(ReviewDocumentsResponse::of).toList(),
         view.comments().stream().map(comment -> of(all, view, comment)).toList());

@@ -10,6 +10,8 @@ import org.candour.application.command.CommandOptions;
 import org.candour.application.command.CommentCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
+import org.candour.application.files.AttachmentSearch;
+import org.candour.application.files.FileView;
 import org.candour.application.reports.LetterheadService;
 import org.candour.application.request.Caller;
 import org.candour.application.request.CommandRunner;
@@ -29,7 +31,24 @@ import org.candour.engine.documents.CommentTask;
  * Queries on the documents of a case, and commands on their comments. {@link AttachmentService}
  * stores the versions.
  */
-public record DocumentService(CommandRunner runner, QueryRunner queries) {
+public record DocumentService(
+    CommandRunner runner, QueryRunner queries, AttachmentSearch attachments) {
+  /**
+   * Returns the headings of the policy's template that the latest version lacks. Empty if there is
+   * no template, or no version whose text can be read.
+   */
+  public Optional<List<String>> missingSections(DocumentsView all, DocumentView document) {
+    List<String> headings = document.document().rules().template();
+    return document
+        .latest()
+        .filter(latest -> !headings.isEmpty() && latest.state() == FileView.State.OPENS)
+        .flatMap(
+            latest ->
+                attachments.missingFrom(
+                    all.caseView().caller().who().partnership(),
+                    latest.version().file().id(),
+                    headings));
+  }
 
   /** Returns the documents and logs the access. Empty if the user has no access to the case. */
   public Optional<DocumentsView> view(TenantUser user, String reference) {

@@ -68,6 +68,23 @@ public record AttachmentSearch(Store store, Optional<FileKeys> keys) {
     return find(partnership, Form.CONTENT, matcher);
   }
 
+  /** Returns the phrases that one file lacks; empty if it has no text that could be read. */
+  public Optional<List<String>> missingFrom(
+      PartnershipId partnership, String file, List<String> phrases) {
+    return keys.flatMap(
+            secret ->
+                store
+                    .inTransactionWithRetry(
+                        tx -> tx.repository(FileTextRepository.class).words(partnership, file))
+                    .map(text -> decrypt(text, secret.of(partnership))))
+        .filter(words -> !words.isBlank())
+        .map(
+            words ->
+                phrases.stream()
+                    .filter(phrase -> !words.contains(" " + SearchNormaliser.of(phrase)))
+                    .toList());
+  }
+
   private Matches find(PartnershipId partnership, Form form, Predicate<String> matcher) {
     if (keys.isEmpty()) {
       return Matches.NONE;

@@ -1,6 +1,9 @@
 package org.candour.persistence.sql;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.store.files.FileTextRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
@@ -41,12 +44,26 @@ public record SqlFileTextRepository(Sql sql) implements FileTextRepository {
             + (form == Form.WORDS ? "t.words" : "t.content")
             + ATTACHED
             + " and t.file > ? order by t.file limit ?",
-        row ->
-            new EncryptedText(
-                row.getString(1),
-                row.getString(2),
-                ByteString.of(row.getBytes(3)),
-                ByteString.of(row.getBytes(4))),
+        SqlFileTextRepository::text,
         List.of(partnership.value(), file, most));
+  }
+
+  @Override
+  public Optional<EncryptedText> words(PartnershipId partnership, String file) {
+    return sql
+        .query(
+            "select f.id, e.subject, f.sealed_key, t.words" + ATTACHED + " and t.file = ?",
+            SqlFileTextRepository::text,
+            List.of(partnership.value(), file))
+        .stream()
+        .findFirst();
+  }
+
+  private static EncryptedText text(ResultSet row) throws SQLException {
+    return new EncryptedText(
+        row.getString(1),
+        row.getString(2),
+        ByteString.of(row.getBytes(3)),
+        ByteString.of(row.getBytes(4)));
   }
 }

@@ -500,4 +500,18 @@ class AttachedFilesTest {
     new AttachmentIndexer(db.here(), db.store(), VAULT).indexUnread(10);
     assertThat(search(ground, "manager", "oquillfeather")).containsExactly(ground.reference());
   }
+
+  @Test
+  void is_checked_for_the_headings_of_a_template(TestStore db) {
+    Fixture ground = Fixture.on(db);
+    byte[] report =
+        "1. WHAT HAPPENED\nA fall, and good care in practice.".getBytes(StandardCharsets.UTF_8);
+    FileView file = done(ground.attach("manager", ground.theCase(), sent("report.txt", report)));
+    FileView unreadable = done(ground.attach("manager", ground.theCase(), sent("a.pdf", pdf(99))));
+    AttachmentSearch texts = new AttachmentSearch(db.store(), Optional.of(VAULT.keys()));
+    List<String> headings = List.of("What happened", "Good practice");
+    assertThat(texts.missingFrom(db.here(), file.id(), headings))
+        .contains(List.of("Good practice"));
+    assertThat(texts.missingFrom(db.here(), unreadable.id(), headings)).isEmpty();
+  }
 }

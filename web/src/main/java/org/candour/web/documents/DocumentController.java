@@ -18,6 +18,7 @@ import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.documents.DocumentView;
 import org.candour.application.documents.DocumentsView;
 import org.candour.application.request.Caller;
 import org.candour.domain.journal.EntryBasis;
@@ -102,9 +103,9 @@ public class DocumentController {
               reference,
               DocumentUrls.page(view.caller(), reference, review, document)));
     }
-    DocumentPage page =
-        DocumentPage.of(
-            all, all.find(review, document).orElseThrow(NotFoundException::new), data, errors);
+    DocumentView shown = all.find(review, document).orElseThrow(NotFoundException::new);
+    List<String> missing = casework.documents().missingSections(all, shown).orElse(List.of());
+    DocumentPage page = DocumentPage.of(all, shown, missing, data, errors);
     return pages.show(
         status,
         "documents/document.vm",

@@ -42,6 +42,7 @@ public record DocumentPage(
     String key,
     boolean draft,
     List<VersionLine> versions,
+    List<String> missingSections,
     List<UploadForm> upload,
     List<Link> task,
     List<Circulation> circulations,
@@ -90,7 +91,11 @@ public record DocumentPage(
       List<Question.Pick> choices) {}
 
   static DocumentPage of(
-      DocumentsView all, DocumentView document, FormData form, List<FieldError> errors) {
+      DocumentsView all,
+      DocumentView document,
+      List<String> missingSections,
+      FormData form,
+      List<FieldError> errors) {
     CaseView view = all.caseView();
     ReviewStatus review = view.assessment().review(document.review()).orElseThrow();
     String url =
@@ -112,6 +117,7 @@ public record DocumentPage(
             .sorted(Comparator.comparingLong(version -> -version.version().place()))
             .map(version -> VersionLine.of(view, version))
             .toList(),
+        missingSections,
         document.mayManage()
             ? List.of(UploadForm.of(view, review, document.document(), List.of(), url, errors))
             : List.of(),

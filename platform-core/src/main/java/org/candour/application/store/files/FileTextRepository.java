@@ -1,6 +1,7 @@
 package org.candour.application.store.files;
 
 import java.util.List;
+import java.util.Optional;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 
@@ -25,6 +26,9 @@ public interface FileTextRepository {
 
   /** Stores a file's text, unless the file was erased. */
   void put(PartnershipId partnership, String file, ByteString words, ByteString content);
+
+  /** Returns the normalised text of one file, if it is stored. */
+  Optional<EncryptedText> words(PartnershipId partnership, String file);
 
   /** Returns the texts of the files whose ids come after the given one, in order. */
   List<EncryptedText> after(PartnershipId partnership, Form form, String file, int most);
