@@ -9380,7 +9380,7 @@ components:
         total: { type: integer, format: int64 }
     Action:
       type: object
-      required: [reference, action, what, review, agency, agencyName, by, state, reports, evidence, said, awaitsCheck, checks]
+      required: [reference, action, what, review, agency, agencyName, by, state, reports, evidence, said, awaitsCheck, checks, committed]
       additionalProperties: false
       properties:
         reference: { type: string }
