@@ -197,6 +197,13 @@ public record EditTarget(EditorKind look, String at, String part, String focus) 
         .orElse(true);
   }
 
+  /** Returns the path that identifies this target without a rule, if it is a step's own limit. */
+  public Optional<String> inlineLimitPath(EditablePolicy policy) {
+    return part.equals(FormFieldFactory.LIMIT)
+        ? InlineTimeLimit.pathIn(policy, at)
+        : Optional.empty();
+  }
+
   /** Returns whether there is a form, so that the user need not edit YAML. */
   public boolean hasForm() {
     return look != EditorKind.TEXT_ONLY;

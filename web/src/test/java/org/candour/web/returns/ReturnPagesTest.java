@@ -44,6 +44,7 @@ class ReturnPagesTest {
   private static Optional<StepStatus> step(CaseView view) {
     return view.assessment().reviews().get(0).steps().stream()
         .filter(step -> step.step().owner() instanceof Owner.ByAgency)
+        .filter(step -> step.step().asks().stream().anyMatch(question -> !question.isDocument()))
         .findFirst();
   }
 

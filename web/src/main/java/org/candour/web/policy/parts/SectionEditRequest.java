@@ -73,6 +73,10 @@ record SectionEditRequest(String at, String rule, boolean adding, boolean only) 
             && editTarget.focus().isEmpty()
             && !editTarget.at().equals(EditablePolicy.parentPath(at));
     String part = whole ? editTarget.at() : at;
+    if (!whole && !adding && !only && !EditTarget.of(policy, at, "").equals(editTarget)) {
+      // The step also has a list of limits, and the URL has no rule to tell them apart.
+      part = editTarget.inlineLimitPath(policy).orElse(at);
+    }
     boolean alone = only || (whole && !EditTarget.of(policy, part, "").equals(editTarget));
     String spot = part.replace(' ', '_').replaceAll("\\[(\\d+)]", "~$1");
     return draft.url()
