@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -21,16 +24,27 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The demo users")
 class PeopleTest {
   @Test
-  void have_only_roles_that_their_framework_defines() {
+  void have_only_roles_that_their_framework_defines() throws IOException {
     List<String> strangers = new ArrayList<>();
     for (DemoUser demoUser : DemoUser.all()) {
       Framework framework = BundledFrameworks.framework(demoUser.partnership());
-      assertFalse(demoUser.holds().isEmpty(), demoUser.name());
+      assertFalse(demoUser.holds().isEmpty() && !isAppointedToAReview(demoUser), demoUser.name());
       demoUser.holds().stream()
           .filter(h -> !fits(h, framework))
           .forEach(h -> strangers.add(demoUser.name() + ": " + h.holding().orElse("")));
     }
     assertEquals(List.of(), strangers);
+  }
+
+  /** A reviewer has no role until the demonstration appoints them. */
+  private static boolean isAppointedToAReview(DemoUser user) throws IOException {
+    return Files.readAllLines(
+            Path.of("src/main/resources/demonstration", user.partnership().value() + ".yaml"))
+        .stream()
+        .anyMatch(
+            line ->
+                line.contains("do: appoint-reviewer")
+                    && line.contains("candidate: " + user.name()));
   }
 
   private static boolean fits(InitialAppointment holder, Framework framework) {
