@@ -119,6 +119,10 @@ class AttacksIT extends AbstractHttpTestCase {
             "guide",
             "member",
             "promise",
+            "register",
+            "document",
+            "businessItem",
+            "release",
             "section")) {
       parts.put(part, "x");
     }

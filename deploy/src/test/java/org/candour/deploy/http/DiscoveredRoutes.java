@@ -8,7 +8,9 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,20 +21,23 @@ import java.util.stream.Stream;
  */
 record DiscoveredRoutes(List<Route> all) {
   private static final Pattern PART =
-      Pattern.compile("\\{\\s*([a-z]+)\\s*(?::(?:[^{}]|\\{[^}]*\\})*)?\\}");
+      Pattern.compile("\\{\\s*([A-Za-z]+)\\s*(?::\\s*((?:[^{}]|\\{[^}]*\\})*))?\\}");
+  private static final Pattern ALTERNATIVES = Pattern.compile("([a-z-]+)(?:\\|[a-z-]+)+");
 
   /** An HTTP method and path, with its query parameters. */
   record Route(String verb, String path, List<String> query) {
     /** Fills in the path parameters, and fails if one is missing. */
     String with(Map<String, String> parts) {
-      Matcher part = PART.matcher(path);
-      return part.replaceAll(
-          found ->
-              Matcher.quoteReplacement(
-                  Optional.ofNullable(parts.get(found.group(1)))
-                      .orElseThrow(
-                          () ->
-                              new AssertionError("say what stands for {" + found.group(1) + "}"))));
+      return PART.matcher(path).replaceAll(found -> Matcher.quoteReplacement(value(found, parts)));
+    }
+
+    /** A parameter that lists its values, such as {@code {form: book|check}}, takes the first. */
+    private static String value(MatchResult part, Map<String, String> parts) {
+      Matcher listed = ALTERNATIVES.matcher(Objects.toString(part.group(2), ""));
+      return listed.matches()
+          ? listed.group(1)
+          : Optional.ofNullable(parts.get(part.group(1)))
+              .orElseThrow(() -> new AssertionError("Give a value for {" + part.group(1) + "}"));
     }
 
     @Override
@@ -58,7 +63,7 @@ record DiscoveredRoutes(List<Route> all) {
 
   private static String path(Class<?> type, Method method, String below) {
     return Stream.of(type.getAnnotation(Path.class), method.getAnnotation(Path.class))
-        .filter(java.util.Objects::nonNull)
+        .filter(Objects::nonNull)
         .map(Path::value)
         .filter(part -> !part.isEmpty())
         .reduce(below, (path, part) -> path + "/" + part);

@@ -1,0 +1,167 @@
+package org.candour.deploy.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Reads the demo's cases, meetings and registers, and changes none of them. */
+@DisplayName("The pages after a decision and for ordinary business suit a phone and a keyboard:")
+class AfterDecisionPagesIT extends BrowserTest {
+  private static final String REPORT = "/reviews/review-1/documents/review-report";
+  private static final String RELEASE = "/reviews/review-1/publication/publication";
+
+  private final SoftAssertions softly = new SoftAssertions();
+  private Page page;
+
+  @BeforeEach
+  void openPage() {
+    page = page();
+  }
+
+  @AfterEach
+  void reportEveryFault() {
+    softly.assertAll();
+  }
+
+  @Test
+  void reviewer_and_costs() {
+    BrowserUser user = signedIn("mk-together", "Grace Adeyemi");
+    String reviewer = demoCase(user, "Raymond Tolley") + "/reviewer";
+    check(reviewer);
+    checkAll(
+        link("Add a candidate"),
+        link("Appoint Howard Teale"),
+        link("Record a cost or credit"),
+        link("Send a written request"));
+
+    user.signInAs("Miriam Aldous");
+    checkAll("/p/mk-together/work", reviewer);
+    check(link("Reply to request"));
+  }
+
+  @Test
+  void report_and_comments() {
+    BrowserUser user = signedIn("dudley", "Angela Dunn");
+    String aCase = demoCase(user, "Doreen Ashcroft");
+    checkAll(aCase + "/report", "/p/dudley/document-templates");
+
+    user.signInAs("Celia Norris");
+    check(aCase + REPORT);
+    user.assertShows("This does not say who must act");
+    check(aCase + "/reviews/review-1/steps/draft-report/do");
+
+    user.signInAs("Jo Stanton");
+    check(aCase + REPORT);
+  }
+
+  @Test
+  void family_contact() {
+    String contacts =
+        demoCase(signedIn("mk-together", "Grace Adeyemi"), "Raymond Tolley") + "/contacts";
+    checkAll(contacts, contacts + "/practitioner", contacts + "/lead");
+    check(contacts + "/people/relative-1");
+    checkAll(
+        link("Tell the family the publication date"),
+        link("Record a promise"),
+        link("Close this promise"),
+        link("Change contact details"));
+  }
+
+  @Test
+  void publication() {
+    BrowserUser user = signedIn("mk-together", "Grace Adeyemi");
+    String prepared = demoCase(user, "Dennis Harcourt");
+    String published = demoCase(user, "Maureen Oakes");
+    checkAll(
+        prepared + "/publication",
+        prepared + RELEASE,
+        published + "/publication",
+        published + RELEASE + "/withdraw",
+        "/p/mk-together/publications");
+  }
+
+  @Test
+  void public_page() {
+    check("/public/mk-together");
+    checkAll(link("Adult Fern"), link("Community Safety Partnership"));
+  }
+
+  @Test
+  void agenda_item() {
+    signedIn("mk-together", "Grace Adeyemi");
+    check("/p/mk-together/bodies/csp");
+    String item = link("Funding for night-time wardens");
+    String meeting = item.substring(0, item.indexOf("/business/"));
+    checkAll(
+        meeting,
+        meeting + "/add-item",
+        meeting + "/public",
+        item,
+        item + "/motion",
+        item + "/action",
+        item + "/papers");
+  }
+
+  @Test
+  void registers() {
+    signedIn("mk-together", "Grace Adeyemi");
+    check("/p/mk-together/business");
+    check(link("Assurance risk register"));
+    checkAll(link("Add to the register"), link("Too few health visitors"));
+  }
+
+  @Test
+  void impact_checks() {
+    String actions =
+        demoCase(signedIn("mk-together", "Grace Adeyemi"), "Edith Varley") + "/actions";
+    checkAll(actions, actions + "/recommendations/3", actions + "/2", actions + "/3");
+    checkAll(link("Record the impact check"), link("Set the date and method"));
+  }
+
+  private BrowserUser signedIn(String partnership, String name) {
+    BrowserUser user = new BrowserUser(page, partnership);
+    user.signInAs(name);
+    return user;
+  }
+
+  /** Searches for the case, because those of other tests may fill the first page of the list. */
+  private String demoCase(BrowserUser user, String name) {
+    user.open("/cases");
+    page.locator("main #text").fill(name);
+    page.locator("main .app-search__row button").click();
+    page.getByText("Show all cases").waitFor();
+    return link(name).replaceAll("[?#].*", "");
+  }
+
+  private String link(String text) {
+    return page.locator("main a:has-text('" + text + "')").first().getAttribute("href");
+  }
+
+  private void checkAll(String... urls) {
+    for (String url : urls) {
+      check(url);
+    }
+  }
+
+  private void check(String url) {
+    page.setViewportSize(1280, 900);
+    assertThat(page.navigate(url).status()).as(url).isEqualTo(200);
+    softly.check(() -> assertAccessible(page));
+    softly.check(() -> KeyboardChecker.assertOperable(page));
+
+    page.setViewportSize(375, 800);
+    softly.check(() -> assertAccessible(page));
+    softly
+        .assertThat(
+            page.evaluate(
+                "document.documentElement.scrollWidth - document.documentElement.clientWidth"))
+        .as("sideways scrolling on %s", url)
+        .isEqualTo(0);
+    screenshot(page, "narrow" + url.replaceAll("\\W+", "-"));
+  }
+}
