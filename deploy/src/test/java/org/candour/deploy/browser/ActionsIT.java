@@ -58,7 +58,7 @@ class ActionsIT extends BrowserTest {
     v.signInAs("Grace Adeyemi");
     page.navigate(aCase + "/actions/1");
     v.press("Sign off this action");
-    v.open("/actions?which=closed&text=ward+board");
+    v.open("/actions?which=closed&text=lead+on+the+ward+board");
     assertEquals(1, page.locator("tbody tr").count());
     assertAccessible(page);
     page.locator("a:has-text('View the board report')").click();

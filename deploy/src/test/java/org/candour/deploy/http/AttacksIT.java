@@ -130,10 +130,8 @@ class AttacksIT extends AbstractHttpTestCase {
     parts.put("place", "1");
     parts.put("number", "1");
     parts.put("version", "1");
-    parts.put("what", "give");
     parts.put("appointment", "1");
     parts.put("form", "attendance");
-    parts.put("change", "move");
     parts.put("spot", "1");
     return parts;
   }
