@@ -53,7 +53,17 @@ public class FileMaintenanceService {
               tx ->
                   tx.repository(PendingWorkRepository.class)
                       .partnershipsWith(PendingWorkRepository.Work.FILES))
-          .forEach(this::run);
+          .forEach(this::runOrLog);
+    }
+  }
+
+  /** One partnership's failure must not block the others. */
+  private void runOrLog(PartnershipId partnership) {
+    try {
+      run(partnership);
+      new AttachmentIndexer(partnership, store, storage).indexUnread(BATCH_SIZE);
+    } catch (RuntimeException e) {
+      LOG.log(Level.WARNING, e, () -> "File maintenance failed for " + partnership);
     }
   }
 
@@ -65,7 +75,6 @@ public class FileMaintenanceService {
                 tx.repository(FileRepository.class)
                     .removable(partnership, Clocks.now(clock).minus(ABANDONED_AFTER), BATCH_SIZE))
         .forEach(removal::remove);
-    new AttachmentIndexer(partnership, store, storage).indexUnread(BATCH_SIZE);
     if (storage.scanner().isPresent()) {
       List<FileRow> waiting =
           store.inTransactionWithRetry(
