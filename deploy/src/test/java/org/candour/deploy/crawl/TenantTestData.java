@@ -201,12 +201,12 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     attachTerms(unit, aCase, review);
     all.put("replaces", "1");
     all.put("number", "1");
+    ordinaryBusiness(unit, base, meeting, all); // first: a new item makes a pack's PDF out of date
     packed(unit, aCase + "/reviews/" + all.get("review") + "/packs");
     packed(unit, meeting + "/packs");
     all.put("keepNoteOnPack:part", "1");
     attached(unit, aCase); // so that a supplementary pack can be made
     attached(unit, meeting);
-    ordinaryBusiness(unit, base, meeting, all);
     minutes(unit, meeting, all);
     aReturn(story, review, all);
     all.put("action", "action-1");
