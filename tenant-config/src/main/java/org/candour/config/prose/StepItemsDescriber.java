@@ -47,7 +47,7 @@ record StepItemsDescriber(Step step, ClauseCollector clauses) {
         .forEach(
             question ->
                 add(
-                    "in place of",
+                    "asks",
                     "Responsibility",
                     "The list answers "
                         + FrameworkDisplayNames.quoted(question.field().label())
