@@ -111,6 +111,9 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   ActionPlanEvent.RecommendationAnswered.class,
                   new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
               Map.entry(
+                  ActionPlanEvent.ActionReported.Progress.COMMITTED,
+                  new Fallback(DECEMBER_26, ActionPlanEvent.ActionReported.Progress.UNDER_WAY)),
+              Map.entry(
                   ActionPlanEvent.MeasureSet.class,
                   new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
               Map.entry(

@@ -26,9 +26,14 @@ import org.candour.application.command.ProgressCommand;
 import org.candour.application.command.ReviewCommand;
 import org.candour.application.command.ScheduleCommand;
 import org.candour.application.command.TenantUser;
+import org.candour.application.files.AttachmentService;
+import org.candour.application.files.FileKeys;
+import org.candour.application.files.FileStorageConfig;
 import org.candour.application.journal.ProgressProjector;
 import org.candour.application.matters.MatterView;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.packs.PackService;
+import org.candour.application.packs.PackWorkTrigger;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.progress.OpenTaskRow;
 import org.candour.application.worklist.ChangeCursor;
@@ -46,6 +51,7 @@ import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.MatterAnswers;
+import org.candour.proof.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -75,8 +81,14 @@ class MattersTest {
     casework = new Casework(own.store(), new ReferenceDataCache(InstallationFixture.TEXTS), CLOCK);
     PartnershipProvisioner provisioner =
         new PartnershipProvisioner(own.store(), InstallationFixture.TEXTS, CLOCK);
-    assertThat(new DemoSeeder(null, provisioner, casework, new NoOpFilesAndPacks(), CLOCK).open())
-        .isEmpty();
+    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
+    FileStorageConfig storage =
+        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
+    DemoDocuments documents =
+        new DemoDocumentGenerator(
+            new AttachmentService(own.store(), cache, CLOCK, storage),
+            new PackService(own.store(), cache, CLOCK, storage, new PackWorkTrigger()));
+    assertThat(new DemoSeeder(null, provisioner, casework, documents, CLOCK).open()).isEmpty();
   }
 
   @AfterAll
