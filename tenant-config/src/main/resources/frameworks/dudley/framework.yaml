@@ -255,15 +255,6 @@ duties:
 
 # Duties that apply to every case, however it was referred.
 case duties:
-  family-promises:
-    duty: Promises to the family kept
-    task: Keep a promise to the family
-    done: Promises to the family kept
-    who: business-manager
-    for each: promise
-    rule: DU-S-02
-    even when closed: yes
-    set by case: The date is agreed with the family.
   care-death-notice:
     duty: Notice of the death of a looked-after child
     task: Notify the Secretary of State and Ofsted of the death
@@ -275,6 +266,15 @@ case duties:
     tells: [education-secretary, ofsted]
     even when closed: yes
     set by case: The framework does not set a deadline.
+  family-promises:
+    duty: Promises to the family kept
+    task: Keep a promise to the family
+    done: Promises to the family kept
+    who: business-manager
+    for each: promise
+    rule: DU-S-02
+    even when closed: yes
+    set by case: The date is agreed with the family.
 
 reviews:
   death-in-care:

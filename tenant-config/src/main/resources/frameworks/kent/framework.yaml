@@ -186,15 +186,6 @@ ladders:
 
 # Duties that apply to every case, whichever group considers it.
 case duties:
-  family-promises:
-    duty: Promises to the family kept
-    task: Keep a promise to the family
-    done: Promises to the family kept
-    who: partnership-manager
-    for each: promise
-    rule: KE-S-02
-    even when closed: yes
-    set by case: The date is agreed with the family.
   care-death-notice:
     duty: Notice of the death of a looked-after child
     task: Notify the Secretary of State and Ofsted of the death
@@ -206,6 +197,15 @@ case duties:
     tells: [education-secretary, ofsted]
     even when closed: yes
     set by case: The framework does not set a deadline.
+  family-promises:
+    duty: Promises to the family kept
+    task: Keep a promise to the family
+    done: Promises to the family kept
+    who: partnership-manager
+    for each: promise
+    rule: KE-S-02
+    even when closed: yes
+    set by case: The date is agreed with the family.
 
 papers:
   rapid-review-drafts:

@@ -705,15 +705,6 @@ ladders:
 
 # The council's duties in every case, whichever review follows.
 case duties:
-  family-promises:
-    duty: Promises to the family kept
-    task: Keep a promise to the family
-    done: Promises to the family kept
-    who: mk-together-team
-    for each: promise
-    rule: MK-S-01
-    even when closed: yes
-    set by case: The date is agreed with the family.
   serious-incident-notification:
     duty: Serious incident notification
     task: Submit the serious incident notification
@@ -759,6 +750,15 @@ case duties:
     tells: [education-secretary, ofsted]
     even when closed: yes
     set by case: The policy does not set a deadline.
+  family-promises:
+    duty: Promises to the family kept
+    task: Keep a promise to the family
+    done: Promises to the family kept
+    who: mk-together-team
+    for each: promise
+    rule: MK-S-01
+    even when closed: yes
+    set by case: The date is agreed with the family.
 
 reviews:
   child-rapid-review:

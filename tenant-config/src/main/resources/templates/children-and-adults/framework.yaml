@@ -168,15 +168,6 @@ duties:
     from the last time: yes
 
 case duties:
-  family-promises:
-    duty: Promises to the family kept
-    task: Keep a promise to the family
-    done: Promises to the family kept
-    who: business-manager
-    for each: promise
-    rule: NA-C-22
-    even when closed: yes
-    set by case: The date is agreed with the family.
   care-death-notice:
     duty: Death of a looked-after child notified
     task: Notify the national Panel of the looked-after child's death
@@ -206,6 +197,15 @@ case duties:
     tells: [education-secretary, ofsted]
     even when closed: yes
     set by case: Guidance does not set a deadline.
+  family-promises:
+    duty: Promises to the family kept
+    task: Keep a promise to the family
+    done: Promises to the family kept
+    who: business-manager
+    for each: promise
+    rule: NA-C-22
+    even when closed: yes
+    set by case: The date is agreed with the family.
 
 papers:
   rapid-review-drafts:

@@ -391,7 +391,7 @@ class ApiIT {
     JsonNode late =
         tried(
             "/frameworks/trial",
-            text.replaceFirst("(?m)^version:", "to be reviewed by: 2021-05-01\nversion:"));
+            text.replaceFirst("(?m)^to be reviewed by: .*", "to be reviewed by: 2021-05-01"));
     assertTrue(late.path("sound").asBoolean(), late::toString);
     assertTrue(
         late.path("warnings").findValuesAsText("path").contains("to be reviewed by"),

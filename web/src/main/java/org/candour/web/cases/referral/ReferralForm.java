@@ -320,6 +320,17 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
                 .map(PathwayQuestion::field)
                 .toList(),
             questionAnswers().values()));
+    // The form shows conditional questions before it knows whether they apply.
+    List<PathwayQuestion> applicable = asks();
+    type.referral().asks().stream()
+        .filter(a -> !applicable.contains(a) && !isFact(a))
+        .filter(a -> !formData.text(FormAnswers.ANSWER + a.field().id()).isEmpty())
+        .forEach(
+            a ->
+                lines.add(
+                    new AnswerLine(
+                        a.field().label(),
+                        "Your answer will not be saved, because this question does not apply to this referral.")));
     if (formData.is("basis", "report")) {
       CommandOptionFields.options(formData)
           .happened()

@@ -191,4 +191,13 @@ class ReferralFormTest {
         .contains("fact-domestic-death", "fact-dhr-route")
         .doesNotContain("answer-dhr-route", "answer-written-notice");
   }
+
+  @Test
+  void says_that_an_answer_to_a_question_that_does_not_apply_is_not_saved() {
+    ReferralForm form =
+        domesticHomicide(
+            Map.of("fact-dhr-route", "police-notice", "answer-lessons", "Share more."));
+    assertThat(form.page("/refer", List.of()).toString())
+        .containsOnlyOnce("Your answer will not be saved");
+  }
 }
