@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.StartupException;
 
@@ -28,6 +29,11 @@ final class EmbeddedPayaraServer implements AutoCloseable {
       Set.of("Payara Micro Shutdown Hook", "Logging-Cleaner");
 
   private final PayaraMicroRuntime runtime;
+
+  /**
+   * Payara's hooks that delete its working files. They would race with a server that is stopping.
+   */
+  private final List<Runnable> cleanUps = new CopyOnWriteArrayList<>();
 
   private EmbeddedPayaraServer(PayaraMicroRuntime runtime) {
     this.runtime = runtime;
@@ -88,13 +94,17 @@ final class EmbeddedPayaraServer implements AutoCloseable {
    * cannot be disabled by a setting, and the JDK's, which would close the log before the last
    * requests end.
    */
-  private static void removePayaraShutdownHook() throws ReflectiveOperationException {
+  private void removePayaraShutdownHook() throws ReflectiveOperationException {
     Field hooks = Class.forName("java.lang.ApplicationShutdownHooks").getDeclaredField("hooks");
     hooks.setAccessible(true);
     Map<?, ?> all = (Map<?, ?>) hooks.get(null); // null once the JVM is shutting down
     for (Object hook : all == null ? new Object[0] : all.keySet().toArray()) {
       if (hook instanceof Thread thread && UNWANTED_HOOKS.contains(thread.getName())) {
         Runtime.getRuntime().removeShutdownHook(thread);
+      } else if (hook instanceof Thread thread
+          && thread.getClass().getSimpleName().equals("FileDeletionThread")
+          && Runtime.getRuntime().removeShutdownHook(thread)) {
+        cleanUps.add(thread);
       }
     }
   }
@@ -108,6 +118,7 @@ final class EmbeddedPayaraServer implements AutoCloseable {
       setListenerEnabled(false);
     } finally {
       shutDown();
+      cleanUps.forEach(Runnable::run);
     }
   }
 
