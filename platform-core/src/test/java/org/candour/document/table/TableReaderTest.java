@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.candour.document.table.TableSamples.addRow;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -186,7 +185,6 @@ class TableReaderTest {
   @Tag("long")
   void reads_the_same_tables_from_files_saved_by_libreoffice(@TempDir Path folder)
       throws Exception {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/soffice")));
     Files.write(
         folder.resolve("a.xlsx"), TableSamples.workbook(new XSSFWorkbook(), TableReaderTest::fill));
     Files.write(
