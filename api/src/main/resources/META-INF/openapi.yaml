@@ -8314,7 +8314,7 @@ components:
             do: { type: string, enum: [withdraw-entry] }
             place: { type: integer, format: int64, minimum: 1 }
     PublishMeeting:
-      description: Publishes the public items, papers, questions and confirmed minutes as they stand. Requires `If-Match`.
+      description: Publishes the current public items, papers, questions and confirmed minutes. Requires `If-Match`.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object

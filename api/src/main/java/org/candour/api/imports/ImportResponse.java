@@ -47,7 +47,7 @@ public record ImportResponse(
   public record ColumnResponse(
       String letter, String heading, boolean hidden, Optional<String> target) {}
 
-  /** A distinct text in a column with fixed values, and the value that it stands for. */
+  /** A distinct text in a column with fixed values, and the value that it maps to. */
   public record ValueResponse(String column, String text, int rows, Optional<String> value) {}
 
   /** A column that can be imported into. */

@@ -97,7 +97,7 @@ class OrdinaryBusinessTest {
     InstantSource clock = () -> now;
     PartnershipProvisioner provisioner =
         new PartnershipProvisioner(installation.store(), InstallationFixture.TEXTS, clock);
-    // An early step stands in for the final report, which takes a whole review to reach.
+    // Use an early step, because reaching the final report takes a whole review.
     ByteString policy =
         ByteString.utf8(
             InstallationFixture.TEXTS

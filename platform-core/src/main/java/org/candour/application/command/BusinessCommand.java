@@ -81,7 +81,7 @@ public sealed interface BusinessCommand extends Command {
   @CommandLabel("Withdraw an entry about a meeting’s business")
   record WithdrawBusinessEntry(long place) implements BusinessCommand {}
 
-  /** Publishes a meeting's public part as it stands, or takes it off the public page. */
+  /** Publishes the current public part of a meeting, or unpublishes it. */
   @Stored("PublishMeeting")
   @CommandLabel("Publish a meeting or take it down")
   record PublishMeeting(boolean published) implements BusinessCommand {

@@ -25,7 +25,7 @@ public record DocumentView(
     boolean mayManage,
     List<Integer> toCommentOn) {
 
-  /** Where a version stands. */
+  /** The sign-off status of a version. */
   public enum Status {
     /** The latest version, which has yet to be signed off. */
     DRAFT,

@@ -9,7 +9,7 @@ import java.util.Set;
  * else guessed.
  *
  * @param sheets by one-based sheet number
- * @param values the id of the value that each text stands for; empty to leave its rows out
+ * @param values the id of the value that each text maps to; empty to leave its rows out
  * @param options the ids of the selected options
  */
 public record ImportChoices(

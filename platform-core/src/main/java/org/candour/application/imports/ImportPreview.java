@@ -56,7 +56,7 @@ public record ImportPreview<T>(
   /**
    * A distinct text in a column that has fixed values.
    *
-   * @param value the id of the value that it stands for, or empty if none is chosen
+   * @param value the id of the value that it maps to, or empty if none is chosen
    */
   public record ValueMatch(String column, String text, int rows, String value) {}
 

@@ -63,7 +63,7 @@ public final class ImportRow {
     return text.replaceAll("[\\s\\p{Z}]+", " ");
   }
 
-  /** Returns the id of the value that the text in a column with fixed values stands for. */
+  /** Returns the id of the value that the text in a column with fixed values maps to. */
   public Optional<String> value(String column) {
     return values.match(column, line(column));
   }

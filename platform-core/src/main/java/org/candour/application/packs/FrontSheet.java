@@ -79,7 +79,7 @@ final class FrontSheet {
     return new FrontSection("Meeting", false, lines);
   }
 
-  /** Names whoever has taken the chair or is due to. Failing that, it gives the policy's rule. */
+  /** Names the recorded or expected chair, or else gives the policy's rule. */
   private static List<String> chairs(MeetingView view) {
     return nameOf(view.status().chair(), view)
         .map(List::of)
