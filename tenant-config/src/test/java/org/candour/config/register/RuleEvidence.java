@@ -1,0 +1,57 @@
+package org.candour.config.register;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+
+/**
+ * One line of {@code register/evidence.csv}: the state of a source rule in the product.
+ *
+ * @param detail the tests of a rule that works, separated by spaces, or why a rule remains
+ */
+record RuleEvidence(String rule, State state, String detail) {
+  enum State {
+    /** A named test or example exercises the rule. */
+    WORKS,
+    /** The rule only informs, so the product has nothing to do. */
+    BACKGROUND,
+    /** The product does not yet do what the rule asks. */
+    REMAINS
+  }
+
+  /** Returns all lines, in file order. */
+  static List<RuleEvidence> all() {
+    try (InputStream in =
+        Objects.requireNonNull(RuleEvidence.class.getResourceAsStream("/register/evidence.csv"))) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+          .lines()
+          .skip(1)
+          .map(line -> line.split(",", 3))
+          .map(
+              cells ->
+                  new RuleEvidence(
+                      cells[0], State.valueOf(cells[1].toUpperCase(Locale.ROOT)), cells[2]))
+          .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the named test methods, each as {@code Class#method}. */
+  List<String> methods() {
+    return names().stream().filter(name -> name.contains("#")).toList();
+  }
+
+  /** Returns the ids of the named examples, which are in the rule's own framework. */
+  List<String> examples() {
+    return names().stream().filter(name -> !name.contains("#")).toList();
+  }
+
+  private List<String> names() {
+    return state == State.WORKS ? List.of(detail.split(" ", -1)) : List.of();
+  }
+}
