@@ -14,13 +14,13 @@ import java.util.TreeMap;
  * contains it. An edit parses its text twice, which is too slow on a whole policy when an update
  * changes hundreds of values.
  */
-final class BatchEditor {
+public final class BatchEditor {
   private BatchEditor() {}
 
   /** A section of the text, preceded by its ancestors' keys so that paths still resolve. */
   private record Section(String ancestors, int from, int to) {}
 
-  static String apply(YamlLayout layout, List<YamlEdit> edits) {
+  public static String apply(YamlLayout layout, List<YamlEdit> edits) {
     // Sections at the same depth cannot overlap, so one parse serves them all.
     NavigableMap<Integer, List<YamlEdit>> byDepth = new TreeMap<>();
     for (YamlEdit edit : edits) {

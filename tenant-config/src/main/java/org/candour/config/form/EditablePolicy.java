@@ -78,7 +78,7 @@ public record EditablePolicy(String yaml, YamlLayout layout, ReferenceOptions le
   }
 
   /** Returns every rule id. */
-  List<String> rules() {
+  public List<String> rules() {
     return layout.paths().stream()
         .filter(path -> path.endsWith(".rule"))
         .flatMap(path -> layout.value(path).stream())
@@ -131,7 +131,7 @@ public record EditablePolicy(String yaml, YamlLayout layout, ReferenceOptions le
     return cut < 0 ? "" : path.substring(0, cut);
   }
 
-  static String lastSegment(String path) {
+  public static String lastSegment(String path) {
     return path.substring(parentPath(path).length()).replaceFirst("^\\.", "");
   }
 

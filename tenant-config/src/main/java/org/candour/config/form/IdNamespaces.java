@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * Defines which kinds of item share an id namespace because a reference could mean either, such as
  * organisations and bodies, or facts and questions.
  */
-final class IdNamespaces {
+public final class IdNamespaces {
   private static final String OWNERS = "agencies|posts|bodies|tags|outside";
   private static final String DUTIES = "duties|bodies\\.[^.]+\\.duties";
   private static final String STEPS = "reviews\\.[^.]+\\.steps";
@@ -46,7 +46,7 @@ final class IdNamespaces {
   }
 
   /** Returns the ids that a new item in this collection cannot use. */
-  static Set<String> taken(EditablePolicy policy, String at) {
+  public static Set<String> taken(EditablePolicy policy, String at) {
     Set<String> taken = new LinkedHashSet<>(policy.keys(at).keySet());
     policy.layout().paths().stream()
         .map(EditablePolicy::parentPath)

@@ -22,7 +22,7 @@ public record NewSourceDocument(EditablePolicy text, PolicyFormSubmission sent) 
     return sent.text(RuleForm.DOCUMENT).equals(OWN);
   }
 
-  List<PolicyFieldError> validate() {
+  public List<PolicyFieldError> validate() {
     if (!isSelected()) {
       return List.of();
     }
@@ -55,7 +55,7 @@ public record NewSourceDocument(EditablePolicy text, PolicyFormSubmission sent) 
   }
 
   /** Returns the submission with the new document's key as the selected document. */
-  PolicyFormSubmission withDocumentKey() {
+  public PolicyFormSubmission withDocumentKey() {
     String key = isSelected() ? key() : "";
     return isSelected()
         ? name -> name.equals(RuleForm.DOCUMENT) ? List.of(key) : sent.all(name)
@@ -63,7 +63,7 @@ public record NewSourceDocument(EditablePolicy text, PolicyFormSubmission sent) 
   }
 
   /** Returns the edits that add the document to the policy. */
-  List<YamlEdit> edits() {
+  public List<YamlEdit> edits() {
     if (!isSelected() || text.keys("documents").containsKey(key())) {
       return List.of();
     }

@@ -7,14 +7,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Generates ids for new policy items and rules. An id never changes, because cases refer to it. */
-final class PolicyIdGenerator {
+public final class PolicyIdGenerator {
   private static final int MAX_LENGTH = 40;
   private static final Pattern RULE = Pattern.compile("(.*?)([0-9]+)$");
 
   private PolicyIdGenerator() {}
 
   /** Derives a slug from a name, adding a number if it is already taken. */
-  static String of(String name, Collection<?> taken) {
+  public static String of(String name, Collection<?> taken) {
     String plain =
         Normalizer.normalize(name, Normalizer.Form.NFD)
             .replaceAll("\\p{M}|['’]", "")
@@ -35,7 +35,7 @@ final class PolicyIdGenerator {
   }
 
   /** Returns the next free rule id in the same series and format as {@code beside}. */
-  static String rule(String beside, Collection<String> taken) {
+  public static String rule(String beside, Collection<String> taken) {
     Matcher parts = RULE.matcher(beside);
     String family = parts.matches() ? parts.group(1) : beside + "-";
     int digits = parts.matches() ? parts.group(2).length() : 2;

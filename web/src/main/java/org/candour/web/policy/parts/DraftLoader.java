@@ -43,7 +43,7 @@ public class DraftLoader {
   @Inject InstantSource clock;
 
   /** Loads the draft. If there is none, redirects to the page that starts one. */
-  OpenDraft open(String partnership, SecurityContext security) {
+  public OpenDraft open(String partnership, SecurityContext security) {
     return open(
         partnership,
         security,
@@ -69,7 +69,7 @@ public class DraftLoader {
    * Loads the draft for a form submission. If there is none, responds with 404, and the user is
    * shown their input.
    */
-  OpenDraft openForWrite(String partnership, SecurityContext security) {
+  public OpenDraft openForWrite(String partnership, SecurityContext security) {
     return open(partnership, security, caller -> new NotFoundException());
   }
 
@@ -90,7 +90,7 @@ public class DraftLoader {
    * Parses a policy text for this partnership as of today. Results are kept in a small LRU cache,
    * because one page needs several.
    */
-  ParsedDraft read(Caller caller, String yaml) {
+  public ParsedDraft read(Caller caller, String yaml) {
     UploadContext upload =
         UploadContext.to(caller.who().partnership(), LondonTime.dayOf(clock.instant()));
     synchronized (cache) {

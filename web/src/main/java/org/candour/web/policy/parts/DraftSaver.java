@@ -34,7 +34,7 @@ public class DraftSaver {
   @Inject DraftLoader drafts;
 
   /** Returns the revision that a form was based on. */
-  static int baseRevision(OpenDraft draft, FormData formData) {
+  public static int baseRevision(OpenDraft draft, FormData formData) {
     return DraftRevisionToken.parse(formData.text("revision"), draft.draft().draft());
   }
 
@@ -46,12 +46,12 @@ public class DraftSaver {
         .orElseThrow(NotFoundException::new);
   }
 
-  EditablePolicy text(OpenDraft draft, int seen) {
+  public EditablePolicy text(OpenDraft draft, int seen) {
     return EditablePolicy.of(policy(draft, seen).text()).orElseThrow(NotFoundException::new);
   }
 
   /** Saves a new policy text, leaving the examples unchanged. */
-  Response save(
+  public Response save(
       OpenDraft draft,
       FormData formData,
       String text,
@@ -71,7 +71,7 @@ public class DraftSaver {
    * @param done returns the redirect URL for the new revision
    * @param again shows the form again with the given status and errors
    */
-  Response save(
+  public Response save(
       OpenDraft draft,
       FormData formData,
       PolicyText policy,

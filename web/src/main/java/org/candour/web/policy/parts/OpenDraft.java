@@ -21,9 +21,9 @@ import org.candour.web.policy.DraftRevisionToken;
  * @param read its newest text, parsed
  * @param base the version against which its changes are shown
  */
-record OpenDraft(Caller caller, DraftView draft, ParsedDraft read, ParsedDraft base) {
+public record OpenDraft(Caller caller, DraftView draft, ParsedDraft read, ParsedDraft base) {
   /** Returns the changes since the base version. */
-  List<Changed> changes() {
+  public List<Changed> changes() {
     return read.policy().isPresent() && base.policy().isPresent()
         ? PolicyChanges.between(base.policy().get(), read.policy().get()).all()
         : List.of();
@@ -38,17 +38,17 @@ record OpenDraft(Caller caller, DraftView draft, ParsedDraft read, ParsedDraft b
   }
 
   /** Returns the formatter that words validation messages without ids. */
-  FormErrorFormatter plainChecks() {
+  public FormErrorFormatter plainChecks() {
     return FormErrorFormatter.of(read, base);
   }
 
   /** Returns the revision token for a form. */
-  String revisionToken(int revision) {
+  public String revisionToken(int revision) {
     return DraftRevisionToken.of(draft.draft(), revision);
   }
 
   /** Returns the URL of the draft's overview. */
-  String url() {
+  public String url() {
     return url(caller);
   }
 
@@ -62,12 +62,12 @@ record OpenDraft(Caller caller, DraftView draft, ParsedDraft read, ParsedDraft b
         "p", caller.who().partnership().value(), "policy", "proposals", Integer.toString(version));
   }
 
-  String chaptersUrl() {
+  public String chaptersUrl() {
     return url() + "/chapters";
   }
 
   /** Returns the URL for editing a section. */
-  String sectionUrl(String at, String rule) {
+  public String sectionUrl(String at, String rule) {
     return url()
         + "/part?at="
         + Urls.encode(at)
@@ -75,16 +75,16 @@ record OpenDraft(Caller caller, DraftView draft, ParsedDraft read, ParsedDraft b
   }
 
   /** Returns the URL for adding an item to the list at a path. */
-  String addUrl(String at) {
+  public String addUrl(String at) {
     return sectionUrl(at, "") + "&add=yes";
   }
 
-  String removalUrl(String at) {
+  public String removalUrl(String at) {
     return url() + "/removal?at=" + Urls.encode(at);
   }
 
   /** Returns the layout of a page below the draft. */
-  Page page(String title, Link... above) {
+  public Page page(String title, Link... above) {
     Link[] all = new Link[above.length + 1];
     all[0] = Link.to("Draft", url());
     System.arraycopy(above, 0, all, 1, above.length);

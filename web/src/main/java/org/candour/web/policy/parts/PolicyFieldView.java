@@ -226,7 +226,7 @@ public record PolicyFieldView(
   }
 
   /** Converts a field name to an HTML id that can be used as a URL fragment. */
-  static String id(String name) {
+  public static String id(String name) {
     return "f-" + name.replace('.', '-');
   }
 

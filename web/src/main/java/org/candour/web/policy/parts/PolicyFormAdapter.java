@@ -18,7 +18,7 @@ import org.candour.web.form.FormData;
  * Adapts a submitted form for the policy editor. A date has three fields in the form and one value
  * in the policy.
  */
-record PolicyFormAdapter(FormData formData) implements PolicyFormSubmission {
+public record PolicyFormAdapter(FormData formData) implements PolicyFormSubmission {
   private static final Pattern DAY = Pattern.compile("\\d{4}-\\d{2}-\\d{2}");
   private static final String DAY_SUFFIX = "-day";
 
@@ -48,7 +48,7 @@ record PolicyFormAdapter(FormData formData) implements PolicyFormSubmission {
   }
 
   /** Converts a section's current values to initial form data. */
-  static FormData initialFormData(Map<String, List<String>> shown) {
+  public static FormData initialFormData(Map<String, List<String>> shown) {
     MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
     shown.forEach(
         (name, values) -> {
