@@ -65,6 +65,7 @@ public class TemplateRenderer {
             ROOT + "common/layout.vm",
             ROOT + "common/parts.vm",
             ROOT + "cases/parts.vm",
+            ROOT + "charts/parts.vm",
             ROOT + "form/fields.vm",
             ROOT + "documents/parts.vm",
             ROOT + "family/parts.vm",

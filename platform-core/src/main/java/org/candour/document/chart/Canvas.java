@@ -1,0 +1,85 @@
+package org.candour.document.chart;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Collects the marks of a plot, from back to front. */
+final class Canvas {
+
+  static final int LINE_HEIGHT = 17;
+
+  /** The width of an average character, as a percentage of the narrowest chart. */
+  private static final double CHARACTER_WIDTH = 1.5;
+
+  private final List<Mark> marks = new ArrayList<>();
+  private int height;
+
+  void add(Mark mark) {
+    marks.add(mark);
+  }
+
+  void text(double x, int y, String text, Tone tone, boolean bold) {
+    add(new Mark.Text(x, y, text, tone, bold, false));
+  }
+
+  void centredText(double x, int y, String text, Tone tone, boolean bold) {
+    add(new Mark.Text(x, y, text, tone, bold, true));
+  }
+
+  /** Labels a row on up to two lines. The table has any text that is cut. */
+  void rowLabel(int middle, double width, String label, String detail, boolean bold) {
+    int room = (int) (width / CHARACTER_WIDTH);
+    if (!detail.isEmpty()) {
+      text(0, middle - 3, shorten(label, room), Tone.INK, true);
+      text(0, middle + 14, shorten(detail, room), Tone.GREY, false);
+      return;
+    }
+    int space = label.length() <= room ? -1 : label.lastIndexOf(' ', room);
+    if (space < 0) {
+      text(0, middle + 5, shorten(label, room), Tone.INK, bold);
+    } else {
+      text(0, middle - 3, label.substring(0, space), Tone.INK, bold);
+      text(0, middle + 13, shorten(label.substring(space + 1), room), Tone.INK, bold);
+    }
+  }
+
+  /** Returns the width of a column that fits the labels, up to a maximum. */
+  static double labelWidth(Stream<String> labels, double maximum) {
+    double longest = labels.mapToDouble(Canvas::widthOf).max().orElse(0);
+    return longest == 0 ? 0 : Math.min(maximum, longest + 3);
+  }
+
+  static double widthOf(String text) {
+    return text.length() * CHARACTER_WIDTH;
+  }
+
+  /** Returns a round interval (1, 2, 5, 10, 20...) that divides a range into at most 12 parts. */
+  static int tickInterval(double range) {
+    for (int power = 1; ; power *= 10) {
+      for (int digit : new int[] {1, 2, 5}) {
+        if (range <= 12.0 * digit * power) {
+          return digit * power;
+        }
+      }
+    }
+  }
+
+  private static String shorten(String text, int room) {
+    return text.codePointCount(0, text.length()) <= room
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, Math.max(1, room - 1))).strip() + "…";
+  }
+
+  List<Mark> marks() {
+    return marks;
+  }
+
+  int height() {
+    return height;
+  }
+
+  void setHeight(int height) {
+    this.height = height;
+  }
+}

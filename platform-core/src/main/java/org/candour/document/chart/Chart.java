@@ -1,0 +1,75 @@
+package org.candour.document.chart;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.document.pdf.Passage;
+
+/**
+ * A chart with the table of its numbers. Pages and papers are built from the same chart, so they
+ * agree.
+ *
+ * @param topic what it is about, such as "Actions by agency"
+ * @param headline its finding, as a sentence. It is also the picture's text alternative
+ * @param plot empty if there is nothing to draw
+ * @param columns the table's column headings
+ * @param rows the table's rows, each starting with its heading
+ * @param note shown below the picture, or empty text
+ */
+public record Chart(
+    String topic,
+    String headline,
+    Optional<Plot> plot,
+    List<String> columns,
+    List<List<String>> rows,
+    String note) {
+
+  /** Replaces a withheld number in a picture. */
+  public static final String WITHHELD_MARK = "*";
+
+  public Chart {
+    columns = List.copyOf(columns);
+    rows = rows.stream().map(List::copyOf).toList();
+  }
+
+  /** Creates a chart that has only a statement, such as "No reviews in 2026". */
+  public static Chart empty(String topic, String headline, String note) {
+    return new Chart(topic, headline, Optional.empty(), List.of(), List.of(), note);
+  }
+
+  /** Returns an {@code svg} element without styles or scripts, in which all text is escaped. */
+  public Optional<String> toSvg() {
+    return plot.map(shown -> ChartSvgWriter.write(layOut(shown), description()));
+  }
+
+  /** Returns the headline, picture, note and table for a PDF or Word paper. */
+  public List<Passage> toPassages() {
+    List<Passage> passages = new ArrayList<>();
+    passages.add(new Passage.Words(headline + "."));
+    plot.map(shown -> ChartPictureWriter.write(layOut(shown), shown.legend(), description()))
+        .ifPresent(drawing -> passages.add(new Passage.Picture(drawing)));
+    if (!note.isEmpty()) {
+      passages.add(new Passage.Words(note));
+    }
+    if (!rows.isEmpty()) {
+      passages.add(new Passage.Table(topic, columns, rows));
+    }
+    return passages;
+  }
+
+  private String description() {
+    return topic + ". " + headline + ". The table that follows has the numbers.";
+  }
+
+  private static Canvas layOut(Plot plot) {
+    Canvas canvas = new Canvas();
+    if (plot instanceof StackedBars bars) {
+      BarLayout.paint(bars, canvas);
+    } else if (plot instanceof BarGrid grid) {
+      BarLayout.paint(grid, canvas);
+    } else {
+      DotLayout.paint((DotPlot) plot, canvas);
+    }
+    return canvas;
+  }
+}
