@@ -67,6 +67,8 @@ final class FixSuggestions {
       case SAME_NAME -> "Rename one of them, or merge them.";
       case REVIEW_DAY_PASSED ->
           "Review the policy and set the next review date, or confirm that it still" + " applies.";
+      case DROPPED_WHEN_CLOSED ->
+          "Add “even when closed: yes”, or name the outcomes that it follows in “after”.";
       case NOTHING_FOLLOWS -> "Add a step that follows it, or add “counts as”.";
       case NEVER_ASKED -> "Ask for it in the referral or in a step.";
       case NEVER_TABLED -> "Choose a month in which the group meets.";

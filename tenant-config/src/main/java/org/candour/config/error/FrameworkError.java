@@ -126,6 +126,7 @@ public record FrameworkError(SourceLocation place, Kind kind, List<String> argum
     NAMED_BY_WORDS(Category.WARNING),
     REVIEW_DAY_PASSED(Category.WARNING),
     NOTHING_FOLLOWS(Category.WARNING),
+    DROPPED_WHEN_CLOSED(Category.WARNING),
     NEVER_ASKED(Category.WARNING),
     NEVER_TABLED(Category.WARNING),
     ONLY_TEXT(Category.WARNING),

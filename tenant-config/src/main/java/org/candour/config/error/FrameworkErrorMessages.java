@@ -86,6 +86,7 @@ final class FrameworkErrorMessages {
           "“" + a + "” is entered as free text here, but it is “" + b + "” in this framework.";
       case REVIEW_DAY_PASSED ->
           "The framework was due for review by " + a + ". That date has passed.";
+      case DROPPED_WHEN_CLOSED -> "“" + a + "” will not be asked for, because " + b + ".";
       case NOTHING_FOLLOWS ->
           "No step follows “"
               + a

@@ -32,6 +32,9 @@ public final class FormErrorFormatter {
           Map.entry(Kind.NAMED_BY_WORDS, "Select it from the list."),
           Map.entry(Kind.UNREACHABLE, "Change the steps it follows, so that a case can reach it."),
           Map.entry(Kind.NOTHING_FOLLOWS, "Add a step that follows it, or say what it counts as."),
+          Map.entry(
+              Kind.DROPPED_WHEN_CLOSED,
+              "Keep it when the review ends, or make it follow only the other outcomes."),
           Map.entry(Kind.NOT_ONE_OF, "Select one of these."),
           Map.entry(Kind.NOT_AN_ANSWER, "Select one of that question's answers."),
           Map.entry(Kind.ANSWER_NOT_SAID, "Select the answer that is needed."));

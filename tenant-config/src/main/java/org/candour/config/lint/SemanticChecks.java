@@ -20,6 +20,7 @@ public final class SemanticChecks {
           new RulesOutCheck(),
           new EndorsementSilenceCheck(),
           new ReopenAndCloseCheck(),
+          new DroppedStepCheck(),
           new BlindStepCheck(),
           new SeparationOfDutiesCheck(),
           new MeetingModeReasonCheck(),

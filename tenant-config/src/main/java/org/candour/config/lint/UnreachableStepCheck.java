@@ -27,15 +27,23 @@ final class UnreachableStepCheck implements SemanticChecks.Check {
   }
 
   private static Stream<Violation> of(ReviewType review) {
-    RequiredOutcomes needs = new RequiredOutcomes(review.byId());
+    Map<String, String> reasons = reasons(review);
     return review.steps().stream()
         .flatMap(
-            step ->
-                needs
-                    .unreachableReason(step)
-                    .or(() -> findForwardDependency(review, step))
-                    .map(why -> found(review, step, why))
-                    .stream());
+            step -> Stream.ofNullable(reasons.get(step.id())).map(why -> found(review, step, why)));
+  }
+
+  /** Returns why each such step can never start, by step id. */
+  static Map<String, String> reasons(ReviewType review) {
+    RequiredOutcomes needs = new RequiredOutcomes(review.byId());
+    Map<String, String> reasons = new HashMap<>();
+    for (Step step : review.steps()) {
+      needs
+          .unreachableReason(step)
+          .or(() -> findForwardDependency(review, step))
+          .ifPresent(why -> reasons.put(step.id(), why));
+    }
+    return reasons;
   }
 
   /**
