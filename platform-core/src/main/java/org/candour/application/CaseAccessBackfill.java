@@ -2,7 +2,9 @@ package org.candour.application;
 
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.journal.ProgressProjector;
 import org.candour.application.request.Clocks;
 import org.candour.application.request.PartnershipData;
@@ -12,6 +14,7 @@ import org.candour.application.store.CaseAccessProjection;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.Store;
 import org.candour.application.store.progress.ProgressRepository;
+import org.candour.application.summary.SummaryProjector;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.Engine;
@@ -98,6 +101,22 @@ record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantSource c
       }
     }
     return rows;
+  }
+
+  /** Rebuilds outdated summaries, so that the first chart after an upgrade does not have to. */
+  void backfillSummaries(PartnershipId partnership) {
+    Optional<String> last = Optional.of("");
+    while (last.isPresent()) {
+      String after = last.get();
+      last =
+          store.inTransactionWithRetry(
+              tx -> {
+                Instant now = Clocks.now(clock, partnership, tx);
+                PartnershipData data = new PartnershipData(partnership, tx, cache, now);
+                return new SummaryProjector(partnership, tx, data, now)
+                    .rebuild(after, BATCH_SIZE).keySet().stream().max(Comparator.naturalOrder());
+              });
+    }
   }
 
   void rebuild(PartnershipId partnership, List<String> cases, Store.Tx tx) {

@@ -67,4 +67,10 @@ public record PartnershipService(QueryRunner queries) {
         + backfill.backfillSubjects(partnership)
         + backfill.backfillProgress(partnership);
   }
+
+  /** Brings the summaries that charts and reports count up to date. */
+  public void backfillSummaries(PartnershipId partnership) {
+    new CaseAccessBackfill(queries.store().withLongTimeout(), queries.cache(), queries.clock())
+        .backfillSummaries(partnership);
+  }
 }

@@ -56,6 +56,9 @@ class ErasedCopiesTest {
           Map.entry("partnership.name", "the name of an organisation"),
           Map.entry("draft.title", "deleted with the policy draft"),
           Map.entry("case_party.party", "ids"),
+          Map.entry("past_review.title", "deleted with the past review"),
+          Map.entry("past_review.source", "deleted with the past review"),
+          Map.entry("past_item.source", "deleted with the item or its past review"),
           Map.entry(
               "letterhead.address", "the partnership's office; the business unit can clear it"),
           Map.entry("letterhead.email", "a team mailbox; the business unit can clear it"),

@@ -38,6 +38,8 @@ final class PartnershipArchiveFormat {
                            pack, pack_copy: which papers were put together, and the files made of them
                            minutes_text, minutes_turn: minutes that are not sent, and for whom they wait
                            import_choice: how the columns of imported files were matched
+                           past_review, past_item: imported reviews, with their findings, recommendations and actions
+                           case_summary: what charts and reports count of each case
                            own_note: what people noted for themselves
                            comment_task: who has a draft to comment on, or comments to answer
                            report_task, letterhead: who has to act on a report; the letterhead

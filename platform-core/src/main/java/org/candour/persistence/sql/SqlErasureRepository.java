@@ -17,6 +17,8 @@ public record SqlErasureRepository(Sql sql) implements ErasureRepository {
           "half_return",
           "return_word",
           "own_note",
+          "past_item",
+          "past_review",
           "minutes_text",
           "kept_form",
           "reply",

@@ -1,0 +1,99 @@
+package org.candour.application.summary;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.AccessScope;
+import org.candour.application.store.history.HistoryRepository;
+import org.candour.application.store.summary.SummaryRepository;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.summary.CaseSummary;
+import org.candour.engine.summary.ReviewSummary;
+
+/**
+ * Reads the summaries of a partnership's reviews for the caller, first rebuilding those of cases
+ * that have changed. It writes nothing to the access log.
+ */
+public record ReviewSummaryQuery(RequestContext request) {
+
+  /** Returns the summaries as they are today. */
+  public ReviewSummaries read() {
+    Map<String, CaseSummary> cases = new HashMap<>(repository().current(request.partnership()));
+    cases.putAll(
+        new SummaryProjector(request.partnership(), request.tx(), request.data(), request.now())
+            .rebuild("", Integer.MAX_VALUE));
+    List<ReviewSummary> rows = new ArrayList<>();
+    cases.values().forEach(summary -> rows.addAll(summary.reviews()));
+    PastReviewSummariser past = new PastReviewSummariser(request.data());
+    request
+        .tx()
+        .repository(HistoryRepository.class)
+        .withoutText(request.partnership())
+        .forEach(review -> rows.add(past.summarise(review)));
+    return new ReviewSummaries(LondonTime.dayOf(request.now()), rows, access(cases));
+  }
+
+  private Function<ReviewSummary, ReviewSummaries.Access> access(Map<String, CaseSummary> cases) {
+    AccessScope scope =
+        AccessScope.of(
+            Engine.accessProfile(
+                request.data().history(),
+                request.data().appointments(),
+                request.person(),
+                request.now()));
+    Set<String> conflicts =
+        Set.copyOf(request.tx().parties().casesExcluding(request.partnership(), request.person()));
+    Set<SummaryRepository.ReviewKey> read =
+        scope.everyCase()
+            ? Set.of()
+            : repository().readBy(request.partnership(), scope).stream()
+                .filter(key -> !conflicts.contains(key.caseId()))
+                .filter(
+                    key ->
+                        Optional.ofNullable(cases.get(key.caseId()))
+                            .filter(summary -> hasDeclared(summary) && !isBlinded(summary, key))
+                            .isPresent())
+                .collect(Collectors.toSet());
+    return row -> {
+      if (conflicts.contains(row.subject())) {
+        return ReviewSummaries.Access.CONFLICT;
+      }
+      return scope.everyCase()
+              || read.contains(new SummaryRepository.ReviewKey(row.subject(), row.review()))
+          ? ReviewSummaries.Access.OPEN
+          : ReviewSummaries.Access.COUNTED;
+    };
+  }
+
+  private boolean hasDeclared(CaseSummary summary) {
+    return summary.reviews().stream().anyMatch(row -> row.kind() == ReviewSummary.Kind.MATTER)
+        || summary
+            .declared()
+            .getOrDefault(request.person().value(), Set.of())
+            .containsAll(request.caller().framework().access().declarations().keySet());
+  }
+
+  private boolean isBlinded(CaseSummary summary, SummaryRepository.ReviewKey key) {
+    if (!summary.blind()) {
+      return false;
+    }
+    PartnershipData.Loaded loaded = request.data().caseFile(key.caseId(), request.now());
+    return Engine.visibleTo(
+            loaded.caseFile(), loaded.assessment(), loaded.assessment(), request.person())
+        .unseen()
+        .stream()
+        .anyMatch(step -> step.review().equals(key.review()));
+  }
+
+  private SummaryRepository repository() {
+    return request.tx().repository(SummaryRepository.class);
+  }
+}

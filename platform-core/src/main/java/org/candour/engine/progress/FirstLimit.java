@@ -1,0 +1,120 @@
+package org.candour.engine.progress;
+
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.time.DeadlineCalculation;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.OnDate;
+import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+
+/**
+ * A review measured against its own first time limit, such as 15 working days for a rapid review.
+ *
+ * @param length the number of units allowed, including any extension
+ * @param met when the last step under the limit was completed; empty until then
+ */
+public record FirstLimit(
+    LocalDate start, LocalDate due, StatutoryClock.Unit unit, int length, Optional<Met> met) {
+
+  /**
+   * When the limit was met.
+   *
+   * @param used the number of units taken, which is more than the length if it was late
+   */
+  public record Met(LocalDate day, int used) {}
+
+  /** Returns whether it was met by its due date; empty until it is met. */
+  public Optional<Boolean> onTime() {
+    return met.map(when -> !when.day().isAfter(due));
+  }
+
+  /** Returns the limit as it was at the end of a day. */
+  public FirstLimit asAt(LocalDate day) {
+    return new FirstLimit(start, due, unit, length, met.filter(when -> !when.day().isAfter(day)));
+  }
+
+  /** Measures a review. Empty if no binding limit has started. */
+  public static Optional<FirstLimit> of(ReviewStatus review) {
+    List<StepStatus> steps =
+        steps(review.type()).stream().flatMap(step -> review.step(step.id()).stream()).toList();
+    Optional<LocalDate> met =
+        steps.stream().allMatch(StepStatus::isDone)
+            ? steps.stream()
+                .flatMap(step -> step.met().stream())
+                .map(EventTime::day)
+                .max(Comparator.naturalOrder())
+            : Optional.empty();
+    return steps.stream()
+        .flatMap(step -> step.due().stream())
+        .filter(due -> !due.target() && due.state() != StepDeadline.State.NO_LONGER_ASKED)
+        .flatMap(
+            due ->
+                due
+                    .calculation()
+                    .flatMap(from -> due.day().map(day -> of(from, day, met)))
+                    .stream())
+        .max(Comparator.comparingLong(FirstLimit::span));
+  }
+
+  /**
+   * Measures a review of which only the dates are known. Empty if its type has no binding limit
+   * that counts from the start of every case.
+   */
+  public static Optional<FirstLimit> of(
+      ReviewType type, LocalDate received, Optional<LocalDate> met, WorkingCalendar calendar) {
+    return steps(type).stream()
+        .flatMap(step -> step.limits().stream())
+        .filter(limit -> !limit.target() && limit.onlyWhen().isEmpty())
+        .flatMap(limit -> periods(limit.shape()))
+        .filter(within -> within.anchor().parts().anyMatch(FirstLimit::isStartOfCase))
+        .map(within -> within.limit().from(new OnDate(received), calendar))
+        .map(calculation -> of(calculation, calculation.day(), met))
+        .max(Comparator.comparingLong(FirstLimit::span));
+  }
+
+  private static FirstLimit of(
+      DeadlineCalculation calculation, LocalDate due, Optional<LocalDate> met) {
+    ClockScale scale = ClockScale.of(calculation, due);
+    return new FirstLimit(
+        scale.start(),
+        due,
+        scale.unit(),
+        scale.length(),
+        met.map(day -> new Met(day, scale.position(day))));
+  }
+
+  private static Stream<TimeLimitShape.Within> periods(TimeLimitShape shape) {
+    if (shape instanceof TimeLimitShape.Earliest earliest) {
+      return earliest.of().stream();
+    }
+    return shape instanceof TimeLimitShape.Within within ? Stream.of(within) : Stream.empty();
+  }
+
+  private static boolean isStartOfCase(DeadlineAnchor anchor) {
+    return anchor instanceof DeadlineAnchor.Referral || anchor instanceof DeadlineAnchor.FactDate;
+  }
+
+  /** Returns the steps of the first clock or, if the framework names none, the decisions. */
+  private static List<Step> steps(ReviewType type) {
+    Optional<String> clock =
+        type.steps().stream().flatMap(step -> step.labels().clock().stream()).findFirst();
+    return clock.isPresent()
+        ? type.steps().stream().filter(step -> step.labels().clock().equals(clock)).toList()
+        : List.copyOf(ReviewOutcome.mainDecisions(type));
+  }
+
+  private long span() {
+    return ChronoUnit.DAYS.between(start, due);
+  }
+}

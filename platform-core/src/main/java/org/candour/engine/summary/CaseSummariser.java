@@ -1,0 +1,165 @@
+package org.candour.engine.summary;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.pathway.PublicationRules;
+import org.candour.domain.pathway.ReleaseKind;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.progress.ClockSnapshot;
+import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.progress.ReviewOutcome;
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.ReviewStage;
+import org.candour.engine.validation.KnownEntry;
+
+/** Summarises the reviews of a case, or the one review of a matter. */
+public final class CaseSummariser {
+  private final CaseFile caseFile;
+  private final Assessment assessment;
+  private final List<KnownEntry> entries;
+  private final PlanSummariser plan;
+
+  public CaseSummariser(CaseFile caseFile, Assessment assessment) {
+    this.caseFile = caseFile;
+    this.assessment = assessment;
+    this.entries =
+        KnownEntry.upTo(assessment.knownAt(), caseFile.journal()).stream()
+            .filter(KnownEntry::isActive)
+            .toList();
+    this.plan = new PlanSummariser(entries);
+  }
+
+  /** A case that was opened by mistake has no reviews. */
+  public CaseSummary summarise(String caseId) {
+    List<ReviewStatus> reviews =
+        assessment.mistake().isPresent() ? List.of() : assessment.reviews();
+    Map<String, ActionSummary> actions = plan.actions();
+    return new CaseSummary(
+        reviews.stream().map(review -> summary(caseId, review, actions)).toList(),
+        AccessRecord.of(caseFile.journal()).declared().entrySet().stream()
+            .collect(Collectors.toMap(made -> made.getKey().value(), Map.Entry::getValue)),
+        reviews.stream().anyMatch(CaseSummariser::hasBlindStepOutstanding));
+  }
+
+  private ReviewSummary summary(
+      String caseId, ReviewStatus review, Map<String, ActionSummary> actions) {
+    ReviewType type = review.type();
+    ReviewProgress progress = ReviewProgress.of(review, assessment.about());
+    Optional<LocalDate> ended = review.ended().map(ending -> ending.when().day());
+    if (ended.isEmpty() && review.steps().stream().allMatch(StepStatus::isDone)) {
+      ended = Optional.of(lastChanged(review));
+    }
+    return new ReviewSummary(
+        caseId,
+        assessment.reference().orElse(""),
+        review.review(),
+        type.isMatter() ? ReviewSummary.Kind.MATTER : ReviewSummary.Kind.REVIEW,
+        type.id(),
+        type.name(),
+        type.concept(),
+        review.opened().day(),
+        progress.outcome().map(CaseSummariser::decision),
+        FirstLimit.of(review),
+        signedOff(review),
+        published(review),
+        ended,
+        ended.isPresent() ? Optional.empty() : Optional.of(position(review, progress)),
+        plan.recommendations(assessment.plan(), review.review()),
+        assessment.plan().actions().stream()
+            .filter(action -> action.review().equals(review.review()))
+            .flatMap(action -> Stream.ofNullable(actions.get(action.action())))
+            .toList());
+  }
+
+  private static ReviewSummary.Decision decision(ReviewOutcome outcome) {
+    return new ReviewSummary.Decision(
+        outcome.option(),
+        outcome.label(),
+        ((Step.Decision) outcome.decision().step())
+            .option(outcome.option())
+            .map(option -> Set.copyOf(option.concepts()))
+            .orElse(Set.of()),
+        Optional.of(outcome.decided().day()));
+  }
+
+  private ReviewSummary.Position position(ReviewStatus review, ReviewProgress progress) {
+    return new ReviewSummary.Position(
+        progress.phase().orElse(review.type().name()),
+        progress.currentStage().map(ReviewStage::name).orElse(""),
+        progress.clock().map(ClockSnapshot::of),
+        lastChanged(review));
+  }
+
+  private LocalDate lastChanged(ReviewStatus review) {
+    return entries.stream()
+        .map(entry -> entry.happened().day())
+        .max(Comparator.naturalOrder())
+        .orElse(review.opened().day());
+  }
+
+  /** Its report is the document that it publishes or, failing that, any that is signed off. */
+  private static Optional<LocalDate> signedOff(ReviewStatus review) {
+    Set<String> published =
+        publishing(review.type())
+            .flatMap(step -> PublicationRules.of(step).flatMap(PublicationRules::document).stream())
+            .collect(Collectors.toSet());
+    List<StepStatus> signOffs =
+        review.steps().stream()
+            .filter(
+                status ->
+                    status.step().asks().stream()
+                        .filter(ask -> ask.document().signsOff().isPresent())
+                        .anyMatch(
+                            ask -> published.isEmpty() || published.contains(ask.field().id())))
+            .toList();
+    return signOffs.stream().allMatch(StepStatus::isDone)
+        ? signOffs.stream()
+            .flatMap(status -> status.met().stream())
+            .map(EventTime::day)
+            .max(Comparator.naturalOrder())
+        : Optional.empty();
+  }
+
+  private Optional<LocalDate> published(ReviewStatus review) {
+    Set<String> steps = publishing(review.type()).map(Step::id).collect(Collectors.toSet());
+    return entries.stream()
+        .filter(
+            entry ->
+                entry.what() instanceof PublicationEvent.ReleasePublished release
+                    && release.review().equals(review.review())
+                    && steps.contains(release.step()))
+        .map(entry -> entry.happened().day())
+        .min(Comparator.naturalOrder());
+  }
+
+  /** Returns the steps that publish the review itself, as opposed to a bulletin about it. */
+  private static Stream<Step> publishing(ReviewType type) {
+    return type.steps().stream()
+        .filter(
+            step ->
+                PublicationRules.of(step)
+                    .filter(rules -> type.isMatter() || rules.kind() == ReleaseKind.REVIEW)
+                    .isPresent());
+  }
+
+  private static boolean hasBlindStepOutstanding(ReviewStatus review) {
+    return review.type().blind().entrySet().stream()
+        .flatMap(blind -> Stream.concat(Stream.of(blind.getKey()), blind.getValue().stream()))
+        .flatMap(step -> review.step(step).stream())
+        .anyMatch(step -> !step.isDone());
+  }
+}

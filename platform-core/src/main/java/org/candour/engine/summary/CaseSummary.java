@@ -1,0 +1,19 @@
+package org.candour.engine.summary;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The summaries of a case's reviews, with what is needed to tell who may open them.
+ *
+ * @param declared the ids of the declarations made, by person id
+ * @param blind whether a blind step is outstanding, so that some full readers see less
+ */
+public record CaseSummary(
+    List<ReviewSummary> reviews, Map<String, Set<String>> declared, boolean blind) {
+  public CaseSummary {
+    reviews = List.copyOf(reviews);
+    declared = Map.copyOf(declared);
+  }
+}

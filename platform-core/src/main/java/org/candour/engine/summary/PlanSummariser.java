@@ -1,0 +1,85 @@
+package org.candour.engine.summary;
+
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.validation.KnownEntry;
+
+/** Summarises a case's recommendations and actions, with each change on the day it happened. */
+record PlanSummariser(List<KnownEntry> entries) {
+
+  List<RecommendationSummary> recommendations(ActionPlan plan, String review) {
+    return plan.recommendations().stream()
+        .filter(each -> each.review().equals(review))
+        .map(
+            each ->
+                new RecommendationSummary(
+                    each.recommendation(),
+                    dayOf(entry -> entry.place() == each.place()).orElseThrow(),
+                    each.answer()
+                        .filter(answer -> each.needsNoAction())
+                        .flatMap(answer -> dayOf(entry -> entry.what().equals(answer)))))
+        .toList();
+  }
+
+  private Optional<LocalDate> dayOf(Predicate<KnownEntry> wanted) {
+    return entries.stream()
+        .filter(wanted)
+        .reduce((earlier, later) -> later)
+        .map(entry -> entry.happened().day());
+  }
+
+  /** Returns every action by its id. */
+  Map<String, ActionSummary> actions() {
+    List<KnownEntry> ofPlan =
+        entries.stream().filter(entry -> entry.what() instanceof ActionPlanEvent).toList();
+    Map<String, ActionSummary> actions = new HashMap<>();
+    for (LocalDate day :
+        ofPlan.stream().map(entry -> entry.happened().day()).distinct().sorted().toList()) {
+      ActionPlan plan =
+          ActionPlan.of(ofPlan.stream().filter(e -> !e.happened().day().isAfter(day)).toList());
+      for (ActionStatus action : plan.actions()) {
+        Optional<ActionSummary> before = Optional.ofNullable(actions.get(action.action()));
+        ActionSummary after = summary(action, day, before);
+        if (before.filter(after::hasValuesOf).isEmpty()) {
+          actions.put(action.action(), after);
+        }
+      }
+    }
+    return actions;
+  }
+
+  private static ActionSummary summary(
+      ActionStatus action, LocalDate day, Optional<ActionSummary> before) {
+    ActionSummary.Status status =
+        switch (action.state()) {
+          case AGREED -> ActionSummary.Status.NOT_STARTED;
+          case UNDER_WAY -> ActionSummary.Status.IN_PROGRESS;
+          case DONE -> ActionSummary.Status.REPORTED_DONE;
+          case ACCEPTED -> ActionSummary.Status.COMPLETED;
+          case CANNOT, GIVEN_UP -> ActionSummary.Status.CLOSED;
+        };
+    return new ActionSummary(
+        action.action(),
+        false,
+        action.recommendation(),
+        action.agency(),
+        Optional.of(action.by()),
+        status,
+        action
+            .outcome()
+            .filter(report -> status != ActionSummary.Status.CLOSED)
+            .map(report -> report.when().day()),
+        action.impact().checks().stream()
+            .reduce((earlier, later) -> later)
+            .map(check -> new ActionSummary.Effect(check.result(), check.when().day())),
+        day,
+        before);
+  }
+}

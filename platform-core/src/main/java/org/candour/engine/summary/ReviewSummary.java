@@ -1,0 +1,120 @@
+package org.candour.engine.summary;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.candour.engine.progress.ClockSnapshot;
+import org.candour.engine.progress.FirstLimit;
+
+/**
+ * One review or matter, live or imported. All its text comes from the framework, except the
+ * reference.
+ *
+ * @param subject the id of its case, or of the past review
+ * @param review its id within the case; empty if it is imported
+ * @param concept its type in the vocabulary that all partnerships share
+ * @param limit its first time limit; empty if the policy sets none
+ * @param signedOff when its report was last signed off, once every sign-off has been given
+ * @param ended always present if it is imported
+ * @param position where it has reached; empty once it has ended, and as at a day before its case
+ *     last changed
+ */
+public record ReviewSummary(
+    String subject,
+    String reference,
+    String review,
+    Kind kind,
+    String type,
+    String typeName,
+    String concept,
+    LocalDate received,
+    Optional<Decision> decision,
+    Optional<FirstLimit> limit,
+    Optional<LocalDate> signedOff,
+    Optional<LocalDate> published,
+    Optional<LocalDate> ended,
+    Optional<Position> position,
+    List<RecommendationSummary> recommendations,
+    List<ActionSummary> actions) {
+  public ReviewSummary {
+    recommendations = List.copyOf(recommendations);
+    actions = List.copyOf(actions);
+  }
+
+  /** Where a summary comes from. */
+  public enum Kind {
+    REVIEW,
+    MATTER,
+    IMPORTED
+  }
+
+  /**
+   * The decision on what follows the referral.
+   *
+   * @param option the id of the option chosen; empty if an import gave only the date
+   * @param concepts what the option counts as, in the shared vocabulary
+   * @param day empty if an import gave only the outcome
+   */
+  public record Decision(
+      String option, String label, Set<String> concepts, Optional<LocalDate> day) {
+    public Decision {
+      concepts = Set.copyOf(concepts);
+    }
+  }
+
+  /**
+   * Where a live review has reached.
+   *
+   * @param phase what the review has become, or else the name of its type
+   * @param stage the name of its current stage; may be empty
+   * @param clock the time limit that is running
+   * @param since the day of its case's latest entry
+   */
+  public record Position(
+      String phase, String stage, Optional<ClockSnapshot> clock, LocalDate since) {}
+
+  public boolean imported() {
+    return kind == Kind.IMPORTED;
+  }
+
+  public boolean isRunning() {
+    return ended.isEmpty();
+  }
+
+  public Optional<LocalDate> decided() {
+    return decision.flatMap(Decision::day);
+  }
+
+  /** Returns the path of its page, below the partnership's. */
+  public String path() {
+    return imported() ? "history/" + subject : "cases/" + reference;
+  }
+
+  /** Returns the review as it was at the end of a day; empty if it was received later. */
+  public Optional<ReviewSummary> asAt(LocalDate day) {
+    Predicate<LocalDate> reached = when -> !when.isAfter(day);
+    if (!reached.test(received)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new ReviewSummary(
+            subject,
+            reference,
+            review,
+            kind,
+            type,
+            typeName,
+            concept,
+            received,
+            decision.filter(made -> reached.test(made.day().orElse(received))),
+            limit.map(first -> first.asAt(day)),
+            signedOff.filter(reached),
+            published.filter(reached),
+            ended.filter(reached),
+            position.filter(now -> reached.test(now.since())),
+            recommendations.stream().flatMap(each -> each.asAt(day).stream()).toList(),
+            actions.stream().flatMap(each -> each.asAt(day).stream()).toList()));
+  }
+}

@@ -1,0 +1,210 @@
+package org.candour.persistence.sql;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.store.history.HistoryRepository;
+import org.candour.application.store.history.PastItem;
+import org.candour.application.store.history.PastReview;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.summary.ActionSummary;
+import org.candour.persistence.jpa.AsciiKeys;
+import org.jspecify.annotations.Nullable;
+
+/** The SQL implementation of {@link HistoryRepository}. */
+public record SqlHistoryRepository(Sql sql) implements HistoryRepository {
+  private static final String REVIEW =
+      "id, reference, review_type, outcome, received_on, decided_on, reported_on, signed_off_on,"
+          + " published_on, ended_on, themes, imported_on";
+  private static final String ITEM =
+      "review_id, id, position, kind, parent, themes, good_practice, agency, status, due_on, done_on,"
+          + " effect, checked_on";
+  private static final String REVIEW_TEXT = ", title, notes, source";
+  private static final String ITEM_TEXT = ", number, wording, notes, source";
+
+  /** Keeps a statement with long texts within the server's packet limit. */
+  private static final int ROWS_PER_INSERT = 100;
+
+  @Override
+  public void save(PartnershipId partnership, List<PastReview> reviews) {
+    delete(partnership, reviews.stream().map(PastReview::id).toList());
+    List<List<@Nullable Object>> rows = new ArrayList<>();
+    List<List<@Nullable Object>> items = new ArrayList<>();
+    for (PastReview review : reviews) {
+      rows.add(values(partnership, review));
+      for (int position = 0; position < review.items().size(); position++) {
+        items.add(values(partnership, review, position));
+      }
+    }
+    insert("past_review (partnership, " + REVIEW + REVIEW_TEXT + ")", rows);
+    insert("past_item (partnership, " + ITEM + ITEM_TEXT + ")", items);
+  }
+
+  private void insert(String into, List<List<@Nullable Object>> rows) {
+    for (int from = 0; from < rows.size(); from += ROWS_PER_INSERT) {
+      sql.insert(into, rows.subList(from, Math.min(rows.size(), from + ROWS_PER_INSERT)), "");
+    }
+  }
+
+  private static List<@Nullable Object> values(PartnershipId partnership, PastReview review) {
+    PastReview.Dates dates = review.dates();
+    return Arrays.<@Nullable Object>asList(
+        partnership.value(),
+        review.id(),
+        review.reference(),
+        review.type(),
+        review.outcome(),
+        dates.received(),
+        dates.decided().orElse(null),
+        dates.reported().orElse(null),
+        dates.signedOff().orElse(null),
+        dates.published().orElse(null),
+        dates.ended().orElse(null),
+        String.join(",", review.themes()),
+        review.imported(),
+        review.title(),
+        review.notes(),
+        review.source());
+  }
+
+  private static List<@Nullable Object> values(
+      PartnershipId partnership, PastReview review, int position) {
+    PastItem item = review.items().get(position);
+    PastItem.Progress progress = item.progress();
+    return Arrays.<@Nullable Object>asList(
+        partnership.value(),
+        review.id(),
+        item.id(),
+        position,
+        item.kind().name(),
+        item.parent(),
+        String.join(",", item.themes()),
+        item.goodPractice(),
+        progress.agency(),
+        progress.status().name(),
+        progress.due().orElse(null),
+        progress.done().orElse(null),
+        progress.effect().map(Enum::name).orElse(null),
+        progress.checked().orElse(null),
+        item.number(),
+        item.text(),
+        item.notes(),
+        item.source());
+  }
+
+  @Override
+  public List<PastReview> all(PartnershipId partnership) {
+    return select(partnership, Optional.empty(), true);
+  }
+
+  @Override
+  public List<PastReview> withoutText(PartnershipId partnership) {
+    return select(partnership, Optional.empty(), false);
+  }
+
+  @Override
+  public Optional<PastReview> find(PartnershipId partnership, String id) {
+    return AsciiKeys.allValid(id)
+        ? select(partnership, Optional.of(id), true).stream().findFirst()
+        : Optional.empty();
+  }
+
+  private List<PastReview> select(PartnershipId partnership, Optional<String> id, boolean text) {
+    List<String> values = Stream.concat(Stream.of(partnership.value()), id.stream()).toList();
+    Map<String, List<PastItem>> items =
+        sql
+            .query(
+                "select "
+                    + ITEM
+                    + (text ? ITEM_TEXT : "")
+                    + " from past_item where partnership = ?"
+                    + (id.isPresent() ? " and review_id = ?" : "")
+                    + " order by position",
+                row -> Map.entry(row.getString("review_id"), item(row, text)),
+                values)
+            .stream()
+            .collect(
+                Collectors.groupingBy(
+                    Map.Entry::getKey,
+                    Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+    return sql.query(
+        "select "
+            + REVIEW
+            + (text ? REVIEW_TEXT : "")
+            + " from past_review where partnership = ?"
+            + (id.isPresent() ? " and id = ?" : "")
+            + " order by received_on desc, reference",
+        row -> review(row, text, items.getOrDefault(row.getString("id"), List.of())),
+        values);
+  }
+
+  private static PastReview review(ResultSet row, boolean text, List<PastItem> items)
+      throws SQLException {
+    return new PastReview(
+        row.getString("id"),
+        row.getString("reference"),
+        row.getString("review_type"),
+        text ? row.getString("title") : "",
+        row.getString("outcome"),
+        new PastReview.Dates(
+            row.getObject("received_on", LocalDate.class),
+            day(row, "decided_on"),
+            day(row, "reported_on"),
+            day(row, "signed_off_on"),
+            day(row, "published_on"),
+            day(row, "ended_on")),
+        themes(row),
+        text ? row.getString("notes") : "",
+        text ? row.getString("source") : "",
+        row.getObject("imported_on", LocalDate.class),
+        items);
+  }
+
+  private static PastItem item(ResultSet row, boolean text) throws SQLException {
+    return new PastItem(
+        row.getString("id"),
+        PastItem.Kind.valueOf(row.getString("kind")),
+        text ? row.getString("number") : "",
+        row.getString("parent"),
+        text ? row.getString("wording") : "",
+        themes(row),
+        row.getBoolean("good_practice"),
+        new PastItem.Progress(
+            row.getString("agency"),
+            ActionSummary.Status.valueOf(row.getString("status")),
+            day(row, "due_on"),
+            day(row, "done_on"),
+            Optional.ofNullable(row.getString("effect"))
+                .map(ActionPlanEvent.ImpactChecked.Result::valueOf),
+            day(row, "checked_on")),
+        text ? row.getString("notes") : "",
+        text ? row.getString("source") : "");
+  }
+
+  private static Optional<LocalDate> day(ResultSet row, String column) throws SQLException {
+    return Optional.ofNullable(row.getObject(column, LocalDate.class));
+  }
+
+  private static List<String> themes(ResultSet row) throws SQLException {
+    String ids = row.getString("themes");
+    return ids.isEmpty() ? List.of() : List.of(ids.split(",", -1));
+  }
+
+  @Override
+  public void delete(PartnershipId partnership, List<String> ids) {
+    for (List<String> batch : Sql.batches(ids)) {
+      Object[] values = Stream.concat(Stream.of(partnership.value()), batch.stream()).toArray();
+      String in = " in (" + Sql.placeholders(batch) + ")";
+      sql.update("delete from past_item where partnership = ? and review_id" + in, values);
+      sql.update("delete from past_review where partnership = ? and id" + in, values);
+    }
+  }
+}
