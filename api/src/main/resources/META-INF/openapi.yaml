@@ -9792,6 +9792,18 @@ components:
             - relative-removed
             - scrutiny-noted
             - case-note-added
+            - finding-recorded
+            - finding-classified
+            - recommendation-classified
+            - bulletin-sent
+            - learning-meeting-arranged
+            - learning-meeting-cancelled
+            - attendee-named
+            - learning-meeting-held
+            - learning-shared
+            - course-findings-linked
+            - participant-added
+            - survey-sent
             - candidate-recorded
             - reviewer-appointed
             - reviewer-removed

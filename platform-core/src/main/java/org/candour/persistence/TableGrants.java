@@ -92,6 +92,11 @@ final class TableGrants {
     rights.put("public_release", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("release_file", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("public_page", Set.of("SELECT", "INSERT", "DELETE"));
+    rights.put("finding", Set.of("SELECT", "INSERT", "DELETE"));
+    rights.put("learning_request", Set.of("SELECT", "INSERT", "DELETE"));
+    rights.put("survey_answer", Set.of("SELECT", "INSERT", "DELETE"));
+    rights.put("survey_link", APPEND_ONLY);
+    rights.put("survey_reply", APPEND_ONLY);
     rights.put("letterhead", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("case_action", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("kept_form", Set.of("SELECT", "INSERT", "DELETE"));

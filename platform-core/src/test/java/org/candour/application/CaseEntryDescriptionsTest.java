@@ -42,6 +42,7 @@ import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.PublicationEvent;
@@ -51,6 +52,8 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.journal.Verdict;
+import org.candour.domain.learning.AttendeeRole;
+import org.candour.domain.learning.SurveyAudience;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PersonId;
@@ -168,6 +171,18 @@ class CaseEntryDescriptionsTest {
       82 Published on the public page
       83 Publication to stay public after the case is erased
       84 Publication withdrawn urgently
+      85 Finding recorded
+      86 Themes of a finding confirmed | Themes: Neglect. Something to improve, found before. Not shared beyond the review.
+      87 Themes of a recommendation confirmed | Themes: Neglect.
+      88 Bulletin sent | Sent to: Northshire Police.
+      89 Learning event arranged for 1 April 2026 | Invited: Northshire Police.
+      90 Attendee named for Northshire Police | Role: Auditor.
+      91 Attendance at a learning event recorded | Attended: Northshire Police.
+      92 Learning shared by Northshire Police | Staff were briefed on 2 April 2026.
+      93 Learning event cancelled
+      94 Findings linked to the course | Number linked: 1.
+      95 Participant added
+      96 Survey sent to the managers who had not answered
       """;
 
   private static List<JournalEvent> events() {
@@ -303,7 +318,21 @@ class CaseEntryDescriptionsTest {
         new PublicationEvent.ReleaseConfirmed("r1", "returns", 78),
         new PublicationEvent.ReleasePublished("r1", "returns", 78, "release-1", true, Map.of()),
         new PublicationEvent.ReleaseKept("r1", "returns"),
-        new PublicationEvent.ReleaseWithdrawn("r1", "returns", true, REASON));
+        new PublicationEvent.ReleaseWithdrawn("r1", "returns", true, REASON),
+        new LearningEvent.FindingRecorded("r1", "f1", Map.of()),
+        new LearningEvent.FindingClassified(
+            "r1", "f1", List.of("neglect"), false, true, false, List.of("action-1")),
+        new LearningEvent.RecommendationClassified("r1", "recommendation-1", List.of("neglect")),
+        new LearningEvent.BulletinSent("r1", "returns", List.of("police")),
+        new LearningEvent.LearningMeetingArranged(
+            "r1", "e1", new OnDate(LocalDate.of(2026, 4, 1)), List.of("police"), Map.of()),
+        new LearningEvent.AttendeeNamed("r1", "e1", "police", AttendeeRole.AUDITOR, Map.of()),
+        new LearningEvent.LearningMeetingHeld("r1", "e1", List.of("police")),
+        new LearningEvent.LearningShared("r1", "e1", "police", LocalDate.of(2026, 4, 2), Map.of()),
+        new LearningEvent.LearningMeetingCancelled("r1", "e1"),
+        new LearningEvent.CourseFindingsLinked("r1", List.of("f1")),
+        new LearningEvent.ParticipantAdded("r1", Map.of()),
+        new LearningEvent.SurveySent("r1", SurveyAudience.MANAGERS));
   }
 
   private static Sitting sitting() {

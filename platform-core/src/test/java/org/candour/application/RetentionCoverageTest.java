@@ -36,6 +36,7 @@ class RetentionCoverageTest {
       DisagreementSettled EndorsementGiven Extended FactsRecorded FileAttached Recommended
       FamilyMemberChanged RelativeAdded CaseNoteAdded ReportSectionSaved ReportReturned
       DraftCirculated DraftCommented CommentAnswered
+      FindingRecorded LearningMeetingArranged AttendeeNamed LearningShared ParticipantAdded
       CandidateRecorded ReviewerAppointed ReviewerRemoved CostRecorded ReviewerAsked ReviewerReplied
       ReleasePrepared ReleaseSubmitted ReleaseReturned ReleasePublished ReleaseWithdrawn
       ContactDetailsRecorded ContactMade ContactNoted PromiseMade PromiseClosed
@@ -57,6 +58,7 @@ class RetentionCoverageTest {
   private static final String IDS =
       """
       bodies business document standing
+      addressedBy attended finding findings themes
       action actions agencies agency answer appointment body callback caseId concept declarations
       drawn duty field hash instead item kinds meeting member option organisation outcome
       populationHash promise reading recommendation reference release restore review reviews role

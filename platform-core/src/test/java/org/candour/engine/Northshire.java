@@ -33,6 +33,7 @@ import org.candour.domain.framework.ConstitutionFixture;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkFixture;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.learning.LearningRules;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.EscalationLevelFixture;
 import org.candour.domain.pathway.EscalationPath;
@@ -283,7 +284,8 @@ public final class Northshire {
         framework.access(),
         framework.approving(),
         framework.reminders(),
-        retention);
+        retention,
+        LearningRules.DEFAULT);
   }
 
   private static Framework with(

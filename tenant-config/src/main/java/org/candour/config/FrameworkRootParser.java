@@ -16,6 +16,7 @@ import org.candour.config.parser.EscalationPathParser;
 import org.candour.config.parser.FrameworkDateParser;
 import org.candour.config.parser.FrameworkParseContext;
 import org.candour.config.parser.KeywordSet;
+import org.candour.config.parser.LearningParser;
 import org.candour.config.parser.OccasionParser;
 import org.candour.config.parser.PaperParser;
 import org.candour.config.parser.RemindersParser;
@@ -83,7 +84,8 @@ final class FrameworkRootParser {
         new AccessPolicyParser(context).access(root),
         approvingPosts(root),
         new RemindersParser(context).reminders(root).orElse(ReminderSchedule.defaults()),
-        new RetentionParser(context).retention(root));
+        new RetentionParser(context).retention(root),
+        new LearningParser(context).learning(root));
   }
 
   private Set<String> approvingPosts(YamlSection root) {

@@ -16,6 +16,7 @@ final class CaseListeners {
           new ListedCaseCheck(),
           new ConfirmationProjector(),
           new ActionProjector(),
+          new LearningProjector(),
           new ReportTaskProjector(),
           new CommentTaskProjector(),
           CaseListeners::enqueueMail,

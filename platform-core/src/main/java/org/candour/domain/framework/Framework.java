@@ -26,6 +26,7 @@ import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.form.Field;
+import org.candour.domain.learning.LearningRules;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.EscalationPath;
@@ -60,6 +61,7 @@ import org.candour.domain.time.CountingConvention;
  * @param approving the posts whose holders approve policy changes; empty if not set
  * @param reminders when users are reminded of their tasks
  * @param retention how long records are retained
+ * @param learning its themes and survey questions
  */
 public record Framework(
     PartnershipId partnership,
@@ -88,7 +90,8 @@ public record Framework(
     CaseAccessRules access,
     Set<String> approving,
     ReminderSchedule reminders,
-    RetentionRules retention) {
+    RetentionRules retention,
+    LearningRules learning) {
   public Framework {
     words = PartsById.of(words);
     agencies = PartsById.of(agencies);
@@ -160,7 +163,8 @@ public record Framework(
         access,
         Set.of(),
         ReminderSchedule.defaults(),
-        RetentionRules.notSet());
+        RetentionRules.notSet(),
+        LearningRules.DEFAULT);
   }
 
   /** Returns a copy with another version number and effective date. */
@@ -220,7 +224,8 @@ public record Framework(
         access,
         approving,
         reminders,
-        retention);
+        retention,
+        learning);
   }
 
   /** Returns the review types that a case can be referred for. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.body.Agency;
+import org.candour.domain.learning.Themes;
 
 /**
  * All published versions of a partnership's framework. No two take effect on the same day.
@@ -52,6 +53,16 @@ public record FrameworkHistory(
     return versions.stream()
         .filter(f -> !f.inForceFrom().isAfter(day))
         .reduce((first, second) -> second);
+  }
+
+  /** Returns the themes on a day. They follow the version in force, whichever one a review uses. */
+  public Themes themes(LocalDate day) {
+    return Themes.of(
+        versions.stream()
+            .filter(version -> !version.inForceFrom().isAfter(day))
+            .flatMap(version -> version.learning().themes().stream())
+            .toList(),
+        on(day).map(version -> version.learning().themes()).orElse(List.of()));
   }
 
   /** Finds a version by number, including withdrawn versions. */

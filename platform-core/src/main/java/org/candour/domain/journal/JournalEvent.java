@@ -31,6 +31,7 @@ public sealed interface JournalEvent
         FamilyEvent,
         FileEvent,
         InvitationEvent,
+        LearningEvent,
         MeetingEvent,
         MinutesEvent,
         OrganisationEvent,

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.learning.SurveyAudience;
 
 /**
  * How a step relates to the lists of a case: the one it is repeated for, and the one it fills.
@@ -57,7 +58,10 @@ public record StepItems(
   public enum Makes {
     RECOMMENDATIONS,
     ACTIONS,
-    FAMILY_CONTACT
+    FAMILY_CONTACT,
+    LEARNING_EVENT,
+    PARTICIPANT_SURVEY,
+    MANAGER_SURVEY
   }
 
   /** Returns the list of people that the step is repeated for, if any. */
@@ -71,6 +75,18 @@ public record StepItems(
 
   public boolean fills(Makes list) {
     return makes.equals(Optional.of(list));
+  }
+
+  /** Returns who the step surveys, if it follows up a course. */
+  public Optional<SurveyAudience> survey() {
+    return fills(Makes.PARTICIPANT_SURVEY)
+        ? Optional.of(SurveyAudience.PARTICIPANTS)
+        : Optional.of(SurveyAudience.MANAGERS).filter(audience -> fills(Makes.MANAGER_SURVEY));
+  }
+
+  /** Whether the step is carried out by holding a learning event or sending a survey. */
+  public boolean concernsLearning() {
+    return fills(Makes.LEARNING_EVENT) || survey().isPresent();
   }
 
   /** Whether the step agrees recommendations or actions. */

@@ -23,6 +23,7 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.InvitationEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.MinutesEvent;
 import org.candour.domain.journal.NoteEvent;
@@ -56,6 +57,18 @@ public final class Audiences {
                   CommentEvent.DraftCirculated.class,
                   CommentEvent.DraftCommented.class,
                   CommentEvent.CommentAnswered.class,
+                  LearningEvent.FindingRecorded.class,
+                  LearningEvent.FindingClassified.class,
+                  LearningEvent.RecommendationClassified.class,
+                  LearningEvent.BulletinSent.class,
+                  LearningEvent.LearningMeetingArranged.class,
+                  LearningEvent.LearningMeetingCancelled.class,
+                  LearningEvent.AttendeeNamed.class,
+                  LearningEvent.LearningMeetingHeld.class,
+                  LearningEvent.LearningShared.class,
+                  LearningEvent.CourseFindingsLinked.class,
+                  LearningEvent.ParticipantAdded.class,
+                  LearningEvent.SurveySent.class,
                   CommissionEvent.ReviewerAsked.class,
                   CommissionEvent.ReviewerReplied.class,
                   PublicationEvent.ReleasePrepared.class,

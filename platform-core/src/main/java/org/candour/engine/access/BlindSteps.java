@@ -17,6 +17,7 @@ import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -176,6 +177,7 @@ record BlindSteps(CaseReader reader, Assessment whole) {
               || event instanceof ReportEvent
               || event instanceof CommentEvent
               || event instanceof PublicationEvent
+              || event instanceof LearningEvent
               || (event instanceof Recommended recommended && recommended.step().isEmpty())
               || (event instanceof ActionAgreed agreed && agreed.step().isEmpty())
               || (event instanceof FileAttached file && file.of().isEmpty());

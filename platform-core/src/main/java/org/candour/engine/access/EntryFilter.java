@@ -25,6 +25,7 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -174,6 +175,9 @@ final class EntryFilter {
     }
     if (event instanceof PublicationEvent publication) {
       return publication.review();
+    }
+    if (event instanceof LearningEvent learning) {
+      return learning.review();
     }
     if (event instanceof ReportEvent report) {
       return report.review();

@@ -21,6 +21,7 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProgressEvent.NoticeSent;
@@ -117,6 +118,8 @@ public final class CaseEventValidator {
       new ReportValidator(context, caseFile, readership, result).validate(reportEvent);
     } else if (event instanceof CommentEvent commentEvent) {
       new CommentValidator(context, caseFile, result).validate(commentEvent);
+    } else if (event instanceof LearningEvent learningEvent) {
+      new LearningValidator(context, caseFile, readership, result).validate(learningEvent);
     } else if (event instanceof NoteEvent noteEvent) {
       NoteValidator.validate(noteEvent, context, caseFile, readership, result);
     } else if (event instanceof AccessEvent accessEvent) {

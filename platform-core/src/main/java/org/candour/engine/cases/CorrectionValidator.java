@@ -16,6 +16,7 @@ import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -137,6 +138,16 @@ final class CorrectionValidator {
       result.addViolation(
           Reason.integrity("field", "The answers in this entry cannot be changed.")
               .withRemedy("Withdraw the entry and record it again."));
+      return;
+    }
+    if (event instanceof LearningEvent learning
+        && !(corrected.field().equals(Corrected.WITHDRAWN) && learning.canBeWithdrawn())) {
+      result.addViolation(
+          Reason.integrity("field", "This entry cannot be changed in the history.")
+              .withRemedy(
+                  learning.canBeWithdrawn()
+                      ? "Withdraw it and record it again."
+                      : "Change it on the Learning tab."));
       return;
     }
     if (event instanceof PublicationEvent) {

@@ -11,6 +11,7 @@ import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.PublicationEvent;
@@ -53,6 +54,9 @@ final class CaseEventFormatter {
     }
     if (event instanceof CommissionEvent commissionEvent) {
       return new CommissionEntryFormatter(names).text(commissionEvent);
+    }
+    if (event instanceof LearningEvent learningEvent) {
+      return new LearningEntryFormatter(names).text(learningEvent);
     }
     if (event instanceof NoteEvent) {
       return EntryText.of("Case note added");

@@ -41,6 +41,8 @@ final class PartnershipArchiveFormat {
                            past_review, past_item: imported reviews, with their findings, recommendations and actions
                            case_summary: what charts and reports count of each case
                            own_note: what people noted for themselves
+                           finding, learning_request: themes of findings; who was sent bulletins and invitations
+                           survey_link, survey_reply, survey_answer: surveys of courses
                            comment_task: who has a draft to comment on, or comments to answer
                            report_task, letterhead: who has to act on a report; the letterhead
                            public_release, release_file, public_page: what is published, and whether the page is on

@@ -31,13 +31,18 @@ public record ErasureTargets(Sql sql) {
    */
   public static final Map<String, String> DRAFTS =
       Map.of(
-          "half_return", "delete from half_return where partnership = ? and subject = ?",
-          "return_word", "delete from return_word where partnership = ? and subject = ?",
-          "own_note", "delete from own_note where partnership = ? and subject = ?",
+          "half_return",
+          "delete from half_return where partnership = ? and subject = ?",
+          "return_word",
+          "delete from return_word where partnership = ? and subject = ?",
+          "survey_answer",
+          "delete from survey_answer where partnership = ? and subject = ?",
+          "own_note",
+          "delete from own_note where partnership = ? and subject = ?",
           "minutes_text",
-              "delete from minutes_text where partnership = ? and part in (select i.item"
-                  + " from meeting_item i where i.partnership = minutes_text.partnership"
-                  + " and i.case_id = ?)");
+          "delete from minutes_text where partnership = ? and part in (select i.item"
+              + " from meeting_item i where i.partnership = minutes_text.partnership"
+              + " and i.case_id = ?)");
 
   /**
    * The pack files that may repeat a journal's values. Takes the partnership twice, then the

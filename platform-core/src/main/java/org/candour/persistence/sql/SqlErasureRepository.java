@@ -17,6 +17,7 @@ public record SqlErasureRepository(Sql sql) implements ErasureRepository {
           "half_return",
           "return_word",
           "own_note",
+          "survey_answer",
           "past_item",
           "past_review",
           "minutes_text",

@@ -97,6 +97,7 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.InvitationEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.MeetingEvent.MeetingAnswered;
 import org.candour.domain.journal.MeetingEvent.MeetingCalled;
@@ -134,6 +135,8 @@ import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.journal.Verdict;
 import org.candour.domain.journal.WebhookEvent;
+import org.candour.domain.learning.AttendeeRole;
+import org.candour.domain.learning.SurveyAudience;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PersonId;
@@ -213,6 +216,22 @@ class JournalFormatTest {
         new ScrutinyNoted(ScrutinyNoted.Note.CHALLENGE, ANSWERS),
         new ChallengeAnswered(4, ANSWERS),
         new NoteEvent.CaseNoteAdded(ANSWERS),
+        new LearningEvent.FindingRecorded("review-1", "f1", Map.of()),
+        new LearningEvent.FindingClassified(
+            "review-1", "f1", List.of("neglect"), false, true, false, List.of("action-1")),
+        new LearningEvent.RecommendationClassified(
+            "review-1", "recommendation-1", List.of("neglect")),
+        new LearningEvent.BulletinSent("review-1", "returns", List.of("police")),
+        new LearningEvent.LearningMeetingArranged(
+            "review-1", "e1", new OnDate(LocalDate.of(2026, 4, 1)), List.of("police"), Map.of()),
+        new LearningEvent.AttendeeNamed("review-1", "e1", "police", AttendeeRole.AUDITOR, Map.of()),
+        new LearningEvent.LearningMeetingHeld("review-1", "e1", List.of("police")),
+        new LearningEvent.LearningShared(
+            "review-1", "e1", "police", LocalDate.of(2026, 4, 2), Map.of()),
+        new LearningEvent.LearningMeetingCancelled("review-1", "e1"),
+        new LearningEvent.CourseFindingsLinked("review-1", List.of("f1")),
+        new LearningEvent.ParticipantAdded("review-1", Map.of()),
+        new LearningEvent.SurveySent("review-1", SurveyAudience.MANAGERS),
         new ContactEvent.FamilyContactNamed(MO),
         new ContactEvent.ContactDetailsRecorded(
             "relative-1", Map.of("avoid", new Value.YesNo(true))),

@@ -24,6 +24,7 @@ import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.PersonRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.learning.LearningRules;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReminderSchedule;
 import org.candour.domain.pathway.ReminderSchedule.Reminder;
@@ -104,7 +105,8 @@ class ReminderScheduleTest {
         framework.access(),
         framework.approving(),
         whole,
-        framework.retention());
+        framework.retention(),
+        LearningRules.DEFAULT);
   }
 
   /**

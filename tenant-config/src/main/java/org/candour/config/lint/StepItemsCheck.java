@@ -120,7 +120,10 @@ final class StepItemsCheck implements SemanticChecks.Check {
       return Optional.of("every");
     }
     // A list completes these steps without a form, so a compulsory question would never be asked.
-    boolean withoutForm = items.forEach().isPresent() || items.fills(Makes.FAMILY_CONTACT);
+    boolean withoutForm =
+        items.forEach().isPresent()
+            || items.fills(Makes.FAMILY_CONTACT)
+            || items.concernsLearning();
     return withoutForm
             && step.asks().stream()
                 .anyMatch(ask -> ask.rule().isPresent() && ask.onlyFor().isEmpty())

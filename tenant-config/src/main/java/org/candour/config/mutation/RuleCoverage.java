@@ -114,9 +114,12 @@ public final class RuleCoverage {
    */
   public MutationReport runMutations(int sample, long seed) {
     List<Mutation> mutations = new ArrayList<>(MutationGenerator.of(document));
-    // Examples cannot test reminder emails or retention periods.
+    // Examples cannot test reminder emails, retention periods, themes or surveys.
     mutations.removeIf(
-        mutation -> mutation.path().contains("reminders") || mutation.path().contains("retention"));
+        mutation ->
+            mutation.path().contains("reminders")
+                || mutation.path().contains("retention")
+                || mutation.path().startsWith("learning"));
     Collections.shuffle(mutations, new Random(seed));
     List<Mutation> otherMutations = mutations.stream().limit(sample).toList();
     List<Optional<String>> outcomes =

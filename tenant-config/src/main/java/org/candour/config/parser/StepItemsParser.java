@@ -23,7 +23,10 @@ record StepItemsParser(FrameworkParseContext context) {
       new KeywordSet<>(Makes.ACTIONS)
           .and("recommendations", Makes.RECOMMENDATIONS)
           .and("actions", Makes.ACTIONS)
-          .and("family contact", Makes.FAMILY_CONTACT);
+          .and("family contact", Makes.FAMILY_CONTACT)
+          .and("learning event", Makes.LEARNING_EVENT)
+          .and("survey of participants", Makes.PARTICIPANT_SURVEY)
+          .and("survey of managers", Makes.MANAGER_SURVEY);
   private static final KeywordSet<Integer> MONTHS =
       new KeywordSet<>(6)
           .and("1 month", 1)

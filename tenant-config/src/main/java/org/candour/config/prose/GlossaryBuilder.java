@@ -23,7 +23,12 @@ record GlossaryBuilder(FrameworkDisplayNames displayNames) {
             new Glossary("own-words", "Local terms", ownWords()),
             new Glossary("groups", "Shared names", groups()),
             new Glossary("organisations", "Organisations", organisations()),
-            new Glossary("posts", "Roles", posts()))
+            new Glossary("posts", "Roles", posts()),
+            new Glossary("themes", "Themes", new LearningDescriber(displayNames).themes()),
+            new Glossary(
+                "survey-questions",
+                "Course survey questions",
+                new LearningDescriber(displayNames).questions()))
         .stream()
         .filter(glossary -> !glossary.terms().isEmpty())
         .toList();

@@ -53,6 +53,7 @@ public record PlainPolicy(
     chapters.add(new GeneralChaptersBuilder(displayNames).papers());
     chapters.add(new GeneralChaptersBuilder(displayNames).access());
     chapters.add(new RetentionChapterBuilder(displayNames).chapter());
+    chapters.add(new LearningDescriber(displayNames).chapter());
     chapters.add(UnattachedRulesChapterBuilder.chapter(displayNames, chapters));
     return new PlainPolicy(
         framework.name(),

@@ -104,6 +104,12 @@ record StepItemsDescriber(Step step, ClauseCollector clauses) {
       case ACTIONS ->
           "Each recommendation must first have an action or a reason for having none, and each action a measure of success.";
       case FAMILY_CONTACT -> "Naming the family contact completes this task.";
+      case LEARNING_EVENT ->
+          "Agencies are invited to a learning event and name who will come. Recording attendance completes this task.";
+      case PARTICIPANT_SURVEY ->
+          "Sending each participant a link to the survey completes this task.";
+      case MANAGER_SURVEY ->
+          "Sending each participant's manager a link to the survey completes this task.";
     };
   }
 

@@ -1,0 +1,101 @@
+package org.candour.application.cases;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.application.request.CommandContext;
+import org.candour.application.store.learning.FindingRow;
+import org.candour.application.store.learning.LearningRepository;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.LearningEvent;
+import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.learning.LearningJournal;
+import org.candour.engine.learning.ReviewFinding;
+
+/** Keeps a case's rows in the projections of findings, bulletins and learning events up to date. */
+final class LearningProjector implements CaseListener {
+  @Override
+  public void onAppend(CommandContext context, CaseUpdate update) {
+    if (update.appended().stream().noneMatch(LearningProjector::affectsLearning)
+        || update.journal().stream().noneMatch(LearningProjector::isLearning)) {
+      return;
+    }
+    LearningJournal journal =
+        new LearningJournal(update.after().mistake().isPresent() ? List.of() : update.journal());
+    LearningRepository repository = context.tx().repository(LearningRepository.class);
+    repository.replaceFindings(
+        context.partnership(),
+        update.caseId(),
+        update.after().mistake().isPresent() ? List.of() : findings(update, journal));
+    repository.replaceRequests(context.partnership(), update.caseId(), requests(journal));
+  }
+
+  private static boolean isLearning(JournalEntry entry) {
+    return entry.what() instanceof LearningEvent
+        || entry.what() instanceof ActionPlanEvent.Recommended;
+  }
+
+  private static boolean affectsLearning(JournalEntry entry) {
+    return isLearning(entry)
+        || entry.what() instanceof PublicationEvent.ReleaseWithdrawn
+        || entry.what() instanceof CorrectionEvent.Corrected
+        || entry.what() instanceof ReviewEvent.CaseSetAside;
+  }
+
+  private static List<FindingRow> findings(CaseUpdate update, LearningJournal journal) {
+    List<FindingRow> rows = new ArrayList<>();
+    for (ReviewFinding finding : journal.findings()) {
+      LearningEvent.FindingClassified filed = finding.filed();
+      rows.add(
+          new FindingRow(
+              update.caseId(),
+              finding.id(),
+              finding.review(),
+              false,
+              finding.day(),
+              filed.themes(),
+              filed.goodPractice(),
+              filed.repeated(),
+              filed.shared()));
+    }
+    for (ActionPlan.Recommendation made : update.after().plan().recommendations()) {
+      rows.add(
+          new FindingRow(
+              update.caseId(),
+              made.recommendation(),
+              made.review(),
+              true,
+              journal.dayOf(made.place()),
+              journal.themesOf(made.recommendation()),
+              false,
+              false,
+              false));
+    }
+    return rows;
+  }
+
+  private static List<LearningRepository.Request> requests(LearningJournal journal) {
+    return Stream.concat(
+            journal.bulletins().stream()
+                .flatMap(
+                    bulletin ->
+                        bulletin.agencies().stream()
+                            .map(
+                                agency ->
+                                    new LearningRepository.Request(
+                                        bulletin.id(), agency, bulletin.awaits(agency)))),
+            journal.meetings().stream()
+                .flatMap(
+                    meeting ->
+                        meeting.agencies().stream()
+                            .map(
+                                agency ->
+                                    new LearningRepository.Request(
+                                        meeting.id(), agency, meeting.awaits(agency)))))
+        .toList();
+  }
+}
