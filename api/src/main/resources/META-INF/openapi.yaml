@@ -4211,6 +4211,25 @@ paths:
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/public-search:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/body"
+      - $ref: "#/components/parameters/meeting"
+    get:
+      operationId: searchPublicMeeting
+      tags: [meetings]
+      summary: Search a meeting's public text and papers for details of cases
+      description: For the business unit. It looks for the cases that have been on the body's agendas.
+      responses:
+        "200":
+          description: What was found, and what could not be read.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/MeetingSearch" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/bodies/{body}/meetings/{meeting}/business/entries:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -10519,6 +10538,13 @@ components:
         summary: { type: string }
         reviewer: { type: string }
         editionNote: { type: string }
+    MeetingSearch:
+      type: object
+      description: What the search found in a public meeting's text and in each of its papers.
+      required: [search]
+      additionalProperties: false
+      properties:
+        search: { type: array, items: { $ref: "#/components/schemas/ReleaseSearchPart" } }
     ReleaseSearchPart:
       type: object
       description: What the search found in one file or in the public page's text. At most 100 matches are listed.

@@ -44,6 +44,12 @@ reviews:
         options: { whole: Publish it, summary: Publish a summary, never: Do not publish, amend: { name: Sent back, reopens: [write] } }
         if they disagree: not set
         asks: { report: { name: Review report, takes: document, rule: NS-G-01, signs off: write } }
+      family-shown:
+        duty: Report shown to the family
+        who: manager
+        after: [sign]
+        rule: NS-G-01
+        for each: family member
       notice:
         duty: Ministry told
         who: manager

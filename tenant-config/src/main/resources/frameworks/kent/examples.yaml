@@ -322,6 +322,14 @@ examples:
     when: { decide: decision, option: lcspr, present: { director-integrated: remote, detective-superintendent: remote, designated-nurse: remote } }
     then: { marked: { note: [KE-D-02, KE-J-01] } }
 
+  minutes-owed:
+    name: The minutes are owed once the group has decided
+    rules: [KE-D-03]
+    from: to-decide
+    rows:
+      - { then: { steps: { minutes-confirmed: waits } } }
+      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { minutes-confirmed: open } } }
+
   not-minuted:
     name: A decision cannot be recorded unless the meeting is minuted
     rules: [KE-D-03]

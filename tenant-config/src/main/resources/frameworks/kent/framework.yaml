@@ -582,6 +582,7 @@ reviews:
             says: The group's discussion and decisions are formally minuted.
             cites: Framework, Documentation
             level: refuse
+      minutes-confirmed: { duty: Minutes of the Rapid Review Group confirmed, task: Have the minutes confirmed, done: Minutes confirmed, who: partnership-manager, after: [decision], rule: KE-D-03, done by confirming minutes: decision, even when closed: yes, set by case: The framework does not set a deadline. }
       outcome-to-panel:
         duty: Outcome sent to the national Panel
         task: Send the outcome to the national Panel

@@ -1392,6 +1392,46 @@ examples:
     when: { at: 2026-09-18, decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }
     then: { marked: { note: [MK-C-10, MK-H-14], late: none } }
 
+  draft-commented-on:
+    name: Signing off a report with an unanswered comment takes a reason
+    rules: [MK-I-10]
+    from: child-review-decided
+    given: [{ at: 2026-03-23, reach: final-report }, { comment on: review-report }]
+    when: { decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }
+    then: { refused: [MK-I-10], says: has not been answered }
+
+  draft-revised:
+    name: Once the comments are answered, the revised version is signed off
+    rules: [MK-I-10]
+    from: child-review-decided
+    given: [{ at: 2026-03-23, reach: final-report }, { comment on: review-report }, { answer comments on: review-report }, { attach: review-report }]
+    when: { decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }
+    then: { steps: { final-report: met } }
+
+  papers-for-the-panel:
+    name: The panel's papers are owed once the returns are in, until it has met
+    rules: [MK-M-05]
+    from: child-referred
+    given: [{ involve: [tvp] }, { do: begin }]
+    rows:
+      - { then: { steps: { papers-sent: waits } } }
+      - { when: { do: agency-information, agency: tvp }, then: { steps: { papers-sent: open } } }
+
+  death-report-listed:
+    name: A signed-off report on a domestic homicide goes on the Community Safety Partnership's next agenda
+    rules: [MK-P-05, MK-D-08]
+    from: death-report-signed-off
+    then: { agenda: { csp: [held in public, plan-agreed public, homicide-reviews exempt, reviews-to-report lists the case] } }
+
+  death-report-quality-assured:
+    name: A report on a domestic homicide is published only after the Home Office has quality assured it
+    rules: [NA-D-10]
+    from: death-report-signed-off
+    given: [{ reach: partnership-considers }, { decide: partnership-considers, option: considered, present: [director-adults, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }]
+    rows:
+      - { then: { steps: { quality-assured: open, publication: waits } } }
+      - { when: { do: quality-assured }, then: { steps: { publication: open } } }
+
   death-report-signed-off:
     name: The signed-off report on a domestic homicide also goes to the partnership
     rules: [MK-I-10, MK-G-11, MK-G-17]
@@ -1971,9 +2011,9 @@ examples:
     name: Standing agenda items for the partnership and the Community Safety Partnership, and which are public
     rules: [MK-D-06, MK-D-07, MK-D-18]
     rows:
-      - { when: { at: 2026-07-14, held: {} }, then: { agenda: { mktsp: [training], csp: [plan-progress public, youth-justice public, homicide-reviews exempt] } } }
-      - { when: { at: 2026-11-10, held: {} }, then: { agenda: { mktsp: [training], csp: [plan-progress public, assessment public, homicide-reviews exempt] } } }
-      - { when: { at: 2027-03-09, held: {} }, then: { agenda: { csp: [plan-agreed public, homicide-reviews exempt] } } }
+      - { when: { at: 2026-07-14, held: {} }, then: { agenda: { mktsp: [training], csp: [held in public, plan-progress public, youth-justice public, homicide-reviews exempt] } } }
+      - { when: { at: 2026-11-10, held: {} }, then: { agenda: { mktsp: [training], csp: [held in public, plan-progress public, assessment public, homicide-reviews exempt] } } }
+      - { when: { at: 2027-03-09, held: {} }, then: { agenda: { csp: [held in public, plan-agreed public, homicide-reviews exempt] } } }
 
   what-the-scrutineer-owes:
     name: The scrutineer audits the rapid reviews and carries out a scrutiny exercise, each once a year

@@ -16,6 +16,7 @@ changes: >-
   Referrals have optional questions on present safety and parallel proceedings, for the front sheet of the pack.
 
 documents:
+  Domestic abuse guidance: Home Office statutory guidance on domestic homicide reviews
   Handbook: MK Together Partnership Handbook, October 2024
   Thresholds: MK Together Collaborative Learning Threshold and Process Document
 
@@ -98,6 +99,7 @@ posts:
 
 outside:
   national-panel: Child Safeguarding Practice Review Panel
+  home-office: Home Office
   ofsted: Ofsted
   education-secretary: Secretary of State for Education
 
@@ -979,6 +981,7 @@ reviews:
             level: remind
             within: 10 working days
             of: referral
+      papers-sent: { duty: Papers sent to the panel, task: Send the papers to the panel, done: Papers sent to the panel, who: mk-together-team, after: [agency-information], needed until: recommendation, done by sending papers: recommendation, rule: MK-M-05, set by case: The policy does not set a deadline. }
       facilitate:
         duty: Rapid review facilitated with the panel
         task: Facilitate the rapid review with the panel
@@ -1190,6 +1193,7 @@ reviews:
         task: Consider the candidates and their quotes
         done: Quotes considered for best value
         who: review-group
+        phase: Local child safeguarding practice review, commissioning
         stage: Review
         when: { figure: candidates, at least: 1 }
         any number of times: yes
@@ -1644,6 +1648,7 @@ reviews:
         set by case: The policy does not set a deadline.
         day set by: mk-together-team
       facilitate: { duty: Rapid review facilitated with the panel, task: Facilitate the rapid review with the panel, done: Rapid review facilitated, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }], stage: Agency returns, needed until: recommendation }
+      papers-sent: { duty: Papers sent to the panel, task: Send the papers to the panel, done: Papers sent to the panel, who: mk-together-team, after: [agency-information], needed until: recommendation, done by sending papers: recommendation, rule: MK-M-05, says: The MK Together Team distributes papers and draft documents in good time., cites: "Thresholds, MK Together Team", level: remind, set by case: The policy does not set a deadline. }
       threshold-dispute:
         decision: Decision on a disputed threshold
         task: Decide whether the disputed threshold is met
@@ -1741,6 +1746,7 @@ reviews:
         task: Consider the candidates and their quotes
         done: Quotes considered for best value
         who: review-group
+        phase: Safeguarding Adult Review, commissioning
         stage: Review
         when: { figure: candidates, at least: 1 }
         any number of times: yes
@@ -2079,6 +2085,7 @@ reviews:
         set by case: The policy does not set a deadline.
         day set by: mk-together-team
       facilitate: { duty: Rapid review facilitated with the panel, task: Facilitate the rapid review with the panel, done: Rapid review facilitated, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }], stage: Agency returns, needed until: recommendation }
+      papers-sent: { duty: Papers sent to the panel, task: Send the papers to the panel, done: Papers sent to the panel, who: mk-together-team, after: [agency-information], needed until: recommendation, done by sending papers: recommendation, rule: MK-M-05, set by case: The policy does not set a deadline. }
       threshold-dispute:
         decision: Decision on a disputed threshold
         task: Decide whether the disputed threshold is met
@@ -2179,6 +2186,7 @@ reviews:
         task: Consider the candidates and their quotes
         done: Quotes considered for best value
         who: review-group
+        phase: Domestic Homicide Review, commissioning
         stage: Review
         when: { figure: candidates, at least: 1 }
         any number of times: yes
@@ -2431,6 +2439,21 @@ reviews:
         if they disagree: not set
         asks:
           changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: MK-G-17 }
+      quality-assured:
+        duty: Quality assured by the Home Office
+        task: Obtain Home Office quality assurance
+        done: Report quality assured by the Home Office
+        who: mk-together-team
+        stage: Publication
+        after: [final-report]
+        newly required: yes
+        rule: NA-D-10
+        says: The Home Office quality assures the report before it is published.
+        cites: "Domestic abuse guidance, Quality assurance"
+        level: refuse
+        assumed: The partnership's documents defer to the Home Office guidance but do not mention this step.
+        tells: home-office
+        set by case: The guidance does not set a deadline.
       publication:
         duty: Report published
         task: Publish the report
@@ -2438,7 +2461,7 @@ reviews:
         event: the report was published
         who: mk-together-team
         stage: Publication
-        after: [partnership-considers]
+        after: [partnership-considers, quality-assured]
         publishes: { as: review, document: review-report }
         rule: MK-G-17
 

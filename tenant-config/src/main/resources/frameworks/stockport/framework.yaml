@@ -959,7 +959,8 @@ reviews:
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
         also carries: [ST-N-06]
-        tells: [each agency concerned]
+        tells: [each involved agency]
+        notice says: The action plan from a learning review has been agreed. Please read your agency's actions.
         set by case: The policy does not set a deadline.
       actions-accepted: { duty: Actions accepted by their owners, task: Ask each owner to accept their actions, done: Actions accepted by their owners, who: performance-manager, after: [action-plan-circulated], rule: ST-N-06, for each: action }
       plan-monitored:

@@ -85,6 +85,7 @@ import org.candour.api.policy.VersionsResource;
 import org.candour.api.problem.Problem;
 import org.candour.api.problem.ReasonResponse;
 import org.candour.api.problem.RuleResponse;
+import org.candour.api.publication.MeetingSearchResource;
 import org.candour.api.publication.PublicPageResponse;
 import org.candour.api.publication.PublicReleaseResponse;
 import org.candour.api.publication.PublicationCommandParser;
@@ -349,6 +350,7 @@ class SchemaTest {
           Map.entry("ReleaseRequirement", PublicationResponse.ChecklistResponse.class),
           Map.entry("ReleasableFile", PublicationResponse.FileResponse.class),
           Map.entry("ReleaseContent", PublicationResponse.ContentResponse.class),
+          Map.entry("MeetingSearch", MeetingSearchResource.MeetingSearchResponse.class),
           Map.entry("ReleaseSearchPart", PublicationResponse.SearchResponse.class),
           Map.entry("ReleaseMatch", PublicationResponse.MatchResponse.class),
           Map.entry("ReleaseChecker", PublicationResponse.CheckerResponse.class),

@@ -119,11 +119,27 @@ public final class Northshire {
 
   /** As {@link #preparingMeetings()}, with questions on the step that sends the papers. */
   public static Framework preparingMeetings(List<PathwayQuestion> questions) {
+    return withMeetingTasks(List.of(MeetingTask.Kind.BOOKING, MeetingTask.Kind.PAPERS), questions);
+  }
+
+  /** The first version, with a duty that confirming the panel's minutes completes. */
+  public static Framework minutingMeetings() {
+    return withMeetingTasks(List.of(MeetingTask.Kind.MINUTES), List.of());
+  }
+
+  private static Framework withMeetingTasks(
+      List<MeetingTask.Kind> kinds, List<PathwayQuestion> questions) {
     ReviewType plain = PathwayFixtures.rapidReview(10);
     List<Step> steps = new ArrayList<>(plain.steps());
     Step request = plain.step("request").orElseThrow();
-    for (MeetingTask.Kind kind : MeetingTask.Kind.values()) {
-      String id = kind == MeetingTask.Kind.BOOKING ? "date-set" : "papers-sent";
+    for (MeetingTask.Kind kind : kinds) {
+      String id =
+          switch (kind) {
+            case BOOKING -> "date-set";
+            case PAPERS -> "papers-sent";
+            case MINUTES -> "minuted";
+            case HELD -> "met";
+          };
       steps.add(
           new Step.Obligation(
               id,

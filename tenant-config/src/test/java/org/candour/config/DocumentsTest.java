@@ -9,8 +9,10 @@ import static org.candour.config.DraftingCase.done;
 import java.util.Map;
 import org.candour.config.error.FrameworkError;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.documents.Gaps;
 import org.junit.jupiter.api.Test;
 
 class DocumentsTest {
@@ -95,6 +97,10 @@ class DocumentsTest {
             "Recorded before “Terms set”.",
             "Recorded without “Is it plain?”.",
             "Recorded without “Report”.");
+    assertThat(Gaps.in(review.assessment(), review.journal()))
+        .flatExtracting(gap -> gap.answer().map(Field::id).stream().toList())
+        .as("the answers that a correction can supply")
+        .containsExactly("plain");
 
     review
         .attach("aa")

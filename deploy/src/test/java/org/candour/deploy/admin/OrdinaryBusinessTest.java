@@ -21,6 +21,7 @@ import org.candour.application.Casework;
 import org.candour.application.admin.TenantProvisioner;
 import org.candour.application.business.BusinessView;
 import org.candour.application.business.UpcomingBusiness;
+import org.candour.application.cases.CaseView;
 import org.candour.application.command.AccessCommand;
 import org.candour.application.command.ActionCommand;
 import org.candour.application.command.ActionReportCommand;
@@ -28,6 +29,7 @@ import org.candour.application.command.AttendanceCommand;
 import org.candour.application.command.BusinessCommand;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.MeetingCommand;
 import org.candour.application.command.MinutesCommand;
 import org.candour.application.command.Outcome;
@@ -45,7 +47,10 @@ import org.candour.application.files.IncomingFile;
 import org.candour.application.minutes.MinutesPaper;
 import org.candour.application.minutes.MinutesPart;
 import org.candour.application.minutes.MinutesView;
+import org.candour.application.publication.IdentifierMatch;
 import org.candour.application.publication.PublicPageService;
+import org.candour.application.publication.PublicationService;
+import org.candour.application.publication.ReleaseSearch;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.search.SearchResults;
 import org.candour.application.store.publication.ReleaseRow;
@@ -54,6 +59,7 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
+import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.rule.Reason;
@@ -81,6 +87,8 @@ class OrdinaryBusinessTest {
       List.of("area-commander", "council", "health", "fire", "probation");
   private static final Optional<String> FINANCIAL = Optional.of("financial");
   private static final ReferenceDataCache CACHE = new ReferenceDataCache(InstallationFixture.TEXTS);
+
+  private static final ByteString KEY = ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH]);
 
   private static InstallationFixture installation;
   private static Casework casework;
@@ -602,6 +610,49 @@ class OrdinaryBusinessTest {
     assertThat(upcoming("clerk", "assurance"))
         .extracting(UpcomingBusiness.Line::title)
         .containsExactly("Practice unchanged after recommendation 1");
+
+    CaseView view = casework.cases().view(who("clerk"), reference).orElseThrow();
+    assertThat(view.history())
+        .flatExtracting(entry -> entry.verdict().marks())
+        .extracting(EntryFlag::says)
+        .contains("Signed off by the person who recorded the last update.");
+    long check = view.history().get(view.history().size() - 1).place();
+    assertThat(view.history().toString()).contains("No calls.");
+    done(
+        casework
+            .cases()
+            .execute(
+                who("clerk"),
+                reference,
+                new ErasureCommand.Erase(
+                    List.of(
+                        new ErasureCommand.Erase.Answer(
+                            check, ActionPlanEvent.ImpactChecked.EVIDENCE)),
+                    "It names a family."),
+                CommandOptions.now().withVersionTag(view.tag())));
+    CaseView erased = casework.cases().view(who("clerk"), reference).orElseThrow();
+    assertThat(erased.history().toString()).doesNotContain("No calls.");
+    assertThat(erased.assessment().plan().toString())
+        .contains("UNCHANGED")
+        .doesNotContain("No calls.");
+  }
+
+  @Test
+  void the_public_part_is_searched_for_the_cases_on_the_bodys_agendas() {
+    onCase(
+        refer(),
+        new ProgressCommand.DoStep(
+            "review-1", "referral-form", Optional.empty(), Optional.empty(), Map.of()));
+    add("What we learned from Sam Test", Optional.empty());
+    PublicationService publications =
+        new PublicationService(
+            installation.store(), CACHE, () -> now, FileStorageConfig.of(new FileKeys(KEY)));
+
+    assertThat(publications.searchMeeting(who("clerk"), CSP, meeting).orElseThrow().parts())
+        .flatExtracting(ReleaseSearch.Part::matches)
+        .extracting(IdentifierMatch::found)
+        .containsExactly("Sam Test");
+    assertThat(publications.searchMeeting(who("chair"), CSP, meeting)).isEmpty();
   }
 
   private static void onCase(String reference, CaseCommand command) {

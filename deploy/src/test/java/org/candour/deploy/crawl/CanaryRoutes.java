@@ -102,7 +102,7 @@ final class CanaryRoutes {
             .findFirst()
             .orElse(path);
     List<String> urls = new ArrayList<>(List.of(template));
-    if (path.matches(".*\\{meeting}/(public|business)")) {
+    if (path.matches(".*\\{meeting}/(public|public-search|business)")) {
       for (String meeting : subject.ids("public meeting")) {
         urls.add(template.replace("{body}", PUBLIC_BODY).replace("{meeting}", meeting));
       }

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.candour.application.Casework;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.CommentCommand;
+import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
 import org.candour.application.documents.DocumentView;
@@ -30,6 +31,7 @@ import org.candour.application.request.ReferenceDataCache;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.document.pdf.Passage;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
@@ -229,6 +231,37 @@ class DemoDraftsTest {
                 inCase,
                 report(MANAGER, reference).versions().get(0).version().file().id()))
         .isEmpty();
+  }
+
+  @Test
+  void erasing_a_comment_removes_its_text_for_every_reader() {
+    String reference = reference("Kenneth Bolam");
+    Comments.Comment comment =
+        report(MANAGER, reference).comments().stream()
+            .filter(each -> !each.text().isBlank())
+            .findFirst()
+            .orElseThrow();
+    CommandOptions options =
+        CommandOptions.now()
+            .withVersionTag(casework.cases().view(MANAGER, reference).orElseThrow().tag());
+    ErasureCommand.Erase erase =
+        new ErasureCommand.Erase(
+            List.of(
+                new ErasureCommand.Erase.Answer(
+                    comment.entry().place(), CommentEvent.DraftCommented.TEXT)),
+            "It names a neighbour.");
+
+    assertThat(casework.cases().execute(MANAGER, reference, erase, options))
+        .isInstanceOf(Outcome.Done.class);
+
+    for (TenantUser reader : List.of(MANAGER, REVIEWER)) {
+      assertThat(report(reader, reference).comments())
+          .extracting(Comments.Comment::text)
+          .isNotEmpty()
+          .doesNotContain(comment.text());
+      assertThat(casework.cases().view(reader, reference).orElseThrow().history().toString())
+          .doesNotContain(comment.text());
+    }
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.FamilyCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.PublicationCommand;
 import org.candour.application.command.RetentionCommand;
@@ -26,6 +27,7 @@ import org.candour.application.store.publication.ReleaseRow;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.document.inspect.TextLocation;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
@@ -91,6 +93,33 @@ class PublicationTest {
     assertThat(review.release().status().editions()).isEmpty();
     review.waitDays(7);
     assertThat(missing()).isEmpty();
+  }
+
+  @Test
+  void publishing_before_the_family_has_seen_the_report_takes_a_reason() {
+    done(
+        review.record(
+            "mo",
+            new FamilyCommand.AddRelative(Map.of("name", new Value.Text("Odette Alder"))),
+            CommandOptions.now()));
+    review.confirmed("Child A", review.signedOff("Child A", "whole"));
+    review.waitDays(7);
+    String address = "https://www.example.org/a";
+
+    assertThat(refusal(review.publish(false, address)))
+        .isEqualTo("“Report shown to the family” has not been recorded for every family member.");
+    done(
+        review.publications.execute(
+            review.who("mo"),
+            review.reference,
+            new PublicationCommand.PublishRelease(
+                REVIEW, STEP, review.draft(), false, address, Map.of()),
+            new CommandOptions(
+                EntryBasis.ACT,
+                Optional.empty(),
+                Optional.of("She has asked us not to contact her."),
+                Optional.empty(),
+                Optional.empty())));
   }
 
   private List<String> missing() {

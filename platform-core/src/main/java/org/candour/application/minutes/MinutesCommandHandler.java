@@ -203,6 +203,9 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
                         ? Map.of()
                         : Map.of(MinutesAnswered.REASON, new Value.Text(answerMinutes.reason()))));
     assignTo(sent.filter(waiting -> !answerMinutes.confirms()).map(Submission::by), entry);
+    if (answerMinutes.confirms()) {
+      new MinutedDuties(context, body, meeting).complete();
+    }
   }
 
   /** Puts the minutes on the person's work list and notifies them by email. */

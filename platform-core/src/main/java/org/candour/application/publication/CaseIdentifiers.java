@@ -86,6 +86,16 @@ record CaseIdentifiers(
     return found;
   }
 
+  /** Adds the identifiers of another case. */
+  void addAll(CaseIdentifiers other) {
+    names.addAll(other.names);
+    births.addAll(other.births);
+    deaths.addAll(other.deaths);
+    addresses.addAll(other.addresses);
+    schools.addAll(other.schools);
+    references.addAll(other.references);
+  }
+
   private static Stream<String> agenciesIn(JournalEvent event) {
     if (event instanceof AgencyEvent.AgenciesNamed named) {
       return named.agencies().stream();

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.business.BusinessService;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.command.CommandOptions;
@@ -108,14 +109,39 @@ public class PublicationService {
         .orElse(release);
   }
 
+  /**
+   * Searches what publishing a meeting would show for the details of the cases that its body has
+   * dealt with. Empty for anyone outside the business unit, and if the body does not meet in
+   * public.
+   */
+  public Optional<ReleaseSearch> searchMeeting(TenantUser user, String body, String meeting) {
+    return new BusinessService(runner, queries)
+        .preview(user, body, meeting)
+        .flatMap(
+            preview ->
+                new MeetingSearch(queries, user, body)
+                    .of(
+                        preview.release(),
+                        paper ->
+                            read(
+                                user.partnership(),
+                                paper.id(),
+                                paper.mediaType(),
+                                paper.length())));
+  }
+
   private InspectedText read(PartnershipId partnership, FileView file) {
-    if (file.file().length() > InspectedText.MAX_BYTES) {
+    return read(partnership, file.id(), file.file().type(), file.file().length());
+  }
+
+  private InspectedText read(PartnershipId partnership, String id, String type, long length) {
+    if (length > InspectedText.MAX_BYTES) {
       return InspectedText.unreadable();
     }
     try {
       ByteArrayOutputStream content = new ByteArrayOutputStream();
-      files.writeTo(partnership, file.id(), content);
-      return InspectedText.of(file.file().type(), content.toByteArray());
+      files.writeTo(partnership, id, content);
+      return InspectedText.of(type, content.toByteArray());
     } catch (IOException unreadable) {
       return InspectedText.unreadable();
     }

@@ -58,7 +58,7 @@ public record ReleaseSearch(List<Part> parts) {
     return new ReleaseSearch(parts);
   }
 
-  private static Part part(
+  static Part part(
       String name,
       IdentifierSearch search,
       List<TextBlock> blocks,

@@ -68,7 +68,7 @@ public record ActionValidator(
           && !hasText(recommended, Recommended.HOW)) {
         result.addNewRequirement(
             Reason.input(Recommended.HOW, "Enter how practice should change."),
-            "Recorded without saying how practice should change.");
+            PlanRequirements.HOW_GAP);
       }
     } else if (event instanceof ActionsReminded actionsReminded) {
       validateReminder(actionsReminded);
@@ -210,6 +210,10 @@ public record ActionValidator(
     }
     if (!actionAnswered.accepted()) {
       requireText(actionAnswered, ActionReported.TEXT, "Enter what still needs to be done.");
+    } else if (action.state().waits()
+        && action.said().get(action.said().size() - 1).by().equals(proposal.by().person())) {
+      // A business unit may be one person, so this is flagged for the reader and not refused.
+      result.note(Optional.empty(), "Signed off by the person who recorded the last update.");
     }
   }
 

@@ -25,6 +25,9 @@ public final class PlanRequirements {
   /** Describes an action that an older client added without a measure. */
   public static final String MEASURE_GAP = "Recorded without a measure of success.";
 
+  /** Describes a recommendation that an older client added without saying how to act on it. */
+  public static final String HOW_GAP = "Recorded without saying how practice should change.";
+
   private static final String REMEDY = "Do this on the case’s Actions tab.";
 
   private PlanRequirements() {}

@@ -7,6 +7,7 @@ import org.candour.domain.form.Option;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
+import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -72,7 +73,17 @@ final class ObligationValidator {
               .filter(
                   body -> context.isBusinessUnit() || context.holds(new Owner.OfBody(body, body)))
               .isPresent();
-      if (!recordsMeeting) {
+      boolean confirmsMinutes =
+          step.completedBy(MeetingTask.Kind.MINUTES)
+              .flatMap(
+                  decision ->
+                      context
+                          .assessment()
+                          .review(stepDone.review())
+                          .flatMap(review -> review.type().step(decision)))
+              .filter(decision -> context.holds(decision.owner()))
+              .isPresent();
+      if (!recordsMeeting && !confirmsMinutes) {
         result.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name()));
       }
     }

@@ -1,5 +1,6 @@
 package org.candour.engine.cases;
 
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -17,17 +18,22 @@ import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepItems;
+import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.contacts.Contacts;
 import org.candour.engine.documents.Gaps;
+import org.candour.engine.publication.PublicationChecklist;
 import org.candour.engine.publication.ReleasableFiles;
 import org.candour.engine.publication.ReleaseDraft;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.retention.RetentionStatus;
+import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates preparing, confirming, publishing and withdrawing a release. */
@@ -233,6 +239,29 @@ record PublicationValidator(
     if ((!event.hosted() || !address.isEmpty()) && !WebAddress.isValid(address)) {
       result.addViolation(
           Reason.input(PublicationEvent.ADDRESS, "Enter a web address that starts with https://"));
+    }
+    if (target.status().editions().isEmpty() && !context.reported()) {
+      requireFamilyPrepared(target);
+    }
+  }
+
+  /**
+   * A family must not learn of a report from the news, so going ahead without them takes a reason.
+   */
+  private void requireFamilyPrepared(Target target) {
+    if (Contacts.of(KnownEntry.upTo(Instant.MAX, caseFile.journal()))
+        .in(StepItems.ForEach.FAMILY_MEMBER)
+        .isEmpty()) {
+      return;
+    }
+    for (Step owed :
+        new PublicationChecklist(target.review(), target.step(), context.happened().day())
+            .familyContactOwed()) {
+      result.addViolation(
+          Reason.of(
+                  owed.rule().at(Enforcement.REFUSE_UNLESS_REASON),
+                  "“" + owed.name() + "” has not been recorded for every family member.")
+              .withRemedy("Record it on the family contact page."));
     }
   }
 

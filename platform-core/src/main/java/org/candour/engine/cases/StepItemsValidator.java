@@ -10,6 +10,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.contacts.Contacts;
+import org.candour.engine.documents.Gaps;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
@@ -50,7 +51,7 @@ record StepItemsValidator(CaseContext context, CaseFile caseFile, ValidationResu
                       ? "No " + who + " has been listed."
                       : "This has not been recorded for every " + who + ".")
               .withRemedy("Record it for each person on the family contact page."),
-          "Recorded without the contact made with each " + who + ".");
+          Gaps.WITHOUT_CONTACTS + who + ".");
     }
   }
 }

@@ -92,7 +92,7 @@ public record DocumentValidator(
               + " on “"
               + question.field().label()
               + (open == 1 ? "” has" : "” have")
-              + " not been answered.";
+              + Gaps.UNANSWERED;
       result.addNewRequirement(
           Reason.of(step.rule().at(Enforcement.REFUSE_UNLESS_REASON), says)
               .withRemedy("Ask the author to answer first."),

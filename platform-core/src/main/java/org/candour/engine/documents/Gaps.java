@@ -3,14 +3,21 @@ package org.candour.engine.documents;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.PlanRequirements;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.validation.KnownEntry;
@@ -24,14 +31,44 @@ public final class Gaps {
   public static final String WITHOUT_RELEASE =
       "Recorded without the search for personal details or a second person’s confirmation.";
 
+  /** Describes a step for each person that was recorded as a whole. */
+  public static final String WITHOUT_CONTACTS = "Recorded without the contact made with each ";
+
+  /** Ends the description of a sign-off that left comments unanswered. */
+  public static final String UNANSWERED = " not been answered.";
+
+  private static final Field HOW =
+      new Field(
+          ActionPlanEvent.Recommended.HOW,
+          "How should practice change?",
+          Optional.empty(),
+          FieldKind.NARRATIVE,
+          List.of(),
+          true);
+
   private Gaps() {}
 
   /**
    * Something that an entry lacks.
    *
    * @param step the step that the entry records, if any
+   * @param question the answer or document that is missing, if that is what the entry lacks
+   * @param skipped the earlier step that was left out, if that is what the entry lacks
    */
-  public record Gap(JournalEntry entry, Optional<ReviewStepKey> step, String description) {}
+  public record Gap(
+      JournalEntry entry,
+      Optional<ReviewStepKey> step,
+      String description,
+      Optional<PathwayQuestion> question,
+      Optional<Step> skipped) {
+
+    /** Returns the answer that a correction of the entry can supply. */
+    public Optional<Field> answer() {
+      return description.equals(PlanRequirements.HOW_GAP)
+          ? Optional.of(HOW)
+          : question.filter(missing -> !missing.isDocument()).map(PathwayQuestion::field);
+    }
+  }
 
   /** Describes a missing answer or document. */
   public static String without(PathwayQuestion question) {
@@ -61,10 +98,66 @@ public final class Gaps {
                     .filter(flag -> !isNamedSince(flag, known, entries))
                     .filter(
                         flag -> !flag.says().equals(WITHOUT_RELEASE) || !isReleased(known, entries))
-                    .map(
-                        flag ->
-                            new Gap(known.entry(), ReviewStepKey.from(known.what()), flag.says())))
+                    .map(flag -> gap(known, flag.says(), assessment))
+                    .filter(gap -> !isCompletedSince(gap, known, assessment, entries)))
         .toList();
+  }
+
+  private static Gap gap(KnownEntry known, String description, Assessment assessment) {
+    Optional<ReviewStepKey> key = ReviewStepKey.from(known.what());
+    Optional<ReviewType> type =
+        (known.what() instanceof ReviewEvent.ReviewOpened opened
+                ? Optional.of(opened.review())
+                : key.map(ReviewStepKey::review))
+            .flatMap(assessment::review)
+            .map(ReviewStatus::type);
+    List<PathwayQuestion> questions =
+        type.flatMap(
+                found ->
+                    key.isEmpty()
+                        ? Optional.of(found.referral().asks())
+                        : found.step(key.get().step()).map(Step::asks))
+            .orElse(List.of());
+    return new Gap(
+        known.entry(),
+        key,
+        description,
+        questions.stream().filter(question -> without(question).equals(description)).findFirst(),
+        type.stream()
+            .flatMap(found -> found.steps().stream())
+            .filter(step -> before(step).equals(description))
+            .findFirst());
+  }
+
+  /** Whether a correction, the contact log or the author's replies have filled the gap. */
+  private static boolean isCompletedSince(
+      Gap gap, KnownEntry known, Assessment assessment, List<KnownEntry> entries) {
+    if (gap.answer().isPresent()) {
+      return known.what().answers().containsKey(gap.answer().get().id());
+    }
+    Optional<ReviewStatus> review = gap.step().flatMap(key -> assessment.review(key.review()));
+    Optional<StepStatus> step = review.flatMap(found -> found.step(gap.step().get().step()));
+    if (step.isEmpty()) {
+      return false;
+    }
+    if (gap.description().startsWith(WITHOUT_CONTACTS)) {
+      return step.get().isDone()
+          && entries.stream()
+              .anyMatch(
+                  other ->
+                      other.isActive()
+                          && other.what() instanceof ContactEvent.ContactMade made
+                          && gap.step()
+                              .get()
+                              .equals(new ReviewStepKey(made.review(), made.step())));
+    }
+    return gap.description().endsWith(UNANSWERED)
+        && step.get().step().asks().stream()
+            .filter(PathwayQuestion::isDocument)
+            .allMatch(
+                document ->
+                    new Comments(review.get().review(), document.field().id(), entries).unanswered()
+                        == 0);
   }
 
   private static boolean isReleased(KnownEntry known, List<KnownEntry> entries) {

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.StepLabels;
 import org.candour.domain.rule.Rule;
@@ -67,6 +68,15 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
             || (comesFirst(other) && !other.isDone() && other.state() != StepStatus.State.WAITS)
             || (other.step().labels().stage().isPresent()
                 && other.step().labels().stage().equals(step.step().labels().stage())));
+  }
+
+  /** Returns the contact with the family about the finished report that is still owed. */
+  public List<Step> familyContactOwed() {
+    return review.steps().stream()
+        .filter(other -> isListed(other) && isAboutTheFinishedReport(other))
+        .filter(other -> !other.isDone() && !comesFirst(other))
+        .map(StepStatus::step)
+        .toList();
   }
 
   /** Contact with the family that is owed once the report is signed off. */

@@ -11,14 +11,18 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
+import org.candour.application.StubPolicyTextService;
 import org.candour.application.command.AccessCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.MinutesCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.minutes.MinutesView.State;
+import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.Ids;
 import org.candour.document.pdf.PdfChecker;
 import org.candour.document.pdf.PdfPrinter;
@@ -26,6 +30,8 @@ import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Northshire;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -169,6 +175,39 @@ class MinutesTest {
             .findFirst()
             .orElseThrow(),
         sent.hash());
+  }
+
+  @Test
+  void complete_a_duty_to_keep_minutes_when_they_are_confirmed(TestStore db) {
+    Fixture held = Fixture.on(db);
+    Casework casework =
+        new Casework(
+            db.store(),
+            new ReferenceDataCache(new StubPolicyTextService(Northshire.minutingMeetings())),
+            held.at()::now);
+    Supplier<StepStatus.State> duty =
+        () ->
+            casework
+                .cases()
+                .view(held.at().who("manager"), held.decided().reference())
+                .flatMap(view -> view.assessment().review("review-1"))
+                .flatMap(review -> review.step("minuted"))
+                .orElseThrow()
+                .state();
+    long sent = held.sends().sent().orElseThrow().place();
+    assertEquals(StepStatus.State.OPEN, duty.get());
+
+    done(
+        casework
+            .minutes()
+            .execute(
+                held.at().who("director"),
+                "panel",
+                held.decided().meeting(),
+                new MinutesCommand.AnswerMinutes(sent, true, ""),
+                CommandOptions.now()));
+
+    assertEquals(StepStatus.State.MET, duty.get());
   }
 
   @Test

@@ -169,7 +169,8 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
       return new ExampleCommand.Reach(
           id(step(section, "reach", review)), readers.texts(section, "taking"));
     }
-    return CommissionActions.parse(readers, section, review)
+    return DocumentActions.parse(readers, section, review)
+        .or(() -> CommissionActions.parse(readers, section, review))
         .orElseGet(() -> new NonReviewActionParser(readers).parse(section));
   }
 

@@ -67,6 +67,9 @@ record ExampleActionRunner(ExampleRun run, Example example) {
     if (command instanceof ExampleCommand.Commissioning) {
       return CommissionActions.run(this, action);
     }
+    if (command instanceof ExampleCommand.OnDocument onDocument) {
+      return DocumentActions.run(this, action, onDocument);
+    }
     if (command instanceof ExampleCommand.Access access) {
       return new AccessActionRunner(access).of(this, action);
     }

@@ -158,6 +158,9 @@ sealed interface ExampleCommand {
    */
   record Reach(String step, Map<String, String> taking) implements ExampleCommand {}
 
+  /** An action on one of a review's documents. */
+  record OnDocument(DocumentActions.Kind kind, String document) implements ExampleCommand {}
+
   /** An action on a review's candidates, reviewer or costs. */
   sealed interface Commissioning extends ExampleCommand {}
 

@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.frequency.ExpectedOccurrence;
+import org.candour.domain.framework.Constitution;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.RecurringObligation;
 
@@ -23,11 +24,38 @@ record ExampleRecurrenceFormatter(ExampleRun run) {
     return format(duties().filter(recurringObligation -> recurringObligation.id().equals(id)));
   }
 
-  /** Returns a body's agenda items for today, each marked public or exempt if that is set. */
+  /**
+   * Returns a body's agenda items for today, each marked public or exempt if that is set. They
+   * include any that list the example's case, and a marker if the body meets in public.
+   */
   Set<String> agenda(String body) {
-    return Engine.agenda(run.framework(), body, run.today()).stream()
-        .map(ExampleRecurrenceFormatter::format)
+    Stream<String> others =
+        Stream.ofNullable(run.framework().bodies().get(body))
+            .map(Constitution::agenda)
+            .flatMap(
+                agenda ->
+                    Stream.concat(
+                        agenda.meetsInPublic().stream().map(rule -> "held in public"),
+                        agenda.items().stream()
+                            .filter(item -> item.lists().stream().anyMatch(this::isCompleted))
+                            .map(item -> item.id() + " lists the case")));
+    return Stream.concat(
+            Engine.agenda(run.framework(), body, run.today()).stream()
+                .map(ExampleRecurrenceFormatter::format),
+            others)
         .collect(Collectors.toSet());
+  }
+
+  private boolean isCompleted(AgendaItem.Listing listing) {
+    return run.isCaseOpened()
+        && run.status().reviews().stream()
+            .filter(review -> review.type().id().equals(listing.review()))
+            .flatMap(review -> review.step(listing.step()).stream())
+            .anyMatch(
+                step ->
+                    step.met().isPresent()
+                        && (listing.outcome().isEmpty()
+                            || listing.outcome().equals(step.outcome())));
   }
 
   private static String format(AgendaItem item) {

@@ -31,6 +31,7 @@ final class StepParser {
   private static final String MET_BY = "met by";
   private static final String BY_BOOKING = "done by booking";
   private static final String BY_PAPERS = "done by sending papers";
+  private static final String BY_MINUTES = "done by confirming minutes";
   private static final String AGREES = "a manager agrees first";
 
   private final FrameworkParseContext context;
@@ -119,26 +120,27 @@ final class StepParser {
   }
 
   /**
-   * Parses the preparation for a meeting that completes a duty. Neither kind can choose between
-   * answers or act for an agency, and a booking cannot answer questions.
+   * Parses the work for a meeting that completes a duty. No kind can choose between answers or act
+   * for an agency, and only sending papers can answer questions.
    */
   private Optional<MeetingTask> meetingTask(YamlSection section, Owner owner) {
     Optional<MeetingTask> booking = meetingTask(section, BY_BOOKING, MeetingTask.Kind.BOOKING);
+    Optional<MeetingTask> minutes = meetingTask(section, BY_MINUTES, MeetingTask.Kind.MINUTES);
     Optional<MeetingTask> papers = meetingTask(section, BY_PAPERS, MeetingTask.Kind.PAPERS);
-    if (booking.isEmpty() && papers.isEmpty()) {
+    if (booking.isEmpty() && minutes.isEmpty() && papers.isEmpty()) {
       return Optional.empty();
     }
-    String key = booking.isPresent() ? BY_BOOKING : BY_PAPERS;
-    (booking.isPresent()
-            ? List.of("answers", "asks", "must contain", BY_PAPERS)
-            : List.of("answers"))
+    String key = booking.isPresent() ? BY_BOOKING : minutes.isPresent() ? BY_MINUTES : BY_PAPERS;
+    (key.equals(BY_PAPERS)
+            ? List.of("answers")
+            : List.of("answers", "asks", "must contain", BY_PAPERS, BY_MINUTES))
         .stream()
-            .filter(section::peek)
+            .filter(other -> !other.equals(key) && section.peek(other))
             .forEach(other -> section.reportError(Kind.NOT_TOGETHER, key, other));
     if (owner instanceof Owner.ByAgency) {
       section.reportError(Kind.NOT_TOGETHER, key, "who: " + owner.name());
     }
-    return booking.or(() -> papers);
+    return booking.or(() -> minutes).or(() -> papers);
   }
 
   /** Parses "meeting", for a duty of a body, or "meeting of" and the id of a body. */

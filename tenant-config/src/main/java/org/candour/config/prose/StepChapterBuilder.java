@@ -242,6 +242,11 @@ final class StepChapterBuilder {
                               + stepName(decision)
                               + " completes this task."));
       describe(
+          "done by confirming minutes",
+          "When",
+          duty.completedBy(MeetingTask.Kind.MINUTES).map(this::stepName),
+          "It is completed by confirming the minutes of the meeting for ");
+      describe(
           "requests",
           "When",
           duty.requests().map(this::stepName),

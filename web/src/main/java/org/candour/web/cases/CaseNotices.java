@@ -59,7 +59,7 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
       notices.add(
           Link.to(
               view.words().title(gap.entry()) + ". " + gap.description(),
-              base + "/history#entry-" + gap.entry().place()));
+              GapLinks.url(view, base, gap)));
     }
     int requests = view.accessManagement().waiting();
     if (requests > 0) {

@@ -2,6 +2,7 @@ package org.candour.web.common;
 
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,8 @@ public enum FlashMessage {
   SENT_BEFORE(
       "You have already sent this referral today, so we have not created a second case. To refer a different case, change at least one answer."),
   RECORDED("Your changes have been recorded."),
+  NOT_COUNTED(
+      "This is saved in the history, but it does not complete the task because it broke a rule. The history says which. Record it again once that is put right."),
   MATTER_OPENED("It has been added to the register."),
   DECIDED("The decision has been recorded."),
   DISAGREED("The disagreement has been recorded and escalated."),
@@ -144,6 +147,12 @@ public enum FlashMessage {
 
   FlashMessage(String says) {
     this.text = says;
+  }
+
+  /** Whether a banner's text says that something did not happen as the user would expect. */
+  static boolean isWarning(String text) {
+    return Stream.of(NOT_COUNTED, NOT_REMINDED, NOT_SENT_AGAIN)
+        .anyMatch(message -> message.text.equals(text));
   }
 
   String code() {

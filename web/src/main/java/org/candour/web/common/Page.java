@@ -119,4 +119,8 @@ public record Page(
     return new Page(
         title, failed, partnership, home, policy, user, agencyContact, menu, crumbs, done, closed);
   }
+
+  public boolean bannerIsWarning() {
+    return FlashMessage.isWarning(banner());
+  }
 }

@@ -42,16 +42,19 @@ public final class MeetingTaskLinks {
     if (!view.caller().inBusinessUnit()) {
       return Optional.empty();
     }
-    return view.meetings().stream()
-        .filter(
-            meeting ->
-                meeting.review().equals(review.review()) && meeting.step().equals(task.decision()))
-        .max(Comparator.comparing(meeting -> meeting.startsAt().start()))
-        .map(
-            meeting ->
-                MeetingPage.address(view.caller(), meeting.body(), meeting.meeting())
-                    + "/packs/send")
-        .or(() -> bookingUrl(view, review, task.decision()));
+    Optional<String> meetingUrl =
+        view.meetings().stream()
+            .filter(
+                meeting ->
+                    meeting.review().equals(review.review())
+                        && meeting.step().equals(task.decision()))
+            .max(Comparator.comparing(meeting -> meeting.startsAt().start()))
+            .map(meeting -> MeetingPage.address(view.caller(), meeting.body(), meeting.meeting()));
+    return task.kind() == MeetingTask.Kind.MINUTES
+        ? meetingUrl.map(url -> url + "/minutes")
+        : meetingUrl
+            .map(url -> url + "/packs/send")
+            .or(() -> bookingUrl(view, review, task.decision()));
   }
 
   private static Optional<String> bookingUrl(CaseView view, ReviewStatus review, String decision) {

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CorrectionCommand;
@@ -18,6 +20,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.documents.Gaps;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CorrectableEntry;
 import org.candour.web.cases.DependentSteps;
@@ -60,9 +63,19 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
   private List<Field> fields() {
     return originalEntry().what().attachedFile().isPresent()
         ? List.of()
-        : view.words().fields(originalEntry()).stream()
+        : Stream.concat(view.words().fields(originalEntry()).stream(), missingFields())
             .filter(field -> !isLong(answer(field)))
             .toList();
+  }
+
+  /** Returns the required answers that an older API client left out. */
+  private Stream<Field> missingFields() {
+    Set<String> recorded =
+        view.words().fields(originalEntry()).stream().map(Field::id).collect(Collectors.toSet());
+    return Gaps.in(view.assessment(), view.history()).stream()
+        .filter(gap -> gap.entry().place() == originalEntry().place())
+        .flatMap(gap -> gap.answer().stream())
+        .filter(field -> !recorded.contains(field.id()));
   }
 
   /**

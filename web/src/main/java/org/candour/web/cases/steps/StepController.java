@@ -182,7 +182,7 @@ public class StepController {
                 view.caller().who(), reference, command, CommandOptionFields.options(formData)),
         caseView ->
             PageResponses.redirectTo(
-                CaseHeader.url(view.caller(), reference), FlashMessage.RECORDED),
+                CaseHeader.url(view.caller(), reference), RecordedMessage.after(view, caseView)),
         (status, reasons) -> {
           CaseView now = open(security);
           return StepForm.of(now, now.caller(), place(), formData).isEmpty()

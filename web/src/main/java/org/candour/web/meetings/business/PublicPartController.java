@@ -1,6 +1,7 @@
 package org.candour.web.meetings.business;
 
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.GET;
@@ -18,6 +19,8 @@ import org.candour.application.business.BusinessService;
 import org.candour.application.business.BusinessView;
 import org.candour.application.command.BusinessCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.publication.PublicationService;
+import org.candour.application.publication.ReleaseSearch;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.FlashMessage;
@@ -36,6 +39,8 @@ public class PublicPartController extends AbstractBusinessController {
   private static final String TITLE = "Stream, public questions and publication";
   private static final String TEMPLATE = "meetings/business/public.vm";
 
+  @Inject PublicationService publications;
+
   @GET
   public Response show(
       @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
@@ -43,7 +48,7 @@ public class PublicPartController extends AbstractBusinessController {
     return pages.show(
         TEMPLATE,
         layout(view, TITLE).withBanner(FlashMessage.textFor(done)),
-        PublicPartPage.of(view, preview(view), FormData.empty(), List.of()));
+        PublicPartPage.of(view, preview(view), search(view), FormData.empty(), List.of()));
   }
 
   @POST
@@ -103,7 +108,7 @@ public class PublicPartController extends AbstractBusinessController {
         status,
         TEMPLATE,
         layout(view, TITLE).failing(true),
-        PublicPartPage.of(view, preview(view), form, wrong));
+        PublicPartPage.of(view, preview(view), search(view), form, wrong));
   }
 
   private BusinessView openPublic(SecurityContext security) {
@@ -117,5 +122,9 @@ public class PublicPartController extends AbstractBusinessController {
         .business()
         .preview(view.caller().who(), body, meeting)
         .orElseThrow(NotFoundException::new);
+  }
+
+  private Optional<ReleaseSearch> search(BusinessView view) {
+    return publications.searchMeeting(view.caller().who(), body, meeting);
   }
 }

@@ -1,9 +1,11 @@
 package org.candour.web.meetings.business;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.candour.application.business.BusinessService;
 import org.candour.application.business.BusinessView;
+import org.candour.application.publication.ReleaseSearch;
 import org.candour.application.store.publication.ReleaseRow;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.BusinessAgenda;
@@ -18,6 +20,7 @@ import org.candour.web.form.Question;
  *
  * @param link the value of the stream field
  * @param published when it was last published; empty if it is not on the public page
+ * @param search the search for details of cases; empty outside the business unit
  */
 public record PublicPartPage(
     BusinessView business,
@@ -27,13 +30,18 @@ public record PublicPartPage(
     Question.Parts received,
     String published,
     BusinessService.Preview preview,
+    List<ReleaseSearch> search,
     String publicUrl,
     FormData form,
     String key,
     ErrorSummary errors) {
 
   static PublicPartPage of(
-      BusinessView view, BusinessService.Preview preview, FormData form, List<FieldError> wrong) {
+      BusinessView view,
+      BusinessService.Preview preview,
+      Optional<ReleaseSearch> search,
+      FormData form,
+      List<FieldError> wrong) {
     return new PublicPartPage(
         view,
         AbstractBusinessController.caption(view),
@@ -42,6 +50,7 @@ public record PublicPartPage(
         Question.Parts.of("happened", form),
         view.published().map(LondonTime::format).orElse(""),
         preview,
+        search.stream().toList(),
         Urls.of(
             "public",
             view.caller().who().partnership().value(),

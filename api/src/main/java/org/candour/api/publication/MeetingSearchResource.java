@@ -1,0 +1,40 @@
+package org.candour.api.publication;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.problem.ProblemException;
+import org.candour.application.publication.PublicationService;
+
+/** REST endpoint for searching the public part of a meeting before it is published. */
+@Path("partnerships/{partnership}/bodies/{body}/meetings/{meeting}/public-search")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class MeetingSearchResource {
+  @Inject ApiCallerResolver callers;
+  @Inject PublicationService publications;
+
+  /** What was found in the page's text and in each paper. */
+  public record MeetingSearchResponse(List<PublicationResponse.SearchResponse> search) {}
+
+  @GET
+  public MeetingSearchResponse get(
+      @PathParam("partnership") String partnership,
+      @PathParam("body") String body,
+      @PathParam("meeting") String meeting) {
+    return new MeetingSearchResponse(
+        publications
+            .searchMeeting(callers.tenantUser(partnership), body, meeting)
+            .orElseThrow(ProblemException::notFound)
+            .parts()
+            .stream()
+            .map(PublicationResponse.SearchResponse::of)
+            .toList());
+  }
+}

@@ -1,0 +1,51 @@
+package org.candour.web.cases;
+
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.engine.assessment.PlanRequirements;
+import org.candour.engine.commission.Commission;
+import org.candour.engine.documents.Gaps;
+import org.candour.web.common.Urls;
+
+/** Leads from something that an older API client left out to the page where it is supplied. */
+final class GapLinks {
+  private GapLinks() {}
+
+  /** Returns that page for the business unit, and the entry in the history for anyone else. */
+  static String url(CaseView view, String base, Gaps.Gap gap) {
+    return remedy(base, gap)
+        .filter(page -> view.caller().inBusinessUnit())
+        .orElse(base + "/history#entry-" + gap.entry().place());
+  }
+
+  private static Optional<String> remedy(String base, Gaps.Gap gap) {
+    String description = gap.description();
+    if (gap.answer().isPresent()) {
+      return Optional.of(
+          base
+              + Urls.of("history", Long.toString(gap.entry().place()), "correct")
+              + "?field="
+              + gap.answer().get().id());
+    } else if (description.equals(PlanRequirements.GAP)
+        || description.equals(PlanRequirements.MEASURE_GAP)) {
+      return Optional.of(base + "/actions");
+    } else if (description.equals(Commission.UNNAMED)) {
+      return Optional.of(base + "/reviewer");
+    } else if (description.equals(Gaps.WITHOUT_RELEASE)) {
+      return Optional.of(base + "/publication");
+    } else if (description.startsWith(Gaps.WITHOUT_CONTACTS)) {
+      return Optional.of(base + "/contacts");
+    } else if (gap.skipped().isPresent()) {
+      return Optional.of(base + "/steps");
+    }
+    return gap.step()
+        .flatMap(
+            step ->
+                gap.question()
+                    .map(
+                        document ->
+                            base
+                                + Urls.of(
+                                    "reviews", step.review(), "documents", document.field().id())));
+  }
+}

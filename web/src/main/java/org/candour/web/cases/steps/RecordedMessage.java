@@ -1,0 +1,22 @@
+package org.candour.web.cases.steps;
+
+import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.web.common.FlashMessage;
+
+/** Chooses the banner after a step is recorded. */
+final class RecordedMessage {
+  private RecordedMessage() {}
+
+  /** A report of something that broke a rule is saved without effect, which is not a success. */
+  static FlashMessage after(CaseView before, CaseView after) {
+    long known = before.history().stream().mapToLong(JournalEntry::place).max().orElse(0);
+    boolean breach =
+        after.history().stream()
+            .filter(entry -> entry.place() > known && !entry.effective())
+            .flatMap(entry -> entry.verdict().marks().stream())
+            .anyMatch(flag -> flag.kind() == EntryFlag.Kind.BREACH);
+    return breach ? FlashMessage.NOT_COUNTED : FlashMessage.RECORDED;
+  }
+}
