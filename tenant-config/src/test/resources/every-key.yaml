@@ -22,7 +22,7 @@ posts:
 appointment asks: { roles: { name: Roles, repeats: { role: { name: Role, takes: text } }, or none: None }, reason: { name: Why, takes: text, more than yes or no: yes, or none: None }, conflict: { name: Has a conflict of interest, hint: Any., takes: yes or no, personal: no }, kind: { name: Kind, one of: { a: A, b: B } }, birth: { name: Date of birth, takes: date }, since: { name: Since when, takes: date }, years: { name: Years of service, takes: number } }
 outside: { ministry: The ministry }
 facts:
-  harmed: { name: Was harmed, hint: Grave harm., takes: yes or no, personal: no }
+  harmed: { name: Was harmed, stays yes: yes, newly required: yes, hint: Grave harm., takes: yes or no, personal: no }
   aware: { name: When the council knew, takes: date, event: the council knew, may lie ahead: no, not before: born, personal: no }
   born: { name: Date of birth, takes: date }
   household: { name: Who lives there?, hint: All., personal: yes, or none: Nobody, repeats: { name: { name: Name, hint: Full., takes: short text, personal: yes, or none: No name, more than yes or no: no, may be left out: yes }, kin: { name: Kin, one of: { parent: Parent, other: Other } } } }
@@ -82,7 +82,7 @@ bodies:
       - { rule: WS-A-01, held: online, at least: 6, in any: 12 months }
       - { rule: WS-A-01, in: March }
       - { rule: WS-A-01, every: month, from the last time: yes, while live: appraisal }
-      - { rule: WS-A-01, within: 14 working days, after: appraised }
+      - { rule: WS-A-01, within: 14 working days, including the day: yes, closed office days count: yes, after: appraised }
   assembly:
     name: Assembly
     rule: WS-A-01
@@ -261,7 +261,7 @@ reviews:
         by: day 14
         of: referral
         target: no
-        outcomes: { agrees: { name: Agrees, then: goes on, closes: no, decides instead: none }, challenges: { name: Does not, then: goes back, reopens: [notify], the rest stands: yes } }
+        outcomes: { agrees: { name: Agrees, then: goes on, closes: no, may be reconsidered: no, decides instead: none }, challenges: { name: Does not, then: goes back, reopens: [notify], the rest stands: yes } }
         silence means: waits
         returns: once
       told: { duty: Told, who: every agency, rule: WS-A-01, answers: { yes: So it is, no: It is not } }
@@ -352,10 +352,10 @@ examples:
       - { plan: meet, for: 2026-05-01 }
       - { held: { circle: [2026-04-14, 2026-07-14 online], board: 2026-05-01 } }
       - { occasion: course-ended, on: 2026-03-01 }
-      - { fulfil: { survey: [2026-03-01], report: 2026-03-01 } }
+      - { office closed: [2026-03-04], fulfil: { survey: [2026-03-01], report: 2026-03-01 } }
       - { access: given, person: ann, until: 2026-03-09, declarations: [no-conflict] }
     when: { reach: meet, taking: { notify: told } }
-    then: { refused: [WS-A-01], marked: { late: [WS-A-01] }, due: { WS-A-01: 2026-03-09 }, overdue: [WS-A-01], tests: { WS-A-01: yes }, steps: { meet: open }, options: { meet: [review] }, entries: { pack: [council 2026-03-01] }, quorum: met, missing: [police], vote: carried, chair: [ann], seats: { panel: [police] }, unheld: { contact: [council] }, settles: { meet: director }, tells: { notify: [ministry] }, programme: { WS-A-01: none }, duties: { survey: kept }, agenda: { meeting: [training public] }, sees: { pack: [director] }, drawn: { pack: referral }, drafts: [pack], unseen: { ann: none }, opens for: [director], closed to: [ann], to declare: { ann: [no-conflict] }, says: [police] }
+    then: { refused: [WS-A-01], marked: { late: [WS-A-01] }, due: { WS-A-01: 2026-03-09 }, overdue: [WS-A-01], met late: none, tests: { WS-A-01: yes }, steps: { meet: open }, options: { meet: [review] }, entries: { pack: [council 2026-03-01] }, quorum: met, missing: [police], vote: carried, chair: [ann], seats: { panel: [police] }, unheld: { contact: [council] }, settles: { meet: director }, tells: { notify: [ministry] }, programme: { WS-A-01: none }, duties: { survey: kept }, agenda: { meeting: [training public] }, sees: { pack: [director] }, drawn: { pack: referral }, drafts: [pack], unseen: { ann: none }, opens for: [director], closed to: [ann], to declare: { ann: [no-conflict] }, says: [police] }
   later:
     name: And later
     from: referred

@@ -86,10 +86,9 @@ class UnsatisfiableRuleTest {
   @DisplayName("Separation of duties")
   class Separation_of_duties {
     @Test
-    void applies_to_people_and_not_to_bodies() {
+    void applies_to_bodies_as_well_as_people() {
       assertEquals(
-          Kind.NOT_TOGETHER,
-          SmallFramework.with(BEGIN, BEGIN + ", other person than: meet").onlyErrorKind());
+          List.of(), SmallFramework.with(BEGIN, BEGIN + ", other person than: meet").errors());
     }
 
     @Test

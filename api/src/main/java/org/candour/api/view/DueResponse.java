@@ -5,7 +5,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.problem.RuleResponse;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 
 /**
@@ -47,7 +46,7 @@ public record DueResponse(
         new Owes(due.responsibleParty(), due.owesName()),
         due.target(),
         due.state(),
-        due.says() + closed(due),
+        due.saysWithClosure(),
         due.day(),
         due.dueBefore(),
         due.calculation().map(DeadlineCalculationResponse::of),
@@ -55,18 +54,6 @@ public record DueResponse(
         due.anchorPlace(),
         due.extendedFrom(),
         due.unassignedReason());
-  }
-
-  private static String closed(StepDeadline due) {
-    return due.closed()
-        .map(
-            why ->
-                " "
-                    + LondonTime.format(due.day().orElseThrow())
-                    + " is not a working day: "
-                    + why
-                    + ".")
-        .orElse("");
   }
 
   public static List<DueResponse> all(List<StepDeadline> due) {

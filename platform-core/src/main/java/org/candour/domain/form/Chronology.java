@@ -73,7 +73,8 @@ public final class Chronology {
         parts(columns),
         false,
         MOST,
-        Optional.empty());
+        Optional.empty(),
+        FactRules.NONE);
   }
 
   private static List<GroupSubfield> parts(Map<String, String> columns) {

@@ -35,7 +35,9 @@ public record Field(
     List<GroupSubfield> parts,
     boolean ahead,
     int most,
-    Optional<String> notBefore) {
+    Optional<String> notBefore,
+    FactRules factRules) {
+
   /** The default maximum number of group members in one answer. */
   public static final int MOST = 20;
 
@@ -75,19 +77,33 @@ public record Field(
       List<GroupSubfield> parts,
       boolean ahead) {
     this(
-        id, label, hint, kind, options, personal, none, open, parts, ahead, MOST, Optional.empty());
+        id,
+        label,
+        hint,
+        kind,
+        options,
+        personal,
+        none,
+        open,
+        parts,
+        ahead,
+        MOST,
+        Optional.empty(),
+        FactRules.NONE);
   }
 
   /** Returns a copy that allows future dates. */
   public Field allowingFuture() {
     return new Field(
-        id, label, hint, kind, options, personal, none, open, parts, true, most, notBefore);
+        id, label, hint, kind, options, personal, none, open, parts, true, most, notBefore,
+        factRules);
   }
 
   /** Returns a copy with this maximum number of group members. */
   public Field upTo(int members) {
     return new Field(
-        id, label, hint, kind, options, personal, none, open, parts, ahead, members, notBefore);
+        id, label, hint, kind, options, personal, none, open, parts, ahead, members, notBefore,
+        factRules);
   }
 
   /** Returns a copy with this text appended to the hint. */
@@ -104,7 +120,8 @@ public record Field(
         parts,
         ahead,
         most,
-        notBefore);
+        notBefore,
+        factRules);
   }
 
   /** Returns a copy whose date must not be before that of another fact. */
@@ -121,7 +138,14 @@ public record Field(
         parts,
         ahead,
         most,
-        Optional.of(fact));
+        Optional.of(fact),
+        factRules);
+  }
+
+  /** Returns a copy with these rules for changing the fact. */
+  public Field with(FactRules rules) {
+    return new Field(
+        id, label, hint, kind, options, personal, none, open, parts, ahead, most, notBefore, rules);
   }
 
   /** Rejects a date in the future unless the field allows one. Empty if the value is valid. */

@@ -126,6 +126,13 @@ public record PathwayQuestion(
     return value != null && !Field.isBlank(value);
   }
 
+  /** Whether an open question has only a yes or no for an answer. */
+  public boolean isBareYesOrNo(Map<String, Value> answers) {
+    return field.open()
+        && answers.get(field.id()) instanceof Value.Text text
+        && OpenQuestion.isBareYesOrNo(text.text());
+  }
+
   public boolean isDocument() {
     return field.kind() == FieldKind.DOCUMENT;
   }

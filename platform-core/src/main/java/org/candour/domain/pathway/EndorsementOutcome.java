@@ -11,6 +11,8 @@ import java.util.Set;
  * @param instead the option that replaces the decision; empty if it is unchanged
  * @param keepsOtherSteps whether only the returned decision and this endorsement are repeated;
  *     otherwise all endorsers are asked again and later steps are redone
+ * @param invitesReconsideration whether the decision, which stands, may be made again until a later
+ *     step is done
  */
 public record EndorsementOutcome(
     String id,
@@ -19,9 +21,22 @@ public record EndorsementOutcome(
     OutcomeEffect outcomeEffect,
     Set<String> rulesOut,
     Optional<String> instead,
-    boolean keepsOtherSteps) {
+    boolean keepsOtherSteps,
+    boolean invitesReconsideration) {
   public EndorsementOutcome {
     rulesOut = Set.copyOf(rulesOut);
+  }
+
+  /** Creates an outcome that does not invite reconsideration. */
+  public EndorsementOutcome(
+      String id,
+      String label,
+      Effect effect,
+      OutcomeEffect outcomeEffect,
+      Set<String> rulesOut,
+      Optional<String> instead,
+      boolean keepsOtherSteps) {
+    this(id, label, effect, outcomeEffect, rulesOut, instead, keepsOtherSteps, false);
   }
 
   /** The outcome's effect on the decision. */

@@ -68,6 +68,11 @@ public record TimeLimit(
       this(rule, by, Optional.empty(), Optional.empty());
     }
 
+    /** Returns its maximum. An authority without one cannot give more than the next could. */
+    public Optional<Limit> ceiling() {
+      return upTo.or(() -> beyond.flatMap(Extension::ceiling));
+    }
+
     /** Returns this authority followed by the higher ones. */
     public Stream<Extension> chain() {
       return Stream.concat(Stream.of(this), beyond.stream().flatMap(Extension::chain));

@@ -4,8 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.domain.body.Attendee;
 
-/** A quorum of members from a minimum number of different agencies. Each agency counts once. */
-public record DifferentAgencies(int count, RemoteAttendanceRule remote) implements Quorum {
+/**
+ * A quorum of members from a minimum number of different agencies. Each agency counts once.
+ *
+ * @param among the kind of agency that is counted; empty for all
+ */
+public record DifferentAgencies(int count, Optional<QuorumParty> among, RemoteAttendanceRule remote)
+    implements Quorum {
   public DifferentAgencies {
     if (count < 2) {
       throw new IllegalArgumentException("different agencies are at least two");
@@ -15,8 +20,12 @@ public record DifferentAgencies(int count, RemoteAttendanceRule remote) implemen
   @Override
   public QuorumVerdict evaluate(List<Attendee> present, SeatOccupancy occupancy) {
     Headcount counted = QuorumHeadcounts.among(present, remote);
-    List<String> agencies =
+    List<CountedPerson> people =
         counted.heads().stream()
+            .filter(person -> among.map(person::belongsTo).orElse(true))
+            .toList();
+    List<String> agencies =
+        people.stream()
             .flatMap(countedPerson -> countedPerson.agency().stream())
             .distinct()
             .toList();
@@ -24,27 +33,34 @@ public record DifferentAgencies(int count, RemoteAttendanceRule remote) implemen
     String says =
         "Representatives of "
             + here
-            + (here == 1 ? " agency are present; " : " different agencies are present; ")
+            + (here == 1 ? " agency" : " different agencies")
+            + kind()
+            + " are present; "
             + count
             + " needed.";
     QuorumRequirement need =
         new QuorumRequirement(
-            count + " different agencies",
+            count + " different agencies" + kind(),
             count,
             here,
-            Headcount.names(counted.heads().stream()),
+            Headcount.names(people.stream()),
             says,
             "a representative from "
                 + (count - here)
                 + " more "
-                + (count - here == 1 ? "agency" : "agencies"),
+                + (count - here == 1 ? "agency" : "agencies")
+                + kind(),
             false);
     return QuorumVerdict.of(List.of(need), counted.notCounted());
   }
 
   @Override
   public String words() {
-    return "Representatives of at least " + count + " different agencies.";
+    return "Representatives of at least " + count + " different agencies" + kind() + ".";
+  }
+
+  private String kind() {
+    return among.map(party -> " among " + party.label()).orElse("");
   }
 
   @Override

@@ -77,6 +77,13 @@ public record WorkingCalendar(
         : Optional.ofNullable(closures.get(day));
   }
 
+  /** Returns a sentence to append that says why a day is not a working day, or nothing if it is. */
+  public String closedNotice(LocalDate day) {
+    return closed(day)
+        .map(why -> " " + LondonTime.format(day) + " is not a working day: " + why + ".")
+        .orElse("");
+  }
+
   /** Returns the first working day on or after this day. */
   public LocalDate onOrAfter(LocalDate day) {
     LocalDate found = day;

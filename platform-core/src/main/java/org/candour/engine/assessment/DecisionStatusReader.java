@@ -176,7 +176,7 @@ record DecisionStatusReader(
         .or(
             () ->
                 Optional.ofNullable(silent.get(step.id()))
-                    .filter(deemedAnswer -> deemedAnswer.decided() == decided)
+                    .filter(deemedAnswer -> deemedAnswer.decided() >= countsSince(step, decided))
                     .map(deemedAnswer -> silent(step, deemedAnswer)))
         .map(met -> sendsBack(step, met.outcome()) ? met.withState(State.RETURNED) : met)
         .map(met -> met.answering(sentBack(step)));

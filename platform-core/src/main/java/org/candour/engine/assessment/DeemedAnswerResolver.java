@@ -1,10 +1,10 @@
 package org.candour.engine.assessment;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.ReviewType;
@@ -14,6 +14,7 @@ import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * Finds the endorsements that the framework deems answered because their time has passed. A deemed
@@ -23,13 +24,56 @@ import org.candour.engine.assessment.StepStatus.State;
 public record DeemedAnswerResolver(ReviewType type, Instant about) {
 
   /** Reads the review with all deemed answers applied. */
-  public StepReader read(Function<Map<String, DeemedAnswer>, StepReader> reading) {
-    Map<String, DeemedAnswer> known = new HashMap<>();
-    StepReader steps = reading.apply(Map.copyOf(known));
+  public StepReader read(ReviewJournalIndex review, Reading reading) {
+    Map<String, DeemedAnswer> known = surviving(review, reading);
+    StepReader steps = reading.of(review, about, Map.copyOf(known));
     for (int most = type.steps().size(); most > 0 && findMore(steps, known); most--) {
-      steps = reading.apply(Map.copyOf(known));
+      steps = reading.of(review, about, Map.copyOf(known));
     }
     return steps;
+  }
+
+  /** Reads a review's entries at an instant, given the answers that are deemed so far. */
+  public interface Reading {
+    StepReader of(ReviewJournalIndex review, Instant about, Map<String, DeemedAnswer> deemed);
+  }
+
+  /**
+   * Returns the answers that had been deemed when another endorser last sent a decision back and
+   * left the rest standing, if they still count.
+   */
+  private Map<String, DeemedAnswer> surviving(ReviewJournalIndex review, Reading reading) {
+    Map<String, DeemedAnswer> deemed = new HashMap<>();
+    Optional<KnownEntry> sentBack =
+        endorsements().findAny().flatMap(any -> lastPartialSendBack(review));
+    if (sentBack.isEmpty()) {
+      return deemed;
+    }
+    StepReader then =
+        new DeemedAnswerResolver(type, sentBack.get().happened().start())
+            .read(review.before(sentBack.get().place()), reading);
+    endorsements()
+        .forEach(
+            step ->
+                then.of(step.id()).history().silence().ifPresent(a -> deemed.put(step.id(), a)));
+    StepReader now = reading.of(review, about, Map.copyOf(deemed));
+    deemed.keySet().removeIf(step -> now.of(step).history().silence().isEmpty());
+    return deemed;
+  }
+
+  private Optional<KnownEntry> lastPartialSendBack(ReviewJournalIndex review) {
+    return type.steps().stream()
+        .flatMap(
+            step ->
+                review.of(step.id()).stream()
+                    .filter(
+                        known ->
+                            step instanceof Step.Endorsement endorsement
+                                && ReviewJournalIndex.outcomeOf(known.what())
+                                    .flatMap(endorsement::outcome)
+                                    .filter(EndorsementOutcome::keepsOtherSteps)
+                                    .isPresent()))
+        .max(Comparator.comparing(KnownEntry::place));
   }
 
   private boolean findMore(StepReader steps, Map<String, DeemedAnswer> known) {

@@ -69,6 +69,14 @@ public final class ReviewJournalIndex {
     return reviewJournalIndex;
   }
 
+  /** Returns a copy with only the entries before a sequence number. */
+  ReviewJournalIndex before(long place) {
+    ReviewJournalIndex earlier = new ReviewJournalIndex(opening, opened, version);
+    all.stream().filter(known -> known.place() < place).forEach(earlier::add);
+    earlier.involved.addAll(involved);
+    return earlier;
+  }
+
   /** Switches the review to another framework version. */
   void migrateTo(int other) {
     version = other;

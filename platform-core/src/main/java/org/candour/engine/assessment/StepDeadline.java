@@ -211,6 +211,12 @@ public record StepDeadline(
     return day().flatMap(day -> calculation.flatMap(r -> r.calendar().closed(day)));
   }
 
+  /** Returns the full description, adding that a counted due date is not a working day. */
+  public String saysWithClosure() {
+    return says
+        + day().flatMap(day -> calculation.map(r -> r.calendar().closedNotice(day))).orElse("");
+  }
+
   /** Returns the last day on which it is on time. */
   public Optional<LocalDate> day() {
     return dueBefore.map(before -> LondonTime.dayOf(before.minusNanos(1000)));

@@ -18,6 +18,8 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.time.BlackoutDays;
 import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus.State;
@@ -41,6 +43,7 @@ record StepDeadlineBuilder(
       return List.of();
     }
     List<StepDeadline> all = new ArrayList<>();
+    LastAllowedDay lastAllowed = new LastAllowedDay(barredDays(status.step()));
     for (TimeLimit limit : limits(status.step())) {
       Optional<Finding> only = limit.onlyWhen().map(evaluator);
       if (only.filter(finding -> finding.answer() == Answer.NO).isPresent()) {
@@ -52,7 +55,9 @@ record StepDeadlineBuilder(
               .map(StepDeadlineBuilder::undetermined)
               .orElseGet(
                   () ->
-                      clock.calculate(limit, extended.map(ExtensionCalculator.ExtendedDate::day)));
+                      lastAllowed.apply(
+                          clock.calculate(
+                              limit, extended.map(ExtensionCalculator.ExtendedDate::day))));
       // The anchor may have been corrected since; an extension must never shorten a deadline.
       Optional<ExtensionCalculator.ExtendedDate> later =
           extended.filter(
@@ -68,6 +73,22 @@ record StepDeadlineBuilder(
     leadTimes.of(status.step().id(), about).forEach(opening -> all.add(opened(status, opening)));
     escalationDeadlines.of(status).ifPresent(all::add);
     return all;
+  }
+
+  /** Returns the days on which the step is always refused. */
+  private List<BlackoutDays> barredDays(Step step) {
+    return step.limits().stream()
+        .filter(limit -> !limit.shape().hasDeadline() && !isSetByCase(limit))
+        .filter(limit -> limit.rule().level() == Enforcement.REFUSE)
+        .filter(
+            limit ->
+                limit
+                    .onlyWhen()
+                    .map(evaluator)
+                    .map(found -> found.answer() == Answer.YES)
+                    .orElse(true))
+        .flatMap(limit -> clock.calculate(limit, Optional.empty()).barred().stream())
+        .toList();
   }
 
   /** A conditional limit does not start until it is known whether it applies. */
@@ -172,7 +193,8 @@ record StepDeadlineBuilder(
             .filter(day -> calculated.closes().isPresent())
             .flatMap(day -> given)
             .map(extendedDate -> extendedDate.how() + ". Original deadline: " + calculated.says())
-            .orElse(calculated.says());
+            .orElseGet(
+                () -> calculated.says() + extended.map(clock.calendar()::closedNotice).orElse(""));
     return new StepDeadline(
             review.id(),
             status.step().id(),

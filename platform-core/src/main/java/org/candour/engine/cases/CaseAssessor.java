@@ -2,12 +2,14 @@ package org.candour.engine.cases;
 
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Assessment.Attention;
@@ -15,6 +17,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.DeemedAnswerResolver;
 import org.candour.engine.assessment.DisagreementBlocks;
+import org.candour.engine.assessment.InvitedReconsideration;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.OpenedByMistake;
@@ -106,13 +109,15 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
       ReviewStatus review,
       Set<Long> flaggedEntries,
       DisagreementBlocks blocks) {
+    Set<Long> open = new HashSet<>(flaggedEntries);
+    review.steps().stream()
+        .filter(step -> step.step() instanceof Step.Decision)
+        .filter(new InvitedReconsideration(review)::of)
+        .forEach(challenged -> challenged.place().ifPresent(open::add));
     return caseFile
         .frameworks()
         .version(review.version())
-        .map(
-            f ->
-                new OfferBuilder(
-                    f, index.facts(), about, review.type(), review.steps(), flaggedEntries))
+        .map(f -> new OfferBuilder(f, index.facts(), about, review.type(), review.steps(), open))
         .map(
             o ->
                 review.steps().stream()
@@ -166,9 +171,10 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
     StepReader steps =
         new DeemedAnswerResolver(type, about)
             .read(
-                silent ->
+                review,
+                (entries, at, silent) ->
                     new StepReader(
-                        framework, type, review, index, caseFile.calendar(), about, silent, ended));
+                        framework, type, entries, index, caseFile.calendar(), at, silent, ended));
     List<StepStatus> all = steps.all();
     Optional<ReviewEnding> closed = steps.closed();
     ReviewStatus status =

@@ -15,6 +15,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.DisagreementBlocks;
+import org.candour.engine.assessment.InvitedReconsideration;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.validation.Authority;
@@ -218,11 +219,21 @@ record CaseContext(
                     + "”");
   }
 
-  /** Returns whether the current decision would be invalid on current knowledge. */
+  /**
+   * Returns whether the current decision is challenged, or would be invalid on current knowledge.
+   */
   boolean needsReconsidering(StepStatus step) {
     return step.state() == StepStatus.State.MET
-        && assessment.findings().stream()
-            .anyMatch(f -> step.place().equals(Optional.of(f.place())));
+        && (assessment.findings().stream()
+                .anyMatch(f -> step.place().equals(Optional.of(f.place())))
+            || assessment.reviews().stream()
+                .filter(
+                    review ->
+                        review
+                            .step(step.step().id())
+                            .flatMap(StepStatus::place)
+                            .equals(step.place()))
+                .anyMatch(review -> new InvitedReconsideration(review).of(step)));
   }
 
   /** Refuses an outcome that a disagreement or the review itself blocks. */

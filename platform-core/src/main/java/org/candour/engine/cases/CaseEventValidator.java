@@ -3,6 +3,7 @@ package org.candour.engine.cases;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.ActionPlanEvent;
@@ -14,6 +15,7 @@ import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.DecisionEvent.Agreed;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
@@ -34,9 +36,11 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.ScrutinyEvent;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.SpellingSuggester;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.actions.ActionValidator;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
@@ -76,8 +80,11 @@ public final class CaseEventValidator {
     if (event instanceof StepDone
         || event instanceof DecisionMade
         || event instanceof EndorsementGiven
+        || (event instanceof Agreed agreed && agreed.act() == Agreed.Act.ENDORSE)
         || event instanceof NoticeSent) {
-      ReviewStepKey.from(event)
+      (event instanceof Agreed agreed
+              ? Optional.of(new ReviewStepKey(agreed.review(), agreed.step()))
+              : ReviewStepKey.from(event))
           .ifPresent(key -> checkSeparationOfDuties(key, context, caseFile, result));
     }
     MatterValidator.validateClosing(event, context, result);
@@ -179,7 +186,13 @@ public final class CaseEventValidator {
       Optional<StepStatus> earlier = apart.step().flatMap(id -> review.get().step(id));
       String earlierActor =
           earlier
-              .map(step -> "the person who completed “" + step.step().name() + "”")
+              .map(
+                  step ->
+                      (step.step().owner() instanceof Owner.OfBody
+                              ? "those who took part in “"
+                              : "the person who completed “")
+                          + step.step().name()
+                          + "”")
               .orElse("the person who made the referral");
       Optional<Long> place =
           apart.step().isPresent()
@@ -194,8 +207,23 @@ public final class CaseEventValidator {
                   .findFirst();
       place
           .flatMap(sequenceNumber -> SeparationOfDuties.entryAt(sequenceNumber, caseFile.journal()))
-          .ifPresent(entry -> separation.validate(apart, entry, earlierActor, result));
+          .ifPresent(
+              entry ->
+                  separation.validate(
+                      apart, entry, membersWhoAgreed(entry, caseFile), earlierActor, result));
     }
+  }
+
+  private static Set<PersonId> membersWhoAgreed(JournalEntry taken, CaseFile caseFile) {
+    Optional<ReviewStepKey> step = ReviewStepKey.from(taken.what());
+    return caseFile.journal().stream()
+        .filter(
+            entry ->
+                entry.what() instanceof Agreed agreed
+                    && agreed.act() == Agreed.Act.ENDORSE
+                    && step.equals(Optional.of(new ReviewStepKey(agreed.review(), agreed.step()))))
+        .map(entry -> entry.metadata().by().person())
+        .collect(Collectors.toSet());
   }
 
   /** Refuses future dates in facts, unless the framework allows them. */

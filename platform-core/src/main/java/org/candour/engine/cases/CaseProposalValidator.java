@@ -61,6 +61,7 @@ public record CaseProposalValidator(
       CaseEventValidator.validate(event, context, then, readership, result);
       new DocumentValidator(withKnownFacts, then.journal(), result).validate(event);
       CaseEventValidator.checkNotInFuture(answered, context, result);
+      ReplacedFactValidator.validate(event, assessment.facts(), context, result);
       EventOrderValidator.validate(event, context, then, result);
       refused.addAll(result.refusals(override));
       JournalEntry entry =

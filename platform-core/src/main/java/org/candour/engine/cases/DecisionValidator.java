@@ -45,7 +45,14 @@ final class DecisionValidator {
       CaseFile caseFile,
       ValidationResult result) {
     Step.Decision step = (Step.Decision) status.step();
-    requireOpen(step, status, context, result);
+    // Older API clients record the decision that an endorser has already substituted.
+    boolean confirms =
+        context.proposal().allowsGaps()
+            && status.history().instead().isPresent()
+            && status.outcome().equals(Optional.of(decisionMade.option()));
+    if (!confirms) {
+      requireOpen(step, status, context, result);
+    }
     context.checkTiming(status, result);
     context.checkNotBlocked(decisionMade.review(), status, decisionMade.option(), result);
     validateOption(decisionMade.option(), step, context, result);

@@ -262,8 +262,10 @@ final class ExtensionValidator {
    */
   private static boolean reaches(
       TimeLimit.Extension extension, Optional<DeadlineCalculation> first, LocalDate until) {
-    return extension.upTo().isEmpty()
-        || first.map(f -> !until.isAfter(f.extendedBy(extension.upTo().get()).day())).orElse(false);
+    return extension.ceiling().isEmpty()
+        || first
+            .map(f -> !until.isAfter(f.extendedBy(extension.ceiling().get()).day()))
+            .orElse(false);
   }
 
   private static Reason tooFar(
@@ -318,7 +320,7 @@ final class ExtensionValidator {
 
   private static String upTo(TimeLimit.Extension extension, DeadlineCalculation first) {
     return extension
-        .upTo()
+        .ceiling()
         .map(
             most ->
                 most.words()

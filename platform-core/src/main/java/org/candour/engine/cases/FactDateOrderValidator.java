@@ -55,12 +55,16 @@ public final class FactDateOrderValidator {
     constraintsOf(context.framework())
         .filter(order -> newFacts.keySet().stream().anyMatch(order::involves))
         .filter(order -> order.isViolatedBy(facts))
-        .forEach(order -> reportViolation(order, newFacts.keySet(), result));
+        .forEach(order -> reportViolation(order, newFacts.keySet(), context, result));
   }
 
   private static void reportViolation(
-      DateOrderConstraint order, Set<String> newFactIds, ValidationResult result) {
-    if (order.certain()) {
+      DateOrderConstraint order,
+      Set<String> newFactIds,
+      CaseContext context,
+      ValidationResult result) {
+    boolean excused = order.later().factRules().newlyRequired() && context.proposal().allowsGaps();
+    if (order.certain() && !excused) {
       String field =
           newFactIds.contains(order.later().id()) ? order.later().id() : order.earlier().id();
       result.addViolation(

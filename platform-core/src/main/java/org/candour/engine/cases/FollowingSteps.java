@@ -3,8 +3,10 @@ package org.candour.engine.cases;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 
@@ -32,7 +34,7 @@ public record FollowingSteps(ReviewStatus review, String step) {
   private static boolean movesAlong(Step later, StepDeadline due, Set<String> steps) {
     return later.limits().stream()
         .filter(limit -> limit.rule().equals(due.rule()))
-        .flatMap(limit -> limit.shape().anchors().stream())
+        .flatMap(limit -> governingAnchors(limit.shape(), due))
         .flatMap(DeadlineAnchor::parts)
         .anyMatch(
             anchor ->
@@ -40,5 +42,14 @@ public record FollowingSteps(ReviewStatus review, String step) {
                     || (anchor instanceof DeadlineAnchor.StepMet met && steps.contains(met.step()))
                     || (anchor instanceof DeadlineAnchor.StepPlanned plan
                         && steps.contains(plan.step())));
+  }
+
+  /** Of several clocks, only the one that gives the current date can move it. */
+  private static Stream<DeadlineAnchor> governingAnchors(TimeLimitShape shape, StepDeadline due) {
+    return shape instanceof TimeLimitShape.Earliest earliest && due.calculation().isPresent()
+        ? earliest.of().stream()
+            .filter(clock -> clock.limit().equals(due.calculation().get().limit()))
+            .map(TimeLimitShape.Within::anchor)
+        : shape.anchors().stream();
   }
 }

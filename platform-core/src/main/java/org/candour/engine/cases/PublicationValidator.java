@@ -1,6 +1,7 @@
 package org.candour.engine.cases;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
+import org.candour.domain.form.Prefill;
 import org.candour.domain.form.WebAddress;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.JournalEvent;
@@ -319,12 +321,39 @@ record PublicationValidator(
         || !ReleaseStatus.of(done.review(), done.step(), caseFile.journal()).editions().isEmpty()) {
       return;
     }
+    validateEndDate(done, step.get());
     if (context.proposal().allowsGaps()) {
       result.addNewRequirement(
           Reason.of(step.get().rule(), Gaps.WITHOUT_RELEASE), Gaps.WITHOUT_RELEASE);
     } else if (context.reported()) {
       result.note(Optional.empty(), Gaps.WITHOUT_RELEASE);
     }
+  }
+
+  /** A release sets the date itself. Without one, the date that is given must be late enough. */
+  private void validateEndDate(ProgressEvent.StepDone done, Step step) {
+    PublicationRules rules = PublicationRules.of(step).orElseThrow();
+    Optional<LocalDate> earliest =
+        ReleaseStatus.earliestRemoval(rules, context.happened().day(), caseFile.calendar());
+    if (earliest.isEmpty()) {
+      return;
+    }
+    String says = "It must stay public until " + LondonTime.format(earliest.get()) + ".";
+    step.asks().stream()
+        .filter(question -> question.prefill().equals(Optional.of(Prefill.EARLIEST_REMOVAL)))
+        .map(question -> question.field().id())
+        .filter(
+            id ->
+                done.answers()
+                    .getOrDefault(id, new Value.NotKnown())
+                    .knownDay()
+                    .filter(until -> until.first().isBefore(earliest.get()))
+                    .isPresent())
+        .forEach(
+            id ->
+                result.addNewRequirement(
+                    Reason.of(rules.rule(), id, says).withRemedy("Enter that date or a later one."),
+                    "Recorded with an end date that is too early. " + says));
   }
 
   /** A case is not erased until the business unit has decided what happens to each release. */

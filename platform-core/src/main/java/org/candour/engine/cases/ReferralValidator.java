@@ -150,7 +150,8 @@ public final class ReferralValidator {
                   a.validate(answers, facts)
                       .ifPresent(
                           reason -> {
-                            if (a.isNewRequirement() && !a.isAnswered(answers)) {
+                            if (a.isNewRequirement()
+                                && (!a.isAnswered(answers) || a.isBareYesOrNo(answers))) {
                               result.addNewRequirement(reason, Gaps.without(a));
                             } else {
                               result.addViolation(reason);

@@ -201,7 +201,8 @@ public final class Gaps {
           .latest(question.field().id(), DocumentBinder.agencyOf(known.what()))
           .isPresent();
     }
-    return question.isAnswered(known.what().answers())
+    return (question.isAnswered(known.what().answers())
+            && !question.isBareYesOrNo(known.what().answers()))
         || (question.isDocument() && documents.approved(question.field().id()).isPresent());
   }
 

@@ -13,6 +13,7 @@ import org.candour.domain.body.SeatingResult;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AttendanceEvent.Arrived;
+import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.cases.CaseEventValidator;
 import org.candour.engine.validation.ValidationResult;
@@ -80,7 +81,10 @@ record ArrivalValidator(
             first
                 + "Record them as invited, presenting or in attendance, or add them to"
                 + " the group first."),
-        Optional.empty(),
+        framework
+            .body(bodyFile.body())
+            .flatMap(Body::rule)
+            .map(rule -> rule.at(Enforcement.REFUSE)),
         Optional.of("person"));
   }
 

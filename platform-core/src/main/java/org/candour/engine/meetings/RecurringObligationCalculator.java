@@ -73,7 +73,7 @@ public record RecurringObligationCalculator(
                     duty.rule(),
                     duty.owner().code(),
                     duty.owner().name(),
-                    expected))
+                    withClosure(expected)))
         .toList();
   }
 
@@ -97,7 +97,14 @@ public record RecurringObligationCalculator(
                     programme.rule(),
                     "body:" + body,
                     constitution.body().name(),
-                    expected))
+                    withClosure(expected)))
         .toList();
+  }
+
+  private ExpectedOccurrence withClosure(ExpectedOccurrence expected) {
+    return expected.state() == ExpectedOccurrence.State.OPEN
+        ? new ExpectedOccurrence(
+            expected.state(), expected.by(), expected.says() + calendar.closedNotice(expected.by()))
+        : expected;
   }
 }

@@ -20,6 +20,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.EscalationPosition;
@@ -147,6 +148,7 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
             named,
             sits,
             reviewer,
+            chairs(review, framework),
             commenters(review, framework),
             owners(review, framework),
             keepers(review, framework))
@@ -176,6 +178,20 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
                     owner,
                     "a part in “" + type.name() + "”",
                     InvolvementKind.REVIEWING,
+                    review,
+                    framework));
+  }
+
+  private Stream<Involvement> chairs(ReviewStatus review, Framework framework) {
+    return new CaseChairs(review, framework, whole.facts(), LondonTime.dayOf(whole.about()))
+        .posts(entries(review).toList())
+        .map(post -> new Owner.HolderOf(post, framework.register().postName(post)))
+        .map(
+            post ->
+                new Involvement(
+                    post,
+                    "chairs a meeting on the case",
+                    InvolvementKind.AGENDA,
                     review,
                     framework));
   }

@@ -28,6 +28,7 @@ import org.candour.domain.rule.Rule;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.InvitedReconsideration;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
@@ -78,7 +79,12 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
         count(entries, k -> dissent(k)),
         count(entries, k -> isMarked(k.entry(), EntryFlag.Kind.OVERRIDDEN)),
         count(entries, k -> k.isActive() && k.what() instanceof Extended),
-        challenges + count(review.steps(), s -> s.state() == StepStatus.State.RETURNED));
+        challenges
+            + count(
+                review.steps(),
+                s ->
+                    s.state() == StepStatus.State.RETURNED
+                        || InvitedReconsideration.isChallenge(s)));
   }
 
   private static <T> int count(List<T> all, Predicate<T> condition) {

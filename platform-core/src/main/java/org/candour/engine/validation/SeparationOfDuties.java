@@ -1,12 +1,17 @@
 package org.candour.engine.validation;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.body.Attendee;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
+import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.rule.Reason;
@@ -24,14 +29,20 @@ public record SeparationOfDuties(Step step, Authority authority, Proposal propos
    * Validates the step against the earlier step's entry.
    *
    * @param earlierActor a description of who took the earlier step
+   * @param agreed the members whose individual agreement took the earlier step
    */
   public void validate(
       StepGuard.Separation apart,
       JournalEntry earlier,
+      Set<PersonId> agreed,
       String earlierActor,
       ValidationResult result) {
-    if (reported(proposal.basis(), proposal.by().person())
+    Optional<Sitting> now =
+        proposal.what().stream().flatMap(event -> event.basedOnSitting().stream()).findFirst();
+    Optional<Sitting> then = earlier.what().basedOnSitting();
+    if ((now.isEmpty() && reported(proposal.basis(), person()))
         || (!apart.agency()
+            && then.isEmpty()
             && reported(earlier.metadata().basis(), earlier.metadata().by().person()))) {
       result.note(
           Optional.of(step.rule()),
@@ -41,10 +52,14 @@ public record SeparationOfDuties(Step step, Authority authority, Proposal propos
               + ".");
       return;
     }
+    Set<PersonId> before = new HashSet<>(agreed);
+    before.addAll(participants(then, earlier.metadata().by().person()));
+    Set<PersonId> taking = participants(now, person());
     boolean same =
         apart.agency()
-            ? agencies(earlier).stream().anyMatch(agency -> authority.represents(person(), agency))
-            : earlier.metadata().by().person().equals(person());
+            ? agencies(earlier, before).stream()
+                .anyMatch(agency -> taking.stream().anyMatch(p -> authority.represents(p, agency)))
+            : taking.stream().anyMatch(before::contains);
     if (same) {
       result.addViolation(
           Reason.of(
@@ -58,10 +73,25 @@ public record SeparationOfDuties(Step step, Authority authority, Proposal propos
                       + earlierActor
                       + ".")
               .withRemedy(
-                  "Ask "
-                      + step.owner().said()
-                      + " to assign it to a colleague who was not involved."));
+                  now.isPresent()
+                      ? "Record that those who were involved have left the meeting for this item."
+                      : "Ask "
+                          + step.owner().said()
+                          + " to assign it to a colleague who was not involved."));
     }
+  }
+
+  /** At a meeting, the members and the chair take a step. The person who records it does not. */
+  private static Set<PersonId> participants(Optional<Sitting> sitting, PersonId author) {
+    return sitting
+        .map(
+            at ->
+                Stream.concat(
+                        at.present().stream().filter(attendee -> attendee.seat().isPresent()),
+                        at.chairing().stream())
+                    .map(Attendee::person)
+                    .collect(Collectors.toSet()))
+        .orElse(Set.of(author));
   }
 
   private PersonId person() {
@@ -73,16 +103,18 @@ public record SeparationOfDuties(Step step, Authority authority, Proposal propos
   }
 
   /**
-   * Returns the agency that the earlier step was taken for, or else the agencies of the person who
-   * took it.
+   * Returns the agency that the earlier step was taken for, or else the agencies of those who took
+   * it.
    */
-  private Set<String> agencies(JournalEntry earlier) {
+  private Set<String> agencies(JournalEntry earlier, Set<PersonId> people) {
     if (earlier.what() instanceof ReviewOpened reviewOpened && !reviewOpened.agency().isEmpty()) {
       return Set.of(reviewOpened.agency());
     }
     return earlier.what() instanceof StepDone stepDone && stepDone.agency().isPresent()
         ? Set.of(stepDone.agency().get())
-        : authority.appointments().agenciesOf(earlier.metadata().by().person(), authority.day());
+        : people.stream()
+            .flatMap(p -> authority.appointments().agenciesOf(p, authority.day()).stream())
+            .collect(Collectors.toSet());
   }
 
   /** Finds the entry with a sequence number. */

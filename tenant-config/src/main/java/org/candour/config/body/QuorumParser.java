@@ -129,11 +129,18 @@ final class QuorumParser {
           shareOf(section), new SeatSelectorParser(context).seats(section), remote);
     }
     int count = section.optionalText("at least").map(this::number).orElse(1);
+    Optional<QuorumParty> among =
+        section.peek("of whom at most") || section.peek("of seats")
+            ? Optional.empty()
+            : section.optionalText("among").map(this::party);
     if (section.optionalText("of").map(YamlNode.Text::text).equals(Optional.of(AGENCIES))) {
       if (count < 2) {
         section.reportError(Kind.NOT_TOGETHER, "at least: " + count, "of: " + AGENCIES);
       }
-      return new DifferentAgencies(Math.max(2, count), remote);
+      return new DifferentAgencies(Math.max(2, count), among, remote);
+    }
+    if (among.isPresent()) {
+      section.reportError(Kind.NOT_TOGETHER, "among", "a quorum that does not count " + AGENCIES);
     }
     return section.has("of whom at most")
         ? capped(section, count, remote)

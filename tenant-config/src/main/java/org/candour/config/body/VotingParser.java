@@ -19,6 +19,7 @@ import org.candour.domain.quorum.vote.Voting;
 import org.candour.domain.quorum.vote.VotingNotSet;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.Sentence;
+import org.jspecify.annotations.Nullable;
 
 /** Parses a body's voting method. The key is required, even if its value is "not set". */
 final class VotingParser {
@@ -89,20 +90,27 @@ final class VotingParser {
     }
     Optional<YamlNode.Text> way = section.required("way").flatMap(section::text);
     String words = way.map(YamlNode.Text::text).orElse(AGREEMENT);
-    Optional<YamlNode> casting = section.node("casting vote");
-    if (casting.isPresent()) {
-      return casting(casting.get(), words, voters);
+    Optional<Voting> known = Optional.ofNullable(method(words, voters));
+    if (known.isEmpty()) {
+      way.ifPresent(this::reportUnknownMethod);
     }
+    return section
+        .node("casting vote")
+        .map(
+            casting ->
+                casting(casting, known.isPresent() && way.isPresent() ? words : VOTING, voters))
+        .or(() -> known)
+        .orElseGet(() -> new Unanimity(voters));
+  }
+
+  private static @Nullable Voting method(String words, Electorate voters) {
     return switch (words) {
       case AGREEMENT -> new Unanimity(voters);
       case VOTING -> new Majority(voters, Majority.Among.VOTING);
       case "majority of those present" -> new Majority(voters, Majority.Among.PRESENT);
       case "majority of the membership" -> new Majority(voters, Majority.Among.ELECTORATE);
       case "all members in favour" -> new AllAye(voters);
-      default -> {
-        way.ifPresent(this::reportUnknownMethod);
-        yield new Unanimity(voters);
-      }
+      default -> null;
     };
   }
 

@@ -5,15 +5,18 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.form.Prefill;
 import org.candour.domain.time.OnDate;
 
 /** Supplies a default answer for each required question that an example omits. */
 record DefaultAnswerGenerator(Facts facts, LocalDate today) {
+  private static final int YEARS_PUBLIC = 10;
 
   Map<String, Value> of(List<PathwayQuestion> asks, String option, ExampleCommand.Answers answers) {
     Map<String, Value> all = new HashMap<>(answers.given());
@@ -33,6 +36,9 @@ record DefaultAnswerGenerator(Facts facts, LocalDate today) {
   }
 
   private Value answer(PathwayQuestion question) {
+    if (question.prefill().equals(Optional.of(Prefill.EARLIEST_REMOVAL))) {
+      return new Value.Moment(new OnDate(today.plusYears(YEARS_PUBLIC)));
+    }
     return question
         .entries(facts)
         .<Value>map(number -> new Value.Rows(Collections.nCopies(number, entry(question.field()))))

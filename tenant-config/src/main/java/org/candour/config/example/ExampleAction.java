@@ -1,7 +1,9 @@
 package org.candour.config.example;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.config.error.SourceLocation;
 import org.candour.domain.time.EventTime;
 
@@ -13,6 +15,7 @@ import org.candour.domain.time.EventTime;
  * @param happened when it took place, if it is reported afterwards
  * @param why the reason given for overriding a rule
  * @param review the review type; empty for the example's own
+ * @param officeClosed the partnership's own non-working days that apply from this action on
  */
 record ExampleAction(
     SourceLocation place,
@@ -21,4 +24,17 @@ record ExampleAction(
     Optional<EventTime> happened,
     Optional<String> why,
     Optional<String> review,
-    ExampleCommand command) {}
+    ExampleCommand command,
+    Set<LocalDate> officeClosed) {
+  /** Creates an action that closes the office on no further days. */
+  ExampleAction(
+      SourceLocation place,
+      Optional<Instant> at,
+      Optional<String> by,
+      Optional<EventTime> happened,
+      Optional<String> why,
+      Optional<String> review,
+      ExampleCommand command) {
+    this(place, at, by, happened, why, review, command, Set.of());
+  }
+}

@@ -69,7 +69,8 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
         readers.time(section, "happened", ExampleDateParser::when),
         section.optionalText("why").map(YamlNode.Text::text),
         review,
-        act(section, review.or(() -> defaultReview)));
+        act(section, review.or(() -> defaultReview)),
+        new NonReviewActionParser(readers).days(section, "office closed"));
   }
 
   private ExampleCommand act(YamlSection section, Optional<String> review) {
@@ -118,6 +119,7 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
       return new ExampleCommand.Endorse(
           id(step),
           readers.requiredReference(section, "outcome", "outcome", outcomes(step)),
+          optionalMeeting(section),
           answers(section, asks(step)));
     }
     return others(section, review);

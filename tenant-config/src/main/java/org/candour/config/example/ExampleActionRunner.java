@@ -31,6 +31,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
 
   /** Runs one action and returns the engine's response. */
   EngineReply perform(ExampleAction action) {
+    run.closeOffice(action.officeClosed());
     run.advanceTo(action.at());
     ExampleCommand command = action.command();
     if (command instanceof ExampleCommand.Refer refer) {
@@ -111,14 +112,18 @@ record ExampleActionRunner(ExampleRun run, Example example) {
     if (command instanceof ExampleCommand.Endorse endorse) {
       Step step = step(action, endorse.step());
       supplyDocuments(action, step, endorse.outcome(), Optional.empty(), endorse.answers());
-      return submitAsOwner(
-          action,
-          step.owner(),
-          new DecisionEvent.EndorsementGiven(
-              review(action),
-              endorse.step(),
-              endorse.outcome(),
-              withDefaultAnswers(step, endorse.outcome(), endorse.answers())));
+      Map<String, Value> answers = withDefaultAnswers(step, endorse.outcome(), endorse.answers());
+      Function<Optional<Sitting>, JournalEvent> given =
+          sitting ->
+              new DecisionEvent.EndorsementGiven(
+                  review(action), endorse.step(), endorse.outcome(), answers, sitting);
+      return endorse.meeting().isPresent()
+          ? atMeeting(
+              action,
+              endorse.meeting(),
+              new OwnedStep(endorse.step(), Optional.of(step.owner())),
+              given)
+          : submitAsOwner(action, step.owner(), given.apply(Optional.empty()));
     }
     if (command instanceof ExampleCommand.Reach reach) {
       new PrerequisiteRunner(this, action, reach).reach();

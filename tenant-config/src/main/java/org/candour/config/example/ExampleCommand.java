@@ -107,8 +107,13 @@ sealed interface ExampleCommand {
   record Decide(String step, String option, Optional<Meeting> meeting, Answers answers)
       implements ExampleCommand {}
 
-  /** Gives an endorser's response. */
-  record Endorse(String step, String outcome, Answers answers) implements ExampleCommand {}
+  /** Gives an endorser's response, at a meeting if the example says who answers for a body. */
+  record Endorse(String step, String outcome, Optional<Meeting> meeting, Answers answers)
+      implements ExampleCommand {
+    Endorse(String step, String outcome, Answers answers) {
+      this(step, outcome, Optional.empty(), answers);
+    }
+  }
 
   /** Extends a deadline. */
   record Extend(String step, String rule, LocalDate until) implements ExampleCommand {}

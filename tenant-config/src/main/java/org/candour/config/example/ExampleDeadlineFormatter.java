@@ -69,15 +69,25 @@ record ExampleDeadlineFormatter(ExampleRun run, Example example) {
 
   /** Returns the ids of the rules whose deadlines are overdue. */
   Set<String> overdue() {
+    return rulesIn(StepDeadline.State.OVERDUE);
+  }
+
+  /** Returns the ids of the rules whose deadlines were met late. */
+  Set<String> metLate() {
+    return rulesIn(StepDeadline.State.MET_LATE);
+  }
+
+  private Set<String> rulesIn(StepDeadline.State state) {
     return dues()
-        .filter(d -> d.state() == StepDeadline.State.OVERDUE)
+        .filter(d -> d.state() == state)
         .map(d -> d.rule().id().value())
         .collect(Collectors.toSet());
   }
 
   /** Returns the user-facing text of all the deadlines. */
   String messages() {
-    Supplier<String> all = () -> dues().map(StepDeadline::says).collect(Collectors.joining(" "));
+    Supplier<String> all =
+        () -> dues().map(StepDeadline::saysWithClosure).collect(Collectors.joining(" "));
     return run.isCaseOpened() && example.review().isPresent() ? all.get() : "";
   }
 

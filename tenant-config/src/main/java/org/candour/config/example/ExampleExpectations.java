@@ -13,6 +13,7 @@ import java.util.Set;
  * @param marks the rules flagged, by kind of flag
  * @param due by rule id: a date, a timestamp, a window, or {@code not running}
  * @param overdue exactly the rules that are overdue
+ * @param metLate exactly the rules whose deadlines were met late
  * @param tests by rule id: yes, no, not known
  * @param steps by step: waits, open, met, not asked, returned, with ladder
  * @param options by decision: the options available
@@ -43,6 +44,7 @@ record ExampleExpectations(
     Map<String, Set<String>> marks,
     Map<String, String> due,
     Optional<Set<String>> overdue,
+    Optional<Set<String>> metLate,
     Map<String, String> tests,
     Map<String, String> steps,
     Map<String, Set<String>> options,

@@ -56,7 +56,7 @@ final class ExampleRun {
   private static final Instant FIRST_MORNING = Instant.parse("2026-03-02T09:00:00Z");
 
   private final Framework framework;
-  private final WorkingCalendar calendar;
+  private WorkingCalendar calendar;
   private final List<JournalEntry> journal = new ArrayList<>();
   private final Map<String, List<JournalEntry>> bodies = new HashMap<>();
   private final Map<String, String> reviews = new HashMap<>();
@@ -128,6 +128,14 @@ final class ExampleRun {
 
   LocalDate today() {
     return LondonTime.dayOf(now);
+  }
+
+  void closeOffice(Set<LocalDate> days) {
+    if (!days.isEmpty()) {
+      Map<LocalDate, String> closures = new HashMap<>();
+      days.forEach(day -> closures.put(day, "Office closed"));
+      calendar = calendar.withClosures(calendar.name(), calendar.version() + 1, closures);
+    }
   }
 
   void advanceTo(Optional<Instant> later) {

@@ -45,7 +45,8 @@ public final class ExampleRunner {
               action.happened(),
               action.why(),
               action.review(),
-              action.command()),
+              action.command(),
+              action.officeClosed()),
           same -> {
             ExampleRun goesOn = run.copy();
             EngineReply engineReply = new ExampleActionRunner(goesOn, whole).perform(action);

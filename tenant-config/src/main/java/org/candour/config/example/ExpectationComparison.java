@@ -25,6 +25,7 @@ import org.candour.engine.people.VacantAgencyPost;
  */
 final class ExpectationComparison {
   static final Set<String> NONE = Set.of("none");
+  private static final String ANY_RULE = "rule";
 
   private final ExampleRun run;
   private final Example example;
@@ -65,10 +66,18 @@ final class ExpectationComparison {
   }
 
   /** Returns the ids of the rules that refused the action. */
-  private Set<String> refusingRules() {
+  private Set<String> refusingRules(Set<String> expected) {
     return reply.refused().stream()
-        .map(ExpectationComparison::ruleIdOrKind)
+        .map(reason -> isUnnamedSeatRule(reason, expected) ? ANY_RULE : ruleIdOrKind(reason))
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Stored examples expect a person without a seat to be refused under no particular rule. */
+  private static boolean isUnnamedSeatRule(Reason reason, Set<String> expected) {
+    return expected.contains(ANY_RULE)
+        && !expected.contains(ruleIdOrKind(reason))
+        && reason.kind() == Reason.Kind.RULE
+        && reason.field().equals(Optional.of("person"));
   }
 
   List<String> differences() {
@@ -86,6 +95,8 @@ final class ExpectationComparison {
             (rule, due) -> compareText(List.of("due", rule), "Due by " + rule, due, dues.of(rule)));
     then.overdue()
         .ifPresent(rules -> compareSet(List.of("overdue"), "Overdue", rules, dues.overdue()));
+    then.metLate()
+        .ifPresent(rules -> compareSet(List.of("met late"), "Met late", rules, dues.metLate()));
     then.tests()
         .forEach(
             (rule, answer) ->
@@ -186,8 +197,8 @@ final class ExpectationComparison {
   }
 
   private void refused(Optional<Set<String>> expected) {
-    Set<String> rules = refusingRules();
     Set<String> wanted = expected.orElse(Set.of());
+    Set<String> rules = refusingRules(wanted);
     if (!rules.equals(new TreeSet<>(wanted))) {
       now.put(List.of("refused"), List.copyOf(rules));
       String why = reply.refused().stream().map(Reason::says).collect(Collectors.joining(" "));

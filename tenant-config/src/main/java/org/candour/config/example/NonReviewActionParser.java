@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
@@ -102,6 +103,12 @@ record NonReviewActionParser(ExampleParseContext readers) {
       YamlSection section, YamlNode node, Function<YamlNode.Text, Optional<T>> parser) {
     List<YamlNode> items = node instanceof YamlNode.Items list ? list.items() : List.of(node);
     return items.stream().flatMap(item -> section.text(item).flatMap(parser).stream()).toList();
+  }
+
+  Set<LocalDate> days(YamlSection section, String key) {
+    return section.texts(key).stream()
+        .flatMap(text -> day(text, text.text()).stream())
+        .collect(Collectors.toSet());
   }
 
   private Optional<Held> meeting(YamlNode.Text text) {

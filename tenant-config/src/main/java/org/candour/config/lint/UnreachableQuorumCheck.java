@@ -77,7 +77,7 @@ final class UnreachableQuorumCheck implements SemanticChecks.Check {
           .map(why -> why + ofSeatsHint(framework, constitution, least));
     }
     if (quorum instanceof DifferentAgencies agencies) {
-      return agencies(constitution, agencies.count());
+      return agencies(framework, constitution, agencies);
     }
     if (quorum instanceof CappedQuorum capped) {
       return Stream.concat(
@@ -101,8 +101,16 @@ final class UnreachableQuorumCheck implements SemanticChecks.Check {
   /**
    * Checks the number of distinct agencies. Each place in a seat that has no agency can add one.
    */
-  private static Stream<String> agencies(Constitution constitution, int needed) {
-    List<Seat> seats = constitution.body().seats().stream().filter(Seat::counts).toList();
+  private static Stream<String> agencies(
+      Framework framework, Constitution constitution, DifferentAgencies quorum) {
+    int needed = quorum.count();
+    List<Seat> seats =
+        constitution.body().seats().stream()
+            .filter(Seat::counts)
+            .filter(
+                seat ->
+                    quorum.among().map(kind -> canRepresent(framework, seat, kind)).orElse(true))
+            .toList();
     long named = seats.stream().flatMap(seat -> seat.agency().stream()).distinct().count();
     int open = seats.stream().filter(seat -> seat.agency().isEmpty()).mapToInt(Seat::places).sum();
     return needed > named + open

@@ -7,6 +7,7 @@ import org.candour.config.error.ErrorCollector;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
+import org.candour.domain.form.FactRules;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.time.CountingConvention;
@@ -104,7 +105,15 @@ public final class FrameworkParseContext {
 
   private Field fact(YamlSection section) {
     section.optionalText("event").ifPresent(event -> events.put(section.id(), event.text()));
-    Field field = new FieldParser(this).field(section.id(), section);
+    Field field =
+        new FieldParser(this)
+            .field(section.id(), section)
+            .with(
+                new FactRules(
+                    section.flag("stays yes", false), section.flag("newly required", false)));
+    if (field.factRules().staysYes() && field.kind() != FieldKind.YES_NO) {
+      section.reportError(Kind.NOT_TOGETHER, "stays yes", "an answer that is not yes or no");
+    }
     Field placed = section.flag("may lie ahead", false) ? field.allowingFuture() : field;
     Optional<YamlNode.Text> before = section.optionalText("not before");
     before.ifPresent(

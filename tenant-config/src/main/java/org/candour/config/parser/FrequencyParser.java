@@ -18,6 +18,7 @@ import org.candour.domain.body.frequency.WhileLive;
 import org.candour.domain.time.CalendarCycle;
 import org.candour.domain.time.Days;
 import org.candour.domain.time.EventTime;
+import org.candour.domain.time.Limit;
 import org.candour.domain.time.Recurrence;
 
 /** Parses the frequency of a meeting or duty that belongs to no review. */
@@ -59,10 +60,11 @@ public final class FrequencyParser {
     Optional<YamlNode.Text> within = section.optionalText("within");
     Optional<YamlNode.Text> after = section.required("after").flatMap(section::text);
     String id = after.map(text -> context.names().check(SymbolKind.OCCASION, text)).orElse("");
+    Limit limit = within.map(amounts::days).orElse(new Days(0));
     return new AfterOccasion(
         id,
         context.names().displayName(SymbolKind.OCCASION, id),
-        within.map(amounts::days).orElse(new Days(0)));
+        TimeLimitParser.withCountedDays(section, limit));
   }
 
   private Frequency every(YamlSection section) {

@@ -342,6 +342,12 @@ final class StepParser {
         && then.text().equals("goes on")) {
       section.reportError(Kind.NOT_TOGETHER, "the rest stands", "then: goes on");
     }
+    boolean reconsidered = section.flag("may be reconsidered", false);
+    if (reconsidered
+        && section.node("then").orElse(null) instanceof YamlNode.Text then
+        && then.text().equals("goes back")) {
+      section.reportError(Kind.NOT_TOGETHER, "may be reconsidered", "then: goes back");
+    }
     return new EndorsementOutcome(
         section.id(),
         section.text("name"),
@@ -350,7 +356,8 @@ final class StepParser {
         sequel(section),
         section.texts("rules out").stream().map(YamlNode.Text::text).collect(Collectors.toSet()),
         instead,
-        restStands);
+        restStands,
+        reconsidered);
   }
 
   private void checkIdentity(YamlSection section) {

@@ -260,7 +260,7 @@ final class TimeLimitParser {
         .map(
             text ->
                 new TimeLimitShape.Within(
-                    withCountingOptions(section, officeDays(section, amounts.amount(text))),
+                    byTime(section, withCountedDays(section, amounts.amount(text))),
                     anchors.of(section)))
         .orElseGet(() -> new TimeLimitShape.Within(new Days(0), anchors.referral()));
   }
@@ -273,14 +273,15 @@ final class TimeLimitParser {
             byTime(section, officeDays(section, amounts.day(by))), anchors.of(section));
   }
 
-  /** Applies {@code including the day} and the time at which the last day ends. */
-  private Limit withCountingOptions(YamlSection section, Limit limit) {
+  /** Applies the keys that say which days count. They are the same in and outside a review. */
+  static Limit withCountedDays(YamlSection section, Limit amount) {
+    Limit limit = officeDays(section, amount);
     boolean including = section.flag("including the day", false);
     if (including && limit.endsAtExactTime()) {
       section.reportError(Kind.NOT_TOGETHER, "including the day", limit.words());
       return limit;
     }
-    return byTime(section, including ? new InclusiveLimit(limit) : limit);
+    return including ? new InclusiveLimit(limit) : limit;
   }
 
   private Limit byTime(YamlSection section, Limit limit) {

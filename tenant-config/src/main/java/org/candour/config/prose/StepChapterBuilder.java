@@ -103,11 +103,18 @@ final class StepChapterBuilder {
               "Responsibility",
               "This must be done by someone "
                   + (apart.agency() ? "from a different agency to" : "other than")
-                  + " the person who "
                   + apart
                       .step()
-                      .map(id -> "completed " + FrameworkDisplayNames.quoted(stepName(id)))
-                      .orElse("made the referral")
+                      .map(
+                          id ->
+                              (type.step(id)
+                                          .filter(
+                                              earlier -> earlier.owner() instanceof Owner.OfBody)
+                                          .isPresent()
+                                      ? " those who took part in "
+                                      : " the person who completed ")
+                                  + FrameworkDisplayNames.quoted(stepName(id)))
+                      .orElse(" the person who made the referral")
                   + ".");
     }
     if (!step.guard().answered().isEmpty()) {

@@ -66,7 +66,7 @@ record StepLimitDescriber(
                 ? "The deadline is set by " + who
                 : who(extension.by()) + " may extend it" + (first ? "" : " further"))
             + extension.times().map(StepLimitDescriber::times).orElse("")
-            + extension.upTo().map(most -> ", by up to " + most.words() + " in total").orElse("")
+            + extension.ceiling().map(most -> ", by up to " + most.words() + " in total").orElse("")
             + (sets ? ", giving a reason." : ", giving a new date and a reason."));
   }
 

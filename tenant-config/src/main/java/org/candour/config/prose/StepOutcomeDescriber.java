@@ -135,6 +135,9 @@ record StepOutcomeDescriber(
             + (outcome.keepsOtherSteps()
                 ? "; only that decision and this response are repeated"
                 : "")
+            + (outcome.invitesReconsideration()
+                ? "; the decision can be made again until a later step is completed"
+                : "")
             + sequel(outcome.outcomeEffect()));
   }
 
