@@ -3710,6 +3710,134 @@ paths:
         "415": { $ref: "#/components/responses/NotAFormat" }
         "422": { $ref: "#/components/responses/Refused" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/history:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listHistory
+      tags: [cases]
+      summary: List imported reviews, latest first
+      description: Business unit and scrutineer only.
+      parameters:
+        - { name: disposal, in: query, description: Only those whose retention period has ended., schema: { type: string, enum: [due] } }
+        - $ref: "#/components/parameters/page"
+      responses:
+        "200":
+          description: A page of 50 past reviews.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PastReviews" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/history/import/{contents}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: contents, in: path, required: true, description: "What the file holds. Import the reviews first.", schema: { type: string, enum: [reviews, findings, recommendations, actions] } }
+    post:
+      operationId: importHistory
+      tags: [cases]
+      summary: Preview or import history from a spreadsheet or Word table
+      description: >-
+        Business unit only. Statuses and fill colours are matched for each sheet separately. Without `save`, nothing
+        changes. Repeating a request adds nothing, and a changed row corrects what it imported before.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ImportRequest" }
+      responses:
+        "200":
+          description: What was imported, or would be.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Import" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/history/reviews/{pastReview}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: pastReview, in: path, required: true, description: "The past review's id, from the list.", schema: { type: string, maxLength: 80 } }
+    get:
+      operationId: getPastReview
+      tags: [cases]
+      summary: Get an imported review
+      description: Business unit and scrutineer only.
+      responses:
+        "200":
+          description: The past review.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PastReview" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/history/reviews/{pastReview}/removal:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: pastReview, in: path, required: true, description: "The past review's id, from the list.", schema: { type: string, maxLength: 80 } }
+    post:
+      operationId: removePastReview
+      tags: [cases]
+      summary: Delete an imported review, or one of its items
+      description: Business unit only. It cannot be undone, and is recorded in the partnership journal.
+      parameters:
+        - { name: pastItem, in: query, description: "The id of one finding, recommendation or action. Omit it to delete the whole review.", schema: { type: string, maxLength: 80 } }
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/PastReviewToRemove" }
+      responses:
+        "200":
+          description: It was deleted.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/HistoryRemoval" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/history/removal:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    post:
+      operationId: removeAllHistory
+      tags: [cases]
+      summary: Delete all imported history
+      description: Business unit only. It cannot be undone, and is recorded in the partnership journal.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/HistoryToRemove" }
+      responses:
+        "200":
+          description: It was deleted.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/HistoryRemoval" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/organisations/import:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -5618,6 +5746,7 @@ components:
         column: { type: string }
         text: { type: string, description: "Omit it for empty cells, or if the file has no such column." }
         value: { type: string, description: "Omit it to leave these rows out." }
+        sheet: { type: integer, minimum: 1, description: "For a value that the preview lists with a `sheet`. Omit it to match the text in every sheet." }
     Import:
       type: object
       required: [saved, rowsRead, headings, taken, leftOut, guesses, notes, problems, sheets, values, targets, options, links]
@@ -5684,6 +5813,82 @@ components:
         text: { type: string }
         rows: { type: integer }
         value: { type: string }
+        sheet: { type: integer, description: "The sheet's number, if the text is matched for each sheet separately." }
+    PastReviews:
+      type: object
+      required: [reviews, page, pages, total]
+      additionalProperties: false
+      properties:
+        reviews: { type: array, items: { $ref: "#/components/schemas/PastReview" } }
+        page: { type: integer }
+        pages: { type: integer }
+        total: { type: integer, format: int64 }
+    PastReview:
+      type: object
+      description: A review imported from the partnership's own records. It is not a case.
+      required: [id, reference, type, typeName, received, themes, source, imported, findings, recommendations, actions]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        reference: { type: string, description: "The partnership's own reference." }
+        title: { type: string }
+        type: { type: string }
+        typeName: { type: string }
+        outcome: { type: string, description: "The id of the option decided." }
+        outcomeName: { type: string }
+        received: { type: string, format: date }
+        decided: { type: string, format: date }
+        reported: { type: string, format: date, description: "When the outcome was sent to whoever must be told." }
+        signedOff: { type: string, format: date }
+        published: { type: string, format: date }
+        ended: { type: string, format: date }
+        themes: { type: array, items: { type: string } }
+        notes: { type: string }
+        source: { type: string, description: "The sheet and row that it came from." }
+        imported: { type: string, format: date }
+        keptUntil: { type: string, format: date, description: "Absent if the policy sets no retention period." }
+        findings: { type: array, items: { $ref: "#/components/schemas/PastItem" } }
+        recommendations: { type: array, items: { $ref: "#/components/schemas/PastItem" } }
+        actions: { type: array, items: { $ref: "#/components/schemas/PastItem" } }
+    PastItem:
+      type: object
+      description: An imported finding, recommendation or action.
+      required: [id, text, themes, source]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        number: { type: string }
+        text: { type: string }
+        themes: { type: array, items: { type: string } }
+        goodPractice: { type: boolean }
+        recommendation: { type: string, description: "The id of the recommendation that an action answers." }
+        agency: { type: string, description: "Absent if no one agency owns the action." }
+        status: { type: string, enum: [not-started, in-progress, reported-done, closed, not-recorded] }
+        due: { type: string, format: date }
+        done: { type: string, format: date }
+        effect: { type: string, enum: [improved, unchanged, too-early] }
+        checked: { type: string, format: date }
+        notes: { type: string }
+        source: { type: string }
+    PastReviewToRemove:
+      type: object
+      required: [reason]
+      additionalProperties: false
+      properties:
+        reason: { type: string, maxLength: 20000 }
+    HistoryToRemove:
+      type: object
+      required: [reviews, reason]
+      additionalProperties: false
+      properties:
+        reviews: { type: integer, minimum: 1, description: "The number of past reviews, as a confirmation." }
+        reason: { type: string, maxLength: 20000 }
+    HistoryRemoval:
+      type: object
+      required: [reviews]
+      additionalProperties: false
+      properties:
+        reviews: { type: integer, description: "How many past reviews were deleted or changed." }
     ImportTarget:
       type: object
       required: [id, label, required, values]
@@ -5935,9 +6140,10 @@ components:
         change: { type: string, maxLength: 200 }
     RetentionList:
       type: object
-      required: [set, past, more, held]
+      required: [set, past, more, held, pastReviews]
       additionalProperties: false
       properties:
+        pastReviews: { type: integer, format: int64, description: "How many imported reviews are due for disposal. `listHistory` lists them." }
         set: { type: boolean, description: Whether the policy sets any retention period. }
         past: { type: array, description: "Records due for disposal and not on hold, longest overdue first.", items: { $ref: "#/components/schemas/KeptRecord" } }
         more: { type: boolean, description: Whether more records are due for disposal than the 100 listed. }
@@ -7132,7 +7338,7 @@ components:
       required: [id, title, aboutPerson, matches, excerpts]
       additionalProperties: false
       properties:
-        id: { type: string, description: "`case:{reference}`, `meeting:{body}/{meeting}` or `person:{person}`." }
+        id: { type: string, description: "`case:{reference}`, `meeting:{body}/{meeting}`, `person:{person}` or `history:{pastReview}`." }
         title: { type: string }
         about: { type: string, description: The name and date of birth of its subject. }
         aboutPerson: { type: boolean, description: Whether its subject seems to be the person searched for. }
@@ -9895,6 +10101,8 @@ components:
             - account-confirmed
             - account-declined
             - organisation-recorded
+            - history-imported
+            - history-removed
             - how-to-reach
             - appointed
             - appointment-ended

@@ -25,6 +25,7 @@ create table past_review (
   signed_off_on date null,
   published_on date null,
   ended_on date null,
+  approximate boolean not null,
   themes varchar(2000) not null,
   notes mediumtext character set utf8mb4 collate utf8mb4_bin not null,
   source varchar(200) character set utf8mb4 collate utf8mb4_bin not null,

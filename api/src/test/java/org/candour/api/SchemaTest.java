@@ -53,6 +53,7 @@ import org.candour.api.frameworks.FrameworkCheckResource;
 import org.candour.api.frameworks.FrameworksResource;
 import org.candour.api.frameworks.PartnershipsResource;
 import org.candour.api.frameworks.PolicyResponse;
+import org.candour.api.history.PastReviewResponse;
 import org.candour.api.imports.ImportResponse;
 import org.candour.api.json.WireCodes;
 import org.candour.api.meetings.AgendaItemResponse;
@@ -359,6 +360,10 @@ class SchemaTest {
           Map.entry("ReportTasks", ReportTasksResponse.class),
           Map.entry("ReportTask", ReportTasksResponse.TaskResponse.class),
           Map.entry("Import", ImportResponse.class),
+          Map.entry("PastReviews", PastReviewResponse.ListResponse.class),
+          Map.entry("PastReview", PastReviewResponse.class),
+          Map.entry("PastItem", PastReviewResponse.ItemResponse.class),
+          Map.entry("HistoryRemoval", PastReviewResponse.RemovalResponse.class),
           Map.entry("ImportedRow", ImportResponse.TakenRow.class),
           Map.entry("ImportRowMessage", ImportResponse.RowMessage.class),
           Map.entry("ImportSheet", ImportResponse.SheetResponse.class),

@@ -23,6 +23,7 @@ import org.candour.application.erasure.ErasureService;
 import org.candour.application.files.AttachmentSearch;
 import org.candour.application.files.FileKeys;
 import org.candour.application.files.FileStorageConfig;
+import org.candour.application.history.HistoryService;
 import org.candour.application.home.HomeService;
 import org.candour.application.letters.LetterService;
 import org.candour.application.mail.MailService;
@@ -149,6 +150,11 @@ public class Casework {
   /** Returns the service for the directory of named organisations. */
   public OrganisationService organisations() {
     return new OrganisationService(runner, queries);
+  }
+
+  /** Returns the service for reviews imported from a partnership's own records. */
+  public HistoryService history() {
+    return new HistoryService(runner, queries);
   }
 
   public InvitationAcceptance invitationAcceptance() {

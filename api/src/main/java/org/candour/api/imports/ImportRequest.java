@@ -36,7 +36,10 @@ record ImportRequest(ByteString file, ImportChoices choices, boolean save) {
             "values",
             value ->
                 Map.entry(
-                    new ColumnText(value.text("column"), value.optionalText("text").orElse("")),
+                    new ColumnText(
+                        value.text("column"),
+                        value.optionalText("text").orElse(""),
+                        value.optionalNumber("sheet").orElse(0)),
                     value.optionalText("value").orElse("")))
         .forEach(value -> values.put(value.getKey(), value.getValue()));
     ImportRequest request =
@@ -106,6 +109,15 @@ record ImportRequest(ByteString file, ImportChoices choices, boolean save) {
                         && found.target().equals(column.getValue()))) {
           return unknown("sheets", "A column of sheet " + chosen.getKey() + ", or its target,");
         }
+      }
+    }
+    for (ColumnText chosen : choices.values().keySet()) {
+      if (chosen.sheet() != 0
+          && preview.values().stream()
+              .noneMatch(
+                  found ->
+                      chosen.equals(new ColumnText(found.column(), found.text(), found.sheet())))) {
+        return unknown("values", "A value of sheet " + chosen.sheet());
       }
     }
     List<String> offered =

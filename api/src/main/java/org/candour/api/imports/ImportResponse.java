@@ -48,7 +48,8 @@ public record ImportResponse(
       String letter, String heading, boolean hidden, Optional<String> target) {}
 
   /** A distinct text in a column with fixed values, and the value that it maps to. */
-  public record ValueResponse(String column, String text, int rows, Optional<String> value) {}
+  public record ValueResponse(
+      String column, String text, int rows, Optional<String> value, Optional<Integer> sheet) {}
 
   /** A column that can be imported into. */
   public record TargetResponse(
@@ -75,7 +76,11 @@ public record ImportResponse(
             .map(
                 match ->
                     new ValueResponse(
-                        match.column(), match.text(), match.rows(), given(match.value())))
+                        match.column(),
+                        match.text(),
+                        match.rows(),
+                        given(match.value()),
+                        Optional.of(match.sheet()).filter(sheet -> sheet > 0)))
             .toList(),
         preview.columns().stream()
             .map(

@@ -21,6 +21,7 @@ import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.journal.InvitationEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.MeetingEvent;
@@ -337,6 +338,12 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
               Map.entry(
                   OrganisationEvent.OrganisationRecorded.class,
                   new Fallback(DECEMBER_26, PersonEvent.PersonNamed.class)),
+              Map.entry(
+                  HistoryEvent.HistoryImported.class,
+                  new Fallback(DECEMBER_26, DutyEvent.DutyDone.class)),
+              Map.entry(
+                  HistoryEvent.HistoryRemoved.class,
+                  new Fallback(DECEMBER_26, DutyEvent.DutyDone.class)),
               Map.entry(PersonEvent.HowToReach.class, fallbackTo(PersonEvent.PersonNamed.class)),
               Map.entry(CalendarEvent.DaysClosed.class, fallbackTo(DutyEvent.DutyDone.class)),
               Map.entry(

@@ -46,10 +46,14 @@ public class RetentionResource {
   /** Lists the records past their retention period and those on hold. */
   @GET
   public RetentionResponse.ListResponse list() {
+    TenantUser user = callers.tenantUser(partnership);
     return casework
         .retention()
-        .list(callers.tenantUser(partnership))
-        .map(RetentionResponse.ListResponse::of)
+        .list(user)
+        .map(
+            all ->
+                RetentionResponse.ListResponse.of(
+                    all, casework.history().countDueForDisposal(user)))
         .orElseThrow(ProblemException::notFound);
   }
 

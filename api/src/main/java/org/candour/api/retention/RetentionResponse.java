@@ -65,15 +65,17 @@ public record RetentionResponse(
       boolean set,
       List<RetainedRecordResponse> past,
       boolean more,
-      List<RetainedRecordResponse> held)
+      List<RetainedRecordResponse> held,
+      long pastReviews)
       implements JsonResponse {
 
-    static ListResponse of(RetentionView.Listed all) {
+    static ListResponse of(RetentionView.Listed all, long pastReviews) {
       return new ListResponse(
           all.set(),
           all.past().stream().map(RetainedRecordResponse::of).toList(),
           all.more(),
-          all.held().stream().map(RetainedRecordResponse::of).toList());
+          all.held().stream().map(RetainedRecordResponse::of).toList(),
+          pastReviews);
     }
   }
 

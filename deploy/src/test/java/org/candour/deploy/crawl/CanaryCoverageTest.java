@@ -160,6 +160,7 @@ class CanaryCoverageTest {
               Canary.ACCESS_REFUSAL_REASON,
               "RefuseAccess AccessRefused AgreeOnAccess AnswerAgreed"),
           Map.entry(Canary.ACCESS_END_REASON, "EndAccess AccessEnded"),
+          Map.entry(Canary.HISTORY_REMOVAL_REASON, "RemoveHistory RemoveAllHistory HistoryRemoved"),
           Map.entry(Canary.HOLD_REASON, "PlaceHold HoldPlaced LiftHold HoldLifted"),
           Map.entry(Canary.APPOINTMENT_END_REASON, "EndAppointment AppointmentEnded"),
           Map.entry(Canary.ERASURE_REASON, "Erase EraseItems ValuesErased"));

@@ -53,6 +53,7 @@ final class CanaryRoutes {
           "listPapersOfItem",
           "getPaperOfItem",
           "listStoredDataOfCase",
+          "getPastReview",
           "getPeopleJournal");
 
   /** The query that makes a route show the most, by the end of its path. */
@@ -167,6 +168,8 @@ final class CanaryRoutes {
       case "register" ->
           subject.ids("matter").isEmpty() ? List.of("board-action-log") : subject.ids(name);
       case "release" -> List.of("0".repeat(26));
+      case "pastReview" -> subject.ids("past review");
+      case "contents" -> List.of("reviews", "actions");
       case "guide" -> List.of("index");
       case "chapter" -> List.of("bodies");
       case "spot" -> List.of("changes");

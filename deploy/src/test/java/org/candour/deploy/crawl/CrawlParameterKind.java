@@ -32,6 +32,8 @@ enum CrawlParameterKind {
           Map.entry("callback", OWN),
           Map.entry("file", OWN),
           Map.entry("names", OWN),
+          Map.entry("pastReview", OWN),
+          Map.entry("pastItem", OWN),
           Map.entry("id", OWN),
           Map.entry("person", PERSON),
           Map.entry("who", PERSON),

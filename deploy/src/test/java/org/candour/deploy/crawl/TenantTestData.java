@@ -106,6 +106,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     post(unit, meeting + "/entries", story.arrival());
     Map<String, String> all = values(unit, story, aCase, meeting);
     all.put("mark", mark);
+    aPastReview(unit, base, mark, all);
     String school =
         "{'do': 'add-organisation', 'agency': 'education', 'name': 'School of " + mark + "'}";
     all.put(
@@ -569,6 +570,25 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
         unit.send(new CrawlRequest("", "GET", base + "/sandbox", "", "", Map.of())).isSuccessful();
     JsonNode sandbox = open ? get(unit, base + "/sandbox") : post(unit, base + "/sandbox", "{}");
     all.put("plays", sandbox.path("plays").asText());
+  }
+
+  /** Imports a review with one action. The API's removals are refused, so that both remain. */
+  private static void aPastReview(
+      CrawlUser unit, String base, String mark, Map<String, String> all) {
+    String type = all.getOrDefault("type", "");
+    String reviews = "Reference,Date referred\n" + mark + "," + LocalDate.now(LONDON);
+    post(unit, base + "/history/import/reviews", CanaryHistory.request(reviews, type));
+    post(
+        unit,
+        base + "/history/import/actions",
+        CanaryHistory.request("Review,Action\n" + mark + ",Ring.", type));
+    JsonNode review = CanaryHistory.find(get(unit, base + "/history"), mark);
+    all.put("pastReview", review.path("id").asText());
+    all.put("pastItem", review.at("/actions/0/id").asText());
+    all.put("contents", "reviews");
+    all.put("disposal", "due");
+    all.put("removePastReview:reason", "");
+    all.put("removeAllHistory:reviews", "99999");
   }
 
   /** Prefers a register in which the business unit can open a matter. */

@@ -22,6 +22,7 @@ public sealed interface Command
         DutyCommand,
         ErasureCommand,
         FileCommand,
+        HistoryCommand,
         ImportOrganisations,
         JoinCommand,
         MailCommand,

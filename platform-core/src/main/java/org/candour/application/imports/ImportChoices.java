@@ -36,10 +36,18 @@ public record ImportChoices(
         new SheetChoice(Optional.empty(), Optional.empty(), Optional.empty());
   }
 
-  /** A text in a target column, ignoring case and punctuation. */
-  public record ColumnText(String column, String text) {
+  /**
+   * A text in a target column, ignoring case and punctuation.
+   *
+   * @param sheet the one-based number of the sheet in which it has this meaning, or 0 for all
+   */
+  public record ColumnText(String column, String text, int sheet) {
     public ColumnText {
       text = ImportColumn.normaliseValue(text);
+    }
+
+    public ColumnText(String column, String text) {
+      this(column, text, 0);
     }
   }
 }

@@ -61,7 +61,8 @@ public record ImportColumn(
     return normaliseValue(PARENTHESES.matcher(start).replaceAll(" "));
   }
 
-  static String normaliseValue(String text) {
+  /** Returns a text in lower case, with single spaces in place of punctuation. */
+  public static String normaliseValue(String text) {
     return PUNCTUATION
         .matcher(Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.UK))
         .replaceAll(" ")

@@ -57,8 +57,23 @@ public record ImportPreview<T>(
    * A distinct text in a column that has fixed values.
    *
    * @param value the id of the value that it maps to, or empty if none is chosen
+   * @param sheet the number of the sheet for which it is matched, or 0 for the whole file
    */
-  public record ValueMatch(String column, String text, int rows, String value) {}
+  public record ValueMatch(String column, String text, int rows, String value, int sheet) {
+    /** Returns the colour as #RRGGBB if the text describes a fill colour; otherwise empty. */
+    public String colour() {
+      return FillColour.codeIn(text);
+    }
+  }
+
+  /** Returns the name of a sheet by its number. */
+  public String sheetName(int number) {
+    return sheets.stream()
+        .filter(sheet -> sheet.number() == number)
+        .map(SheetMatch::name)
+        .findFirst()
+        .orElse("");
+  }
 
   /** A row that is imported, with its cells as they will be shown. */
   public record Taken<T>(String sheet, int row, T parsed, List<String> cells) {}

@@ -20,15 +20,42 @@ public final class ImportRow {
   private static final int EXCERPT_LENGTH = 60;
 
   private final Row row;
+  private final int sheet;
+  private final String sheetName;
   private final SheetLayout layout;
   private final ValueMatcher values;
   private final List<String> rejections = new ArrayList<>();
   private final List<String> guesses = new ArrayList<>();
 
-  ImportRow(Row row, SheetLayout layout, ValueMatcher values) {
+  ImportRow(Row row, int sheet, String sheetName, SheetLayout layout, ValueMatcher values) {
     this.row = row;
+    this.sheet = sheet;
+    this.sheetName = sheetName;
     this.layout = layout;
     this.values = values;
+  }
+
+  public String sheetName() {
+    return sheetName;
+  }
+
+  /** Returns the row's number, as a spreadsheet shows it. */
+  public int number() {
+    return row.number();
+  }
+
+  /** Returns whether the sheet has a column that is matched to a target column. */
+  public boolean has(String column) {
+    return !layout.positionsOf(column).isEmpty();
+  }
+
+  /** Returns the only target column in which the row has text, if the sheet has others. */
+  public Optional<String> onlyColumn() {
+    List<String> filled =
+        layout.targets().values().stream().distinct().filter(id -> !text(id).isEmpty()).toList();
+    return filled.size() == 1 && layout.targets().size() > 1
+        ? Optional.of(filled.get(0))
+        : Optional.empty();
   }
 
   /** Returns the cell for a target column, which is empty if the sheet has no such column. */
@@ -49,6 +76,11 @@ public final class ImportRow {
         .collect(Collectors.joining("\n"));
   }
 
+  /** Returns the text of each of the columns that are combined, without their headings. */
+  public List<String> texts(String column) {
+    return layout.positionsOf(column).stream().map(position -> text(row.cell(position))).toList();
+  }
+
   static String text(Cell cell) {
     String text = TextInput.strip(TextInput.multiline(cell.text()));
     return DASHES.contains(text) ? "" : text;
@@ -65,7 +97,21 @@ public final class ImportRow {
 
   /** Returns the id of the value that the text in a column with fixed values maps to. */
   public Optional<String> value(String column) {
-    return values.match(column, line(column));
+    return value(column, line(column), "");
+  }
+
+  /**
+   * The same for any text, such as one of several in a cell.
+   *
+   * @param suggestion the id to use if the user has not chosen one; may be empty
+   */
+  public Optional<String> value(String column, String text, String suggestion) {
+    return values.match(column, text, 0, "", suggestion);
+  }
+
+  /** The same for a text or colour that can mean something different in each sheet. */
+  public Optional<String> valueInSheet(String column, String text, String suggestion) {
+    return values.match(column, text, sheet, sheetName, suggestion);
   }
 
   /** Leaves the row out because of one of its cells. */
@@ -104,7 +150,8 @@ public final class ImportRow {
     return "“" + excerpt(text) + "”";
   }
 
-  static String excerpt(String text) {
+  /** Returns the start of a text, on one line. */
+  public static String excerpt(String text) {
     String line = oneLine(text);
     return line.codePointCount(0, line.length()) <= EXCERPT_LENGTH
         ? line

@@ -34,8 +34,8 @@ record RememberedChoices(Map<String, String> byFingerprint) {
     return find(sheet + headingsKey(headings)).map(Boolean::parseBoolean);
   }
 
-  Optional<String> value(ColumnText text) {
-    return find(valueKey(text));
+  Optional<String> value(ColumnText text, String sheetName) {
+    return find(valueKey(text, sheetName));
   }
 
   private Optional<String> find(String key) {
@@ -63,7 +63,10 @@ record RememberedChoices(Map<String, String> byFingerprint) {
         .forEach(
             match ->
                 choices.put(
-                    fingerprint(valueKey(new ColumnText(match.column(), match.text()))),
+                    fingerprint(
+                        valueKey(
+                            new ColumnText(match.column(), match.text(), match.sheet()),
+                            preview.sheetName(match.sheet()))),
                     match.value()));
     choices
         .entrySet()
@@ -89,8 +92,13 @@ record RememberedChoices(Map<String, String> byFingerprint) {
         .collect(Collectors.joining("|", "headings|", ""));
   }
 
-  private static String valueKey(ColumnText text) {
-    return "value|" + text.column() + "|" + text.text();
+  /** A value that was matched for one sheet applies again only to a sheet of the same name. */
+  private static String valueKey(ColumnText text, String sheetName) {
+    return "value|"
+        + text.column()
+        + "|"
+        + text.text()
+        + (text.sheet() == 0 ? "" : "|" + sheetName);
   }
 
   private static String fingerprint(String key) {

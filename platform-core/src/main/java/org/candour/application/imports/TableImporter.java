@@ -116,7 +116,7 @@ public final class TableImporter<T> {
     Optional<String> problem = included ? problemWith(sheet, layout) : Optional.empty();
     problem.ifPresent(problems::add);
     if (included && problem.isEmpty()) {
-      readRows(sheet, layout);
+      readRows(number, sheet, layout);
     } else {
       String reason = problem.orElseGet(() -> whyNotIncluded(sheet, missing));
       sheet.rows().forEach(row -> leftOut.add(new RowMessage(sheet.name(), row.number(), reason)));
@@ -154,14 +154,14 @@ public final class TableImporter<T> {
         .collect(Collectors.joining(" and "));
   }
 
-  private void readRows(Sheet sheet, SheetLayout layout) {
+  private void readRows(int number, Sheet sheet, SheetLayout layout) {
     int first = leftOut.size();
     List<ImportRow> rows = new ArrayList<>();
     for (Row row : sheet.rows()) {
       whyNotData(row, layout)
           .ifPresentOrElse(
               reason -> leftOut.add(new RowMessage(sheet.name(), row.number(), reason)),
-              () -> rows.add(new ImportRow(row, layout, values)));
+              () -> rows.add(new ImportRow(row, number, sheet.name(), layout, values)));
     }
     parser.startSheet(rows);
     rows.forEach(row -> readRow(sheet, layout, row));

@@ -16,6 +16,7 @@ import org.candour.application.store.CaseRow;
 import org.candour.application.store.Ids;
 import org.candour.application.store.MeetingRow;
 import org.candour.application.store.ReadKind;
+import org.candour.application.store.history.HistoryRepository;
 
 /**
  * Runs the transactions of a subject access request, checking in each that the user is still in the
@@ -75,6 +76,14 @@ record BusinessUnitReader(QueryRunner queries, TenantUser who) {
         switch (id.kind()) {
           case CASE -> loadCase(id, stage);
           case MEETING -> loadMeeting(id);
+          case HISTORY ->
+              read(request ->
+                      request
+                          .tx()
+                          .repository(HistoryRepository.class)
+                          .find(request.partnership(), id.key()))
+                  .map(PastReviewRecords::of)
+                  .orElseThrow(NoAccessException::new);
           case PERSON ->
               people().stream()
                   .filter(person -> person.id().equals(id))

@@ -22,6 +22,7 @@ import org.candour.application.store.CaseRow;
 import org.candour.application.store.Ids;
 import org.candour.application.store.MeetingRow;
 import org.candour.application.store.PageOfCases;
+import org.candour.application.store.history.HistoryRepository;
 import org.candour.application.subjectaccess.SubjectAccessResults.Excerpt;
 import org.candour.application.subjectaccess.SubjectAccessResults.Result;
 import org.candour.domain.tenancy.PartnershipId;
@@ -57,6 +58,10 @@ record PersonSearch(
     // Entries refer to the partnership's people by id, so stored text cannot rule a case out.
     List<Result> all = cases(minutesByCase, !people.isEmpty());
     all.sort(Comparator.comparing(result -> !result.aboutPerson()));
+    reader
+        .read(
+            request -> request.tx().repository(HistoryRepository.class).all(request.partnership()))
+        .forEach(review -> result(PastReviewRecords.of(review)).ifPresent(all::add));
     all.addAll(meetings);
     all.addAll(people);
     return reader.read(request -> finish(request, ListRows.Page.of(all, page, PageOfCases.SIZE)));

@@ -13,7 +13,9 @@ public record RecordId(Kind kind, String key) {
   public enum Kind {
     CASE,
     MEETING,
-    PERSON
+    PERSON,
+    /** An imported review. */
+    HISTORY
   }
 
   /** Parses what {@link #text} wrote. */

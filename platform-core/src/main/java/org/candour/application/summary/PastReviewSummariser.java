@@ -18,6 +18,8 @@ import org.candour.engine.summary.ReviewSummary;
 
 /** Summarises imported reviews in the same terms as live ones. */
 public record PastReviewSummariser(PartnershipData data) {
+  /** Earlier bank holidays are not known, so working days cannot be counted. */
+  private static final int FIRST_YEAR_MEASURED = 2012;
 
   public ReviewSummary summarise(PastReview review) {
     PastReview.Dates dates = review.dates();
@@ -35,6 +37,8 @@ public record PastReviewSummariser(PartnershipData data) {
         dates
             .reported()
             .or(dates::decided)
+            .filter(
+                met -> !dates.approximate() && dates.received().getYear() >= FIRST_YEAR_MEASURED)
             .flatMap(
                 met ->
                     type.flatMap(
@@ -52,7 +56,7 @@ public record PastReviewSummariser(PartnershipData data) {
   }
 
   /** Returns a review type from the latest version of the policy that has it. */
-  private Optional<ReviewType> type(String id) {
+  public Optional<ReviewType> type(String id) {
     return data.history().versions().stream()
         .flatMap(framework -> Stream.ofNullable(framework.reviews().get(id)))
         .reduce((earlier, later) -> later);

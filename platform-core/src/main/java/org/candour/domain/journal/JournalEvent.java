@@ -34,6 +34,7 @@ public sealed interface JournalEvent
         LearningEvent,
         MeetingEvent,
         MinutesEvent,
+        HistoryEvent,
         OrganisationEvent,
         NoteEvent,
         PersonEvent,

@@ -21,6 +21,7 @@ import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.journal.InvitationEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
@@ -226,6 +227,8 @@ public final class Audiences {
                   PolicyEvent.PolicyWithdrawn.class,
                   PolicyEvent.ReadingConfirmed.class,
                   OrganisationEvent.OrganisationRecorded.class,
+                  HistoryEvent.HistoryImported.class,
+                  HistoryEvent.HistoryRemoved.class,
                   WebhookEvent.ProgramTold.class,
                   RestoreEvent.DatabaseRestored.class,
                   CalendarEvent.DaysClosed.class,

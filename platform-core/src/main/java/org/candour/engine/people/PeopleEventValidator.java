@@ -20,6 +20,7 @@ import org.candour.domain.journal.CalendarEvent.DaysClosed;
 import org.candour.domain.journal.CalendarEvent.DaysOpened;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
+import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
@@ -50,6 +51,8 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
       validateEnd(appointmentEnded);
     } else if (event instanceof OrganisationEvent.OrganisationRecorded organisation) {
       new OrganisationValidator(context, result).validate(organisation);
+    } else if (event instanceof HistoryEvent history) {
+      new HistoryValidator(context, result).validate(history);
     } else if (event instanceof ProgramTold) {
       if (!context.isBusinessUnit()) {
         result.addViolation(

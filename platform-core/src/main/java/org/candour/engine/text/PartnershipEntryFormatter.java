@@ -16,6 +16,7 @@ import org.candour.domain.journal.AppointmentEvent.AppointmentEnded.Because;
 import org.candour.domain.journal.ChangeKind;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
+import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.journal.InvitationEvent.AccountConfirmationRequested;
 import org.candour.domain.journal.InvitationEvent.InvitationAccepted;
 import org.candour.domain.journal.InvitationEvent.InvitationWithdrawn;
@@ -130,6 +131,9 @@ public record PartnershipEntryFormatter(
     if (event instanceof OrganisationEvent.OrganisationRecorded organisation) {
       return OrganisationEntryFormatter.title(organisation);
     }
+    if (event instanceof HistoryEvent history) {
+      return HistoryEntryFormatter.title(history);
+    }
     if (event instanceof SampleDrawn sampleDrawn) {
       return "A sample of "
           + (sampleDrawn.withheld()
@@ -223,6 +227,9 @@ public record PartnershipEntryFormatter(
       return howToReach.answers().isEmpty()
           ? List.of("Telephone and cover details removed.")
           : contactDetails(howToReach);
+    }
+    if (event instanceof HistoryEvent) {
+      return List.of();
     }
     if (event instanceof OrganisationEvent.OrganisationRecorded organisation) {
       return OrganisationEntryFormatter.details(organisation, framework);

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record SqlHistoryRepository(Sql sql) implements HistoryRepository {
   private static final String REVIEW =
       "id, reference, review_type, outcome, received_on, decided_on, reported_on, signed_off_on,"
-          + " published_on, ended_on, themes, imported_on";
+          + " published_on, ended_on, approximate, themes, imported_on";
   private static final String ITEM =
       "review_id, id, position, kind, parent, themes, good_practice, agency, status, due_on, done_on,"
           + " effect, checked_on";
@@ -68,6 +68,7 @@ public record SqlHistoryRepository(Sql sql) implements HistoryRepository {
         dates.signedOff().orElse(null),
         dates.published().orElse(null),
         dates.ended().orElse(null),
+        dates.approximate(),
         String.join(",", review.themes()),
         review.imported(),
         review.title(),
@@ -160,7 +161,8 @@ public record SqlHistoryRepository(Sql sql) implements HistoryRepository {
             day(row, "reported_on"),
             day(row, "signed_off_on"),
             day(row, "published_on"),
-            day(row, "ended_on")),
+            day(row, "ended_on"),
+            row.getBoolean("approximate")),
         themes(row),
         text ? row.getString("notes") : "",
         text ? row.getString("source") : "",

@@ -95,6 +95,7 @@ import org.candour.domain.journal.ErasureEvent.Erasure;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.journal.InvitationEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
@@ -381,6 +382,8 @@ class JournalFormatTest {
         new OrganisationEvent.OrganisationRecorded(
             "org-1", "schools", "Mill School", "Ash", false, ANSWERS),
         new PersonEvent.HowToReach(MO, ANSWERS),
+        new HistoryEvent.HistoryImported(List.of("past-1"), 3),
+        new HistoryEvent.HistoryRemoved(List.of("past-1"), Optional.of("item-1"), ANSWERS),
         new Appointed(
             "a1",
             MO,

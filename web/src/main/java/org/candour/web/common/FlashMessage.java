@@ -118,6 +118,8 @@ public enum FlashMessage {
   RELEASE_KEPT("The publication will stay public when the case is erased."),
   PUBLIC_PAGE_ON("The public page is on. Anyone can read it."),
   PUBLIC_PAGE_OFF("The public page is off."),
+  HISTORY_IMPORTED("The rows have been imported. They now count in learning, charts and reports."),
+  HISTORY_REMOVED("The imported history has been removed."),
   LETTERHEAD_SAVED("Letterhead saved. It will appear on letters and reports from now on."),
   RELATIVE_ADDED("The person has been added to the family."),
   FAMILY_CHANGED("The details have been changed."),

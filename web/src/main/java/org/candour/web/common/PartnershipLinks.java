@@ -12,6 +12,7 @@ public final class PartnershipLinks {
     String base = Urls.of("p", caller.who().partnership().value());
     Link calendar = Link.to("Non-working days", base + "/calendar");
     Link people = Link.to("People", base + "/people");
+    Link history = Link.to("Imported history", base + "/history");
     return switch (caller.role()) {
       case BUSINESS_UNIT ->
           List.of(
@@ -19,10 +20,11 @@ public final class PartnershipLinks {
               Link.to("Subject access", base + "/subject-access"),
               Link.to("Publications", base + "/publications"),
               Link.to("Retention and legal holds", base + "/retention"),
+              history,
               Link.to("Recurring tasks", base + "/duties"),
               calendar,
               Link.to("Integrations", base + "/callbacks"));
-      case SCRUTINEER -> List.of(people, calendar);
+      case SCRUTINEER -> List.of(people, history, calendar);
       case CHAIR, MEMBER -> List.of(people, Link.to("Policy", base + "/policy"), calendar);
       case REVIEWER ->
           List.of(Link.to("Policy", base + "/policy"), Link.to("Your cases", base + "/cases"));

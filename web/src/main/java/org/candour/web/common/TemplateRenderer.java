@@ -70,6 +70,7 @@ public class TemplateRenderer {
             ROOT + "documents/parts.vm",
             ROOT + "family/parts.vm",
             ROOT + "contacts/parts.vm",
+            ROOT + "history/parts.vm",
             ROOT + "subjectaccess/parts.vm",
             ROOT + "actions/parts.vm",
             ROOT + "worklist/parts.vm",

@@ -73,8 +73,12 @@ record ImportForm(FormData data) {
     }
     Map<ColumnText, String> values = new HashMap<>();
     for (String index : data.after("value-column-")) {
+      String sheet = data.text("value-sheet-" + index);
       values.put(
-          new ColumnText(data.text("value-column-" + index), data.text("value-text-" + index)),
+          new ColumnText(
+              data.text("value-column-" + index),
+              data.text("value-text-" + index),
+              sheet.matches("\\d{1,9}") ? Integer.parseInt(sheet) : 0),
           data.text("value-" + index));
     }
     return new ImportChoices(sheets, values, Set.copyOf(data.all("option")));

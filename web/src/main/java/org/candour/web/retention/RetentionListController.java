@@ -45,6 +45,6 @@ public class RetentionListController {
         "retention/list.vm",
         Page.of(caller, MenuSection.CASES, RetentionListPage.TITLE)
             .withBanner(FlashMessage.textFor(done)),
-        RetentionListPage.of(all, caller));
+        RetentionListPage.of(all, casework.history().countDueForDisposal(caller.who()), caller));
   }
 }

@@ -11,18 +11,22 @@ import org.candour.domain.time.LondonTime;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
 import org.candour.web.erasure.StoredDataForm;
+import org.candour.web.history.HistoryListPage;
 
 /**
  * View model of the records past their retention period and those on hold.
  *
  * @param hasRetentionPeriods whether the policy sets any retention period
+ * @param pastReviews how many imported reviews are due for disposal
  */
 public record RetentionListPage(
     boolean hasRetentionPeriods,
     List<RecordRow> dueForDisposal,
     boolean more,
     List<RecordRow> onHold,
-    String storedData) {
+    String storedData,
+    long pastReviews,
+    String history) {
   static final String TITLE = "Retention and legal holds";
 
   /**
@@ -76,12 +80,14 @@ public record RetentionListPage(
     return Urls.of("p", caller.who().partnership().value(), "retention");
   }
 
-  static RetentionListPage of(RetentionView.Listed all, Caller caller) {
+  static RetentionListPage of(RetentionView.Listed all, long pastReviews, Caller caller) {
     return new RetentionListPage(
         all.set(),
         all.past().stream().map(row -> RecordRow.of(row, caller)).toList(),
         all.more(),
         all.held().stream().map(row -> RecordRow.of(row, caller)).toList(),
-        StoredDataForm.url(caller, new ErasureScope.Partnership()));
+        StoredDataForm.url(caller, new ErasureScope.Partnership()),
+        pastReviews,
+        HistoryListPage.url(caller));
   }
 }

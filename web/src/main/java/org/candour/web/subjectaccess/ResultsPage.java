@@ -76,6 +76,7 @@ public record ResultsPage(
   private static String path(RecordId id) {
     return switch (id.kind()) {
       case CASE -> Urls.of("cases", id.key());
+      case HISTORY -> Urls.of("history", id.key());
       case MEETING -> Urls.of("meetings", id.body(), id.meeting());
       case PERSON -> "/people/person?who=" + Urls.encode(id.key());
     };

@@ -31,6 +31,10 @@ public record PastItem(
     themes = List.copyOf(themes);
   }
 
+  PastItem withoutParent() {
+    return new PastItem(id, kind, number, "", text, themes, goodPractice, progress, notes, source);
+  }
+
   /** What an item is. The constants' names are stored. */
   public enum Kind {
     FINDING,

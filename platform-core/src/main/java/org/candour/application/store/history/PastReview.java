@@ -37,6 +37,8 @@ public record PastReview(
    * The dates of a past review.
    *
    * @param reported when its outcome was sent to whoever must be told
+   * @param approximate whether the day of its referral or outcome is uncertain, so that it cannot
+   *     be measured against a time limit
    */
   public record Dates(
       LocalDate received,
@@ -44,7 +46,19 @@ public record PastReview(
       Optional<LocalDate> reported,
       Optional<LocalDate> signedOff,
       Optional<LocalDate> published,
-      Optional<LocalDate> ended) {
+      Optional<LocalDate> ended,
+      boolean approximate) {
+
+    /** Creates exact dates. */
+    public Dates(
+        LocalDate received,
+        Optional<LocalDate> decided,
+        Optional<LocalDate> reported,
+        Optional<LocalDate> signedOff,
+        Optional<LocalDate> published,
+        Optional<LocalDate> ended) {
+      this(received, decided, reported, signedOff, published, ended, false);
+    }
 
     /** Returns when it ended or, if that is not recorded, its latest date. */
     public LocalDate end() {
@@ -62,6 +76,10 @@ public record PastReview(
     }
   }
 
+  public Optional<PastItem> item(String itemId) {
+    return items.stream().filter(item -> item.id().equals(itemId)).findFirst();
+  }
+
   public List<PastItem> items(PastItem.Kind kind) {
     return items.stream().filter(item -> item.kind() == kind).toList();
   }
@@ -73,6 +91,15 @@ public record PastReview(
     return items(PastItem.Kind.ACTION).stream()
         .filter(action -> action.parent().equals(recommendation))
         .toList();
+  }
+
+  /** Returns a copy without an item. The actions of a recommendation then answer none. */
+  public PastReview without(String item) {
+    return withItems(
+        items.stream()
+            .filter(each -> !each.id().equals(item))
+            .map(each -> each.parent().equals(item) ? each.withoutParent() : each)
+            .toList());
   }
 
   public PastReview withItems(List<PastItem> others) {

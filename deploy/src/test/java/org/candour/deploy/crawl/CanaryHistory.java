@@ -1,0 +1,57 @@
+package org.candour.deploy.crawl;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.Base64;
+import java.util.UUID;
+
+/** Imports a past review with a plan, and removes one of its actions. */
+record CanaryHistory(CanaryCase subject) {
+  /** Returns the body of a request that imports a CSV file, as one type of review. */
+  static String request(String csv, String type) {
+    return "{'save': true, 'file': '"
+        + Base64.getEncoder().encodeToString(csv.getBytes(StandardCharsets.UTF_8))
+        + "', 'values': [{'column': 'type', 'value': '"
+        + type
+        + "'}]}";
+  }
+
+  /** Returns the past review with this reference from the first page of a list. */
+  static JsonNode find(JsonNode list, String reference) {
+    return list.path("reviews")
+        .valueStream()
+        .filter(review -> review.path("reference").asText().equals(reference))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  void store() {
+    String history = subject.api() + "/history";
+    String reference = "Old " + UUID.randomUUID();
+    String reviews =
+        "Reference,Date referred,Title\n%s,%s,%s"
+            .formatted(
+                reference, LocalDate.now(TenantTestData.LONDON), subject.text(Canary.PAST_REVIEW));
+    String plan =
+        "Review,Recommendation,Action\n%1$s,%2$s,%3$s\n%1$s,,%4$s"
+            .formatted(
+                reference,
+                subject.text(Canary.PAST_RECOMMENDATION),
+                subject.text(Canary.PAST_ACTION),
+                subject.text(Canary.REMOVED_PAST_ACTION));
+    subject.post(Role.UNIT, history + "/import/reviews", request(reviews, subject.id("type")));
+    subject.post(Role.UNIT, history + "/import/actions", request(plan, subject.id("type")));
+    JsonNode review = find(subject.get(Role.UNIT, history), reference);
+    subject.remember("past review", review.path("id").asText());
+    subject.post(
+        Role.UNIT,
+        history
+            + "/reviews/"
+            + review.path("id").asText()
+            + "/removal?pastItem="
+            + review.at("/actions/1/id").asText(),
+        "{'reason': '$HISTORY_REMOVAL_REASON'}");
+    subject.disclosures().erased(Canary.REMOVED_PAST_ACTION);
+  }
+}

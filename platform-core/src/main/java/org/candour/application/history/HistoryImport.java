@@ -1,0 +1,81 @@
+package org.candour.application.history;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.HistoryCommand;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.imports.ImportChoices;
+import org.candour.application.imports.ImportPreview;
+import org.candour.application.imports.ImportResult;
+import org.candour.application.imports.ImportService;
+import org.candour.application.imports.TableImport;
+import org.candour.application.people.PartnershipJournal;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.CommandRunner;
+import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.history.HistoryRepository;
+import org.candour.application.store.history.PastReview;
+import org.candour.document.table.TableFile;
+import org.candour.domain.journal.HistoryEvent;
+import org.candour.domain.rule.Reason;
+
+/** Imports one file of history in one transaction. It creates no case, task or email. */
+record HistoryImport(
+    CommandRunner runner, QueryRunner queries, TenantUser user, HistoryTarget target)
+    implements TableImport {
+
+  @Override
+  public ImportPreview<HistoryChange> preview(TableFile file, ImportChoices choices) {
+    return imports().preview(file, target, choices);
+  }
+
+  @Override
+  public Outcome<ImportResult> confirm(TableFile file, ImportChoices choices) {
+    ImportPreview<HistoryChange> preview = preview(file, choices);
+    if (!preview.canSave()) {
+      return new Outcome.Done<>(ImportResult.unsaved(preview));
+    }
+    Outcome<ImportResult> outcome =
+        runner.write(
+            user,
+            new HistoryCommand.ImportHistory(preview.taken().size()),
+            CommandOptions.now(),
+            Optional.empty(),
+            context -> {
+              save(context, preview.parsedRows());
+              return new CommandRunner.Written<>(new ImportResult(preview, true, List.of()), "");
+            },
+            repeated -> new Outcome.Done<>(ImportResult.unsaved(preview)));
+    if (outcome instanceof Outcome.Done<ImportResult>) {
+      imports().remember(preview);
+    }
+    return outcome;
+  }
+
+  private void save(CommandContext context, List<HistoryChange> changes) {
+    List<PastReview> reviews = HistoryChange.reviews(changes);
+    HistoryService.append(
+        context,
+        PartnershipJournal.of(context.request()).journal(),
+        new HistoryEvent.HistoryImported(
+            reviews.stream().map(PastReview::id).toList(), changes.size()));
+    HistoryRepository repository = context.tx().repository(HistoryRepository.class);
+    if (!repository.all(context.partnership()).equals(target.stored())) {
+      throw new RollbackException(
+          new Outcome.Refused<>(
+              List.of(
+                  Reason.integrity(
+                          "file",
+                          "The history changed while this file was being read, so nothing was saved.")
+                      .withRemedy("Check the preview, then save again."))));
+    }
+    repository.save(context.partnership(), reviews);
+  }
+
+  private ImportService imports() {
+    return new ImportService(queries, user, "history-" + target.contents().code());
+  }
+}

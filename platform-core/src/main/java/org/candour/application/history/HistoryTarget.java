@@ -1,0 +1,124 @@
+package org.candour.application.history;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.candour.application.imports.CellDateParser;
+import org.candour.application.imports.ImportColumn;
+import org.candour.application.imports.ImportOption;
+import org.candour.application.imports.ImportRow;
+import org.candour.application.imports.ImportTarget;
+import org.candour.application.store.history.PastReview;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * A partnership's history as the target of an import.
+ *
+ * @param stored the past reviews that it already has
+ * @param cases the references of its live cases
+ */
+record HistoryTarget(
+    HistoryContents contents,
+    HistoryNames names,
+    List<PastReview> stored,
+    Set<String> cases,
+    Instant now)
+    implements ImportTarget<HistoryChange> {
+  static final String MONTH_FIRST = "month-first";
+  static final String BY_COLOUR = "status-by-colour";
+  static final String SPLIT_LINES = "action-per-line";
+  private static final int MAX_ROWS = 5_000;
+  private static final Pattern LETTER_AND_DIGIT =
+      Pattern.compile("(?<=\\p{L})(?=\\d)|(?<=\\d)(?=\\p{L})");
+
+  /** Returns a reference in a form that ignores case, spacing, punctuation and leading zeros. */
+  static String key(String reference) {
+    return LETTER_AND_DIGIT
+        .matcher(ImportColumn.normaliseValue(reference))
+        .replaceAll(" ")
+        .replaceAll("\\b0+(?=\\d)", "");
+  }
+
+  @Override
+  public List<ImportColumn> columns() {
+    return historyColumns().of(contents);
+  }
+
+  HistoryColumns historyColumns() {
+    return new HistoryColumns(names.framework(), names.allThemes(), stored);
+  }
+
+  @Override
+  public List<ImportOption> options() {
+    ImportOption monthFirst = new ImportOption(MONTH_FIRST, "Dates have the month first");
+    return contents == HistoryContents.ACTIONS
+        ? List.of(
+            monthFirst,
+            new ImportOption(
+                BY_COLOUR, "Take the status from the fill colour, even where a cell has text"),
+            new ImportOption(SPLIT_LINES, "Each line in a cell is a separate action"))
+        : List.of(monthFirst);
+  }
+
+  @Override
+  public List<String> headings() {
+    return switch (contents) {
+      case REVIEWS ->
+          List.of("Change", "Reference", "Title", "Type", "Referred", "Outcome", "Ended", "Themes");
+      case FINDINGS -> List.of("Change", "Review", "Finding", "Good practice", "Themes");
+      case RECOMMENDATIONS -> List.of("Change", "Review", "Recommendation", "Themes");
+      case ACTIONS ->
+          List.of(
+              "Change", "Review", "Recommendation", "Action", "Agency", "Due", "Status", "Effect");
+    };
+  }
+
+  @Override
+  public List<String> describe(HistoryChange change) {
+    return change.cells();
+  }
+
+  @Override
+  public RowParser<HistoryChange> parser(Set<String> options) {
+    PastReviewParser reviews = new PastReviewParser(this);
+    PastItemParser items = new PastItemParser(this, options);
+    return new RowParser<>() {
+      private HistoryCells.Context context =
+          new HistoryCells.Context(
+              columns(),
+              new CellDateParser(LondonTime.dayOf(now), options.contains(MONTH_FIRST)),
+              Set.of());
+
+      @Override
+      public void startSheet(List<ImportRow> rows) {
+        context = context.forSheet(rows);
+        items.startSheet();
+      }
+
+      @Override
+      public Optional<HistoryChange> parse(ImportRow row) {
+        HistoryCells cells = new HistoryCells(row, context);
+        return contents == HistoryContents.REVIEWS ? reviews.parse(cells) : items.parse(cells);
+      }
+
+      @Override
+      public Optional<String> problem(List<HistoryChange> taken) {
+        if (contents != HistoryContents.REVIEWS && stored.isEmpty()) {
+          return Optional.of(
+              "Import your past reviews first, so that each row can be linked to one.");
+        }
+        return taken.size() > MAX_ROWS
+            ? Optional.of(
+                String.format(
+                    Locale.UK,
+                    "This would import %,d rows, and the limit for one import is %,d. Split the file.",
+                    taken.size(),
+                    MAX_ROWS))
+            : Optional.empty();
+      }
+    };
+  }
+}
