@@ -6961,7 +6961,7 @@ components:
       additionalProperties: false
       properties:
         revision: { type: integer, minimum: 1, description: "The revision to submit, which must be the latest." }
-        inForceFrom: { type: string, format: date, description: "Tomorrow at the earliest, and not the start date of another version." }
+        inForceFrom: { type: string, format: date, description: "Tomorrow at the earliest, and not the start date of another version. A partnership with no cases can give today." }
         summary: { type: string, description: A summary of the changes. }
     ProposedText:
       type: object
@@ -6970,7 +6970,7 @@ components:
       properties:
         text: { type: string, description: "The whole policy in YAML, at most 1 MB." }
         examples: { type: string, description: "The accompanying examples in YAML. If omitted, they are unchanged." }
-        inForceFrom: { type: string, format: date, description: "Tomorrow at the earliest, and not the start date of another version." }
+        inForceFrom: { type: string, format: date, description: "Tomorrow at the earliest, and not the start date of another version. A partnership with no cases can give today." }
         summary: { type: string, description: A summary of the changes. }
         undoes: { type: boolean, description: Whether the text may revert changes made by later versions. }
     PolicyVersion:

@@ -10,6 +10,7 @@
     - { agency: general-practice, name: Willow Bridge Surgery }
   people:
     - { id: grace-adeyemi, name: Grace Adeyemi, agency: mkcc, posts: [mk-together-team] }
+    - { id: martin-ellery, name: Martin Ellery, agency: mkcc, posts: [mk-together-team] }
     - { id: imran-qureshi, name: Imran Qureshi, agency: mkcc, posts: [safeguarding-scrutineer] }
     - { id: helen-marsh, name: Helen Marsh, agency: mkcc, posts: [director-children] }
     - { id: david-oyelaran, name: David Oyelaran, agency: mkcc, posts: [director-adults] }
@@ -44,6 +45,7 @@
     - { agency: education, name: Furnace Hill Primary School }
   people:
     - { id: angela-dunn, name: Angela Dunn, agency: dudley-council, posts: [business-manager] }
+    - { id: sunita-bains, name: Sunita Bains, agency: dudley-council, posts: [business-manager] }
     - { id: robert-okafor, name: Robert Okafor, agency: dudley-council, posts: [partnership-chair] }
     - { id: marie-lennox, name: Marie Lennox, agency: dudley-council, seats: [rapid-review-meeting/local-authority, childrens-group/members, dspp-executive/members] }
     - { id: farah-aziz, name: Farah Aziz, agency: icb, seats: [rapid-review-meeting/health, sar-panel/members, childrens-group/members] }
@@ -77,6 +79,7 @@
     - { agency: general-practice, name: Oast Lane Surgery }
   people:
     - { id: diane-whitlock, name: Diane Whitlock, agency: county-council, posts: [partnership-manager] }
+    - { id: colm-rafferty, name: Colm Rafferty, agency: county-council, posts: [partnership-manager] }
     - { id: imran-qureshi, name: Imran Qureshi, agency: county-council, posts: [partnership-scrutineer] }
     - { id: steven-barnes, name: Steven Barnes, agency: county-council, posts: [board-chair] }
     - { id: amara-cole, name: Amara Cole, agency: county-council, posts: [director-integrated, practice-review-contact] }

@@ -461,7 +461,7 @@ examples:
     rules: [ST-G-09, ST-I-07, ST-N-01, ST-N-04, ST-N-06]
     from: discussed
     rows:
-      - { when: { do: findings, answer: review-report, answers: { panel-agreed: yes } }, then: { steps: { findings-reported: open, action-plan-circulated: open }, tells: { findings-reported: [Stockport Safeguarding Children Board], action-plan-circulated: [each agency concerned] } } }
+      - { when: { do: findings, answer: review-report, answers: { panel-agreed: yes } }, then: { steps: { findings-reported: open, action-plan-circulated: open }, tells: { findings-reported: [Stockport Safeguarding Children Board], action-plan-circulated: [each involved agency] } } }
       - { when: { do: findings, answer: case-summary, answers: { panel-agreed: yes } }, then: { steps: { findings: met } } }
       - { when: { do: findings, answers: { panel-agreed: no } }, then: { refused: [ST-I-07] } }
       - { when: { do: findings, without: panel-agreed }, then: { refused: [ST-I-07] } }

@@ -11,21 +11,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.application.audittrail.PeopleHistory;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.PersonCommand;
 import org.candour.application.command.PolicyDraftCommand;
 import org.candour.application.command.PolicyVersionCommand;
+import org.candour.application.command.ReferralCommand;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.RevertingVersion;
 import org.candour.application.policy.TemplateView;
 import org.candour.application.policy.VersionView;
 import org.candour.application.policy.VersionView.Status;
 import org.candour.application.store.policy.DraftRow;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -82,12 +86,43 @@ class PolicyApprovalTest {
   }
 
   @Test
+  void on_the_day_of_opening_as_often_as_needed_until_the_first_case() {
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "first-day");
+    LocalDate today = LondonTime.dayOf(office.now());
+
+    assertEquals(Status.IN_FORCE, office.approved(office.renamed(), today).stands());
+    VersionView third = office.approved(office.renamed(), today);
+    assertEquals(3, office.inForce());
+    assertEquals(2, third.basedOn());
+
+    VersionView waits = done(office.sent(office.renamed(), today));
+    done(
+        office
+            .casework()
+            .cases()
+            .refer(
+                office.who(ANN),
+                new ReferralCommand.Refer(
+                    "rapid-review",
+                    "council",
+                    Map.of("abuse", new Value.Choice("suspected"), "died", new Value.YesNo(true)),
+                    Map.of()),
+                CommandOptions.now()));
+    String late =
+        refused(
+            office.version(
+                BEN, new PolicyVersionCommand.ApproveVersion(waits.version(), waits.sha256())));
+    assertTrue(late.contains("must be tomorrow or later"), late);
+    assertEquals(today.plusDays(1), office.versions().earliestStart(office.who(ANN)));
+  }
+
+  @Test
   void only_from_an_unused_future_date_and_an_upcoming_version_can_be_withdrawn() {
     PolicyEditingFixture office =
         PolicyEditingFixture.open(own, "dudley", "dudley-council", "business-manager");
     DraftView draft = office.renamed();
-    String today = refused(office.sent(draft, LocalDate.of(2026, 12, 21)));
-    assertTrue(today.contains("must be tomorrow or later"), today);
+    String past = refused(office.sent(draft, LocalDate.of(2026, 12, 20)));
+    assertTrue(past.contains("must be today or later"), past);
     VersionView first = done(office.sent(draft, LocalDate.of(2027, 2, 1)));
     done(
         office.version(

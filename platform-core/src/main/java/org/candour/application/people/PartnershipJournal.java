@@ -36,6 +36,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.PersonEvent.HowToReach;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
+import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -45,6 +46,7 @@ import org.candour.engine.people.AccountRequest;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.ContactDetails;
 import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.people.PeopleFile;
 import org.candour.engine.people.Roster;
 import org.candour.engine.people.WorkEmailAddress;
 import org.candour.engine.validation.Proposal;
@@ -73,14 +75,20 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
     return Engine.roster(journal().entries(), Instant.MAX);
   }
 
+  /** Whether a case has ever been referred. Matters and imported history do not count. */
+  public boolean hasCases() {
+    return tx.cases().any(p);
+  }
+
   /** Appends the events if the engine accepts them, and otherwise rolls back. */
   public PartnershipData.Journal append(
       PartnershipData.Journal journal, Proposal proposal, boolean founding, Framework framework) {
     Proposal next = proposal.notBefore(journal.entries());
+    PeopleFile people = data.peopleFile(JournalSubject.ofPartnership(p.value()), journal, founding);
+    boolean settingUp = next.what().stream().anyMatch(PolicyEvent.class::isInstance) && !hasCases();
     List<JournalEntry> entries =
         CommandContext.requireAccepted(
-            Engine.validate(
-                data.peopleFile(JournalSubject.ofPartnership(p.value()), journal, founding), next));
+            Engine.validate(settingUp ? people.beforeFirstCase() : people, next));
     ByteString head =
         new JournalWriter(p, tx, now)
             .append(Ids.ofPartnership(p), entries, journal.head(), framework);

@@ -24,6 +24,7 @@ import org.candour.engine.people.VacantAgencyPost;
  * @param tried the people whose invitation link was tried again after they accepted it, and when
  * @param link the link for a person just invited, if it is to be passed on manually
  * @param tag the journal's version tag, for optimistic locking
+ * @param scheduled the approved version that has yet to take effect, whose roles can be filled now
  */
 public record PeopleView(
     Framework framework,
@@ -37,7 +38,8 @@ public record PeopleView(
     boolean audits,
     Map<PersonId, Instant> tried,
     Optional<IssuedInvitationLink> link,
-    String tag) {
+    String tag,
+    Optional<Framework> scheduled) {
   public PeopleView {
     vacancies = List.copyOf(vacancies);
     unheld = List.copyOf(unheld);
@@ -59,6 +61,7 @@ public record PeopleView(
         audits,
         tried,
         Optional.of(issued),
-        tag);
+        tag,
+        scheduled);
   }
 }

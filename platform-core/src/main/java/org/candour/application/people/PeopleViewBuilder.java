@@ -38,7 +38,8 @@ public record PeopleViewBuilder(RequestContext request) {
         manages() || request.caller().scrutineer(),
         manages() ? reusedLinks(roster) : Map.of(),
         Optional.empty(),
-        JournalWriter.tag(journal.head()).hex());
+        JournalWriter.tag(journal.head()).hex(),
+        request.data().history().scheduledAfter(LondonTime.dayOf(request.now())));
   }
 
   /** Adds the names of invitees, who appear nowhere else. */

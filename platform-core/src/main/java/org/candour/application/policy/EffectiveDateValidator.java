@@ -17,10 +17,13 @@ record EffectiveDateValidator(DraftQueries queries) {
   Optional<Reason> validate(DraftRow draft, LocalDate from) {
     FrameworkHistory history = queries.request().data().history();
     int base = queries.base(draft);
+    // A version that starts today replaces any other that did.
+    LocalDate eve =
+        from.equals(LondonTime.dayOf(queries.request().now())) ? from : from.minusDays(1);
     Optional<Framework> later =
-        history.version(base).filter(framework -> !framework.inForceFrom().isBefore(from));
+        history.version(base).filter(framework -> framework.inForceFrom().isAfter(eve));
     return history
-        .on(from.minusDays(1))
+        .on(eve)
         .filter(before -> before.version() != base)
         .map(
             before ->

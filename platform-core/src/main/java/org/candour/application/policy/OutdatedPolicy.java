@@ -1,6 +1,5 @@
 package org.candour.application.policy;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +21,7 @@ record OutdatedPolicy(int version, PolicyText policy, int bundledVersion) {
     List<StoredFramework> latestFirst =
         partnerships.frameworks(queries.partnership()).stream()
             .filter(stored -> !withdrawn.contains(stored.version()))
-            .sorted(Comparator.comparing(StoredFramework::inForceFrom).reversed())
+            .sorted(StoredFramework.IN_ORDER.reversed())
             .toList();
     List<String> texts = latestFirst.stream().map(stored -> stored.text().utf8()).toList();
     return queries

@@ -149,7 +149,8 @@ record PolicyFileImporter(DraftQueries queries) {
    */
   int before(LocalDate from) {
     LocalDate today = LondonTime.dayOf(queries.request().now());
-    int version = VersionQueries.of(queries).before(from.isAfter(today) ? from : today.plusDays(1));
+    int version =
+        VersionQueries.of(queries).before(0, from.isAfter(today) ? from : today.plusDays(1));
     return version == 0 ? queries.inForce() : version;
   }
 

@@ -79,7 +79,7 @@ record VersionQueries(
         proposedVersion.sent().from(),
         draft.map(queries::newest),
         // the version in force until then, not its original base, which may have been withdrawn
-        before(proposedVersion.sent().from()),
+        before(proposedVersion.sent().version(), proposedVersion.sent().from()),
         madeFrom(proposedVersion),
         Optional.of(proposedVersion),
         answers(proposedVersion.sent().version()),
@@ -103,7 +103,7 @@ record VersionQueries(
         stands,
         stored.inForceFrom(),
         Optional.of(text),
-        before(stored.inForceFrom()),
+        before(stored.version(), stored.inForceFrom()),
         madeFrom(stored.version()),
         approved,
         answers(stored.version()),
@@ -145,13 +145,13 @@ record VersionQueries(
     return stored.version() == queries.inForce() ? Status.IN_FORCE : Status.REPLACED;
   }
 
-  /** Returns the version in force on the day before the given one, or 0 if there is none. */
-  int before(LocalDate day) {
+  /** Returns the version that the given one replaces on that day, or 0 if there is none. */
+  int before(int version, LocalDate day) {
     return queries
         .request()
         .data()
         .history()
-        .on(day.minusDays(1))
+        .before(version, day)
         .map(framework -> framework.version())
         .orElse(0);
   }
@@ -172,11 +172,11 @@ record VersionQueries(
         .filter(storedFramework -> storedFramework.version() < proposedVersion.sent().version())
         .filter(
             storedFramework ->
-                storedFramework.inForceFrom().isBefore(proposedVersion.sent().from()))
+                !storedFramework.inForceFrom().isAfter(proposedVersion.sent().from()))
         .filter(
             storedFramework ->
                 !withdrawnBefore(proposedVersion.entry().place(), storedFramework.version()))
-        .max(Comparator.comparing(StoredFramework::inForceFrom))
+        .max(StoredFramework.IN_ORDER)
         .map(StoredFramework::version)
         .orElse(0);
   }

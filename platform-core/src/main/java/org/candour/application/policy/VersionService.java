@@ -9,6 +9,7 @@ import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.PolicyVersionCommand;
 import org.candour.application.command.TenantUser;
+import org.candour.application.people.PartnershipJournal;
 import org.candour.application.policy.VersionView.Status;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
@@ -137,6 +138,13 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
         .orElse(LocalDate.EPOCH);
   }
 
+  /** Returns the first day on which a version can take effect: today, until there is a case. */
+  public LocalDate earliestStart(TenantUser user) {
+    boolean hasCases =
+        queries.read(user, request -> PartnershipJournal.of(request).hasCases()).orElse(true);
+    return LondonTime.dayOf(queries.now()).plusDays(hasCases ? 1 : 0);
+  }
+
   /**
    * Returns the names of the people who could approve a version. Empty if every approver is an
    * author.
@@ -217,7 +225,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
     }
     Optional<PolicyText> checked =
         command instanceof PolicyVersionCommand.ProposeText proposeText
-                && proposeText.from().isAfter(LondonTime.dayOf(queries.now()))
+                && !proposeText.from().isBefore(earliestStart(user))
             ? mergeImport(user, proposeText)
                 .filter(text -> proposeText.undoes() || !text.asks())
                 .map(PolicyImportResult::policy)
@@ -251,7 +259,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
 
   /** Checks the effective date first, which is much cheaper than running the examples. */
   private boolean hasValidDate(TenantUser user, PolicyVersionCommand.SendDraft sendDraft) {
-    return sendDraft.from().isAfter(LondonTime.dayOf(queries.now()))
+    return !sendDraft.from().isBefore(earliestStart(user))
         && queries
             .read(
                 user,

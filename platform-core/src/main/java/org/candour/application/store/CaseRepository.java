@@ -22,6 +22,9 @@ public interface CaseRepository {
 
   Optional<CaseRow> byReference(PartnershipId partnership, String reference);
 
+  /** Whether the partnership has any case that is not a matter. */
+  boolean any(PartnershipId partnership);
+
   /**
    * Returns the cases whose first referral was received at or after {@code from} and before {@code
    * to}.

@@ -10,7 +10,8 @@ import org.candour.domain.body.Agency;
 import org.candour.domain.learning.Themes;
 
 /**
- * All published versions of a partnership's framework. No two take effect on the same day.
+ * All published versions of a partnership's framework. Two take effect on the same day only if the
+ * partnership had no cases then, and the later one applies.
  *
  * @param versions the past, current and future versions
  * @param agencyWideUntil the time until which every member of an involved agency had access to a
@@ -21,7 +22,10 @@ import org.candour.domain.learning.Themes;
 public record FrameworkHistory(
     List<Framework> versions, Optional<Instant> agencyWideUntil, List<Framework> withdrawn) {
   public FrameworkHistory {
-    versions = versions.stream().sorted(Comparator.comparing(Framework::inForceFrom)).toList();
+    versions =
+        versions.stream()
+            .sorted(Comparator.comparing(Framework::inForceFrom).thenComparing(Framework::version))
+            .toList();
     withdrawn = List.copyOf(withdrawn);
   }
 
@@ -63,6 +67,23 @@ public record FrameworkHistory(
             .flatMap(version -> version.learning().themes().stream())
             .toList(),
         on(day).map(version -> version.learning().themes()).orElse(List.of()));
+  }
+
+  /** Returns the version that the given one replaces if it takes effect on that day. */
+  public Optional<Framework> before(int version, LocalDate day) {
+    return versions.stream()
+        .filter(
+            other ->
+                other.inForceFrom().isBefore(day)
+                    || (other.inForceFrom().equals(day) && other.version() < version))
+        .reduce((first, second) -> second);
+  }
+
+  /** Returns the version that takes effect last, if that is after the given day. */
+  public Optional<Framework> scheduledAfter(LocalDate day) {
+    return versions.stream()
+        .filter(version -> version.inForceFrom().isAfter(day))
+        .reduce((first, second) -> second);
   }
 
   /** Finds a version by number, including withdrawn versions. */

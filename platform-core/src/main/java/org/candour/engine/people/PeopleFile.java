@@ -13,13 +13,31 @@ import org.candour.domain.time.WorkingCalendar;
  * @param journal the partnership's own journal, in order
  * @param founding whether the request comes from the service's configuration, which may only
  *     appoint the first people of a partnership that has no business unit
+ * @param withoutCases whether it is known to have had no case, so that a policy can start at once
  */
 public record PeopleFile(
     JournalSubject subject,
     List<JournalEntry> journal,
     FrameworkHistory frameworks,
     WorkingCalendar calendar,
-    boolean founding) {
+    boolean founding,
+    boolean withoutCases) {
+
+  /** Creates the input for a partnership that may have cases. */
+  public PeopleFile(
+      JournalSubject subject,
+      List<JournalEntry> journal,
+      FrameworkHistory frameworks,
+      WorkingCalendar calendar,
+      boolean founding) {
+    this(subject, journal, frameworks, calendar, founding, false);
+  }
+
+  /** Returns a copy for a partnership that has had no case yet. */
+  public PeopleFile beforeFirstCase() {
+    return new PeopleFile(subject, journal, frameworks, calendar, founding, true);
+  }
+
   public PeopleFile {
     journal = List.copyOf(journal);
   }
@@ -28,6 +46,6 @@ public record PeopleFile(
   PeopleFile plus(JournalEntry entry) {
     List<JournalEntry> longer = new ArrayList<>(journal);
     longer.add(entry);
-    return new PeopleFile(subject, longer, frameworks, calendar, founding);
+    return new PeopleFile(subject, longer, frameworks, calendar, founding, withoutCases);
   }
 }

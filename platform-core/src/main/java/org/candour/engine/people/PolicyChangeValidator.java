@@ -64,13 +64,18 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult result) {
                             "version",
                             "Version " + other.sent().version() + " is already awaiting approval.")
                         .withRemedy("It must be approved or returned first.")));
-    requireFutureDate(policySent.from());
+    if (!startsAtOnce(policySent.from(), context.today())) {
+      requireFutureDate(policySent.from());
+    }
     checkNumberAndDateFree(policySent);
   }
 
-  /** Version numbers must increase, and no two versions may start on the same day. */
+  /** Version numbers must increase, and no two versions may be scheduled for the same day. */
   private void checkNumberAndDateFree(PolicySent policySent) {
-    EffectiveDateCheck.of(context.people().frameworks(), policySent.from()).forEach(this::against);
+    if (policySent.from().isAfter(context.today()) || !context.people().withoutCases()) {
+      EffectiveDateCheck.of(context.people().frameworks(), policySent.from())
+          .forEach(this::against);
+    }
     if (context.people().frameworks().newest() >= policySent.version()) {
       against(
           Reason.integrity("version", "Version " + policySent.version() + " already exists.")
@@ -78,20 +83,33 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult result) {
     }
   }
 
+  /** Until its first case, a partnership's policy can start on the day that it is sent. */
+  private boolean startsAtOnce(LocalDate from, LocalDate sentOn) {
+    return context.people().withoutCases()
+        && !from.isBefore(sentOn)
+        && context.people().frameworks().on(context.today()).stream()
+            .noneMatch(current -> current.inForceFrom().isAfter(from));
+  }
+
   /**
-   * A version starts tomorrow at the earliest, because today's entries have been validated against
-   * the previous one.
+   * Otherwise a version starts tomorrow at the earliest, because today's entries have been
+   * validated against the previous one.
    */
   private void requireFutureDate(LocalDate from) {
     if (!from.isAfter(context.today())) {
       against(
           Reason.integrity(
                   "from",
-                  "The start date must be tomorrow or later. You entered "
+                  "The start date must be "
+                      + (context.people().withoutCases() ? "today" : "tomorrow")
+                      + " or later. You entered "
                       + LondonTime.format(from)
                       + ".")
               .withRemedy(
-                  "Enter " + LondonTime.format(context.today().plusDays(1)) + " or a later date."));
+                  "Enter "
+                      + LondonTime.format(
+                          context.today().plusDays(context.people().withoutCases() ? 0 : 1))
+                      + " or a later date."));
     }
   }
 
@@ -100,7 +118,9 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult result) {
         requirePendingVersion(policyApproved.version(), policyApproved.text());
     proposed.ifPresent(
         proposedVersion -> {
-          if (!proposedVersion.sent().from().isAfter(context.today())) {
+          LocalDate from = proposedVersion.sent().from();
+          if (!from.isAfter(context.today())
+              && !startsAtOnce(from, proposedVersion.entry().metadata().happened().day())) {
             against(
                 Reason.integrity(
                         "from",

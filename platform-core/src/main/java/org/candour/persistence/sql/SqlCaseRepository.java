@@ -72,6 +72,15 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
   }
 
   @Override
+  public boolean any(PartnershipId partnership) {
+    return !sql.query(
+            "select id from review_case where partnership = ? and not matter limit 1",
+            row -> row.getString("id"),
+            List.of(partnership.value()))
+        .isEmpty();
+  }
+
+  @Override
   public List<CaseRow> received(PartnershipId partnership, Instant from, Instant to) {
     return sql.query(
         "select * from review_case where partnership = ? and opened_at >= ? and opened_at < ?"

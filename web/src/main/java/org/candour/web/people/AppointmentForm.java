@@ -2,9 +2,14 @@ package org.candour.web.people;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.candour.application.command.AppointmentCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.InvitationCommand;
@@ -48,8 +53,35 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
   private static final String MADE = "happened";
   private static final String ASK = "ask-";
 
+  /** Returns the version in force on the first day, or a scheduled one that alone has the role. */
   private Framework framework() {
-    return caller.framework();
+    return view.scheduled()
+        .filter(
+            next ->
+                day(FROM).filter(first -> !first.isBefore(next.inForceFrom())).isPresent()
+                    || isOnlyIn(next))
+        .orElse(caller.framework());
+  }
+
+  private boolean isOnlyIn(Framework next) {
+    List<Pick> found = new AppointmentOptions(next).search(formData.text(WHAT));
+    List<Pick> current = new AppointmentOptions(caller.framework()).all();
+    return (!found.isEmpty() && Collections.disjoint(values(found), values(current)))
+        || (next.agencies().containsKey(formData.text(AGENCY))
+            && !caller.framework().agencies().containsKey(formData.text(AGENCY)));
+  }
+
+  private static List<String> values(List<Pick> picks) {
+    return picks.stream().map(Pick::value).toList();
+  }
+
+  /** Lists the choices of the version in force, then those that only a scheduled one has. */
+  private List<Pick> fromBothVersions(Function<AppointmentOptions, List<Pick>> choices) {
+    Map<String, Pick> all = new LinkedHashMap<>();
+    Stream.concat(Stream.of(caller.framework()), view.scheduled().stream())
+        .flatMap(version -> choices.apply(new AppointmentOptions(version)).stream())
+        .forEach(pick -> all.putIfAbsent(pick.value(), pick));
+    return List.copyOf(all.values());
   }
 
   private AppointmentOptions choices() {
@@ -137,8 +169,8 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
         invites() ? PeopleUrls.people(caller) : PeopleUrls.person(caller, person),
         formData.text(WHAT),
         matchingRoles(),
-        choices().all(),
-        choices().agencies(formData.text(AGENCY)),
+        fromBothVersions(AppointmentOptions::all),
+        fromBothVersions(options -> options.agencies(formData.text(AGENCY))),
         Parts.of(FROM, formData),
         Parts.of(UNTIL, formData),
         requiredDeclarations().stream().map(f -> question(f, wrong)).toList(),
@@ -200,6 +232,18 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
     if (FieldError.messageFor(FROM, wrong).isEmpty() && day(FROM).isEmpty()) {
       wrong.add(FieldError.input(FROM, "Enter the first day"));
     }
+    view.scheduled()
+        .filter(this::isOnlyIn)
+        .map(Framework::inForceFrom)
+        .filter(start -> day(FROM).filter(start::isAfter).isPresent())
+        .ifPresent(
+            start ->
+                wrong.add(
+                    FieldError.input(
+                        FROM,
+                        "Enter "
+                            + LondonTime.format(start)
+                            + " or later. The policy that adds this role or organisation starts then")));
     return wrong;
   }
 

@@ -6,16 +6,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.candour.application.audittrail.PeopleHistory;
 import org.candour.application.command.AppointmentCommand;
 import org.candour.application.people.PeopleView;
 import org.candour.application.request.Caller;
 import org.candour.application.request.ListRows;
+import org.candour.application.request.TemplateParameters;
+import org.candour.config.FrameworkReader;
+import org.candour.config.published.YamlPolicyTexts;
 import org.candour.domain.body.Actor;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
@@ -34,6 +39,7 @@ import org.candour.domain.journal.PersonEvent.PersonNamed;
 import org.candour.domain.journal.SamplingEvent.SampleDrawn;
 import org.candour.domain.journal.Verdict;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
@@ -139,6 +145,10 @@ class PeoplePagesTest {
   }
 
   private static PeopleView view(Framework framework, boolean manages) {
+    return view(framework, manages, Optional.empty());
+  }
+
+  private static PeopleView view(Framework framework, boolean manages, Optional<Framework> next) {
     Roster roster = Engine.roster(journal(framework), CasePageFixture.NOW);
     return new PeopleView(
         framework,
@@ -152,7 +162,8 @@ class PeoplePagesTest {
         manages,
         Map.of(),
         Optional.empty(),
-        "tag");
+        "tag",
+        next);
   }
 
   private static String render(String template, Caller caller, Object page) {
@@ -433,5 +444,47 @@ class PeoplePagesTest {
             "key",
             ErrorSummary.of(List.of(FieldError.input("reason", "Enter what was wrong"))));
     assertTrue(render("withdraw", scenes.caller(), page).contains("treated as never held"));
+  }
+
+  @Test
+  void invite_to_a_role_of_an_approved_version_from_the_day_that_it_starts() {
+    CasePageFixture scenes = CasePageFixture.all().iterator().next();
+    Framework next =
+        new FrameworkReader()
+            .read(
+                new YamlPolicyTexts()
+                    .begun(
+                        "children",
+                        new TemplateParameters(
+                            new PartnershipId("north"),
+                            "North",
+                            "england-and-wales",
+                            LocalDate.of(2026, 1, 1)))
+                    .utf8()
+                    .replace("\nposts:\n", "\nposts:\n  zed: { name: Zonal Detective }\n")
+                    .replaceFirst("in force from: .*", "in force from: 2099-03-02")
+                    .getBytes(StandardCharsets.UTF_8))
+            .framework()
+            .orElseThrow();
+    Function<String, AppointmentForm> startingIn =
+        year -> {
+          MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
+          Map.of(
+                  "what", "Zonal Detective",
+                  "agency", "council",
+                  "from-day", "2",
+                  "from-month", "3",
+                  "from-year", year)
+              .forEach(fields::putSingle);
+          return new AppointmentForm(
+              BEN,
+              view(scenes.framework, true, Optional.of(next)),
+              scenes.caller(),
+              new FormData(fields));
+        };
+
+    assertEquals(List.of(), startingIn.apply("2099").errors());
+    assertTrue(
+        startingIn.apply("2098").errors().toString().contains("Enter 2 March 2099 or later"));
   }
 }

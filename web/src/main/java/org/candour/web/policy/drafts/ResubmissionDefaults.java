@@ -22,20 +22,27 @@ final class ResubmissionDefaults {
    * Returns the previous values, or none if their date has arrived or the draft has been updated
    * since.
    */
-  static FormData of(DraftView draft, LocalDate tomorrow) {
+  static FormData of(DraftView draft, LocalDate earliest) {
     MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
     Optional.of(draft)
         .filter(draftView -> !draftView.returned().isEmpty() && !isUpdatedSince(draftView))
         .flatMap(draftView -> text(draftView, "in force from"))
         .flatMap(ResubmissionDefaults::day)
-        .filter(day -> !day.isBefore(tomorrow))
+        .filter(day -> !day.isBefore(earliest))
         .ifPresent(
             day -> {
-              fields.putSingle("from-day", Integer.toString(day.getDayOfMonth()));
-              fields.putSingle("from-month", Integer.toString(day.getMonthValue()));
-              fields.putSingle("from-year", Integer.toString(day.getYear()));
+              fields.putAll(startingOn(day).fields());
               fields.putSingle("summary", text(draft, "changes").orElse(""));
             });
+    return new FormData(fields);
+  }
+
+  /** Returns a form with only the start date filled in. */
+  static FormData startingOn(LocalDate day) {
+    MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
+    fields.putSingle("from-day", Integer.toString(day.getDayOfMonth()));
+    fields.putSingle("from-month", Integer.toString(day.getMonthValue()));
+    fields.putSingle("from-year", Integer.toString(day.getYear()));
     return new FormData(fields);
   }
 

@@ -61,8 +61,16 @@ public class SubmitDraftController {
   public Response form(@Context SecurityContext security) {
     Caller caller = callers.requireCaller(partnership, security);
     DraftView draft = open(caller);
-    LocalDate tomorrow = LondonTime.dayOf(casework.now()).plusDays(1);
-    return show(200, caller, draft, ResubmissionDefaults.of(draft, tomorrow), List.of());
+    LocalDate earliest = casework.versions().earliestStart(caller.who());
+    FormData previous = ResubmissionDefaults.of(draft, earliest);
+    return show(
+        200,
+        caller,
+        draft,
+        previous.fields().isEmpty() && earliest.equals(LondonTime.dayOf(casework.now()))
+            ? ResubmissionDefaults.startingOn(earliest)
+            : previous,
+        List.of());
   }
 
   @POST
@@ -175,7 +183,7 @@ public class SubmitDraftController {
             casework.versions().changesNothing(caller.who(), draft),
             casework.versions().changes(caller.who(), draft),
             casework.versions().revertingVersions(caller.who(), draft),
-            casework.now(),
+            casework.versions().earliestStart(caller.who()),
             formData,
             errors));
   }

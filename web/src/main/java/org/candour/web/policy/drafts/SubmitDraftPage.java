@@ -1,6 +1,5 @@
 package org.candour.web.policy.drafts;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
@@ -58,16 +57,15 @@ public record SubmitDraftPage(
       boolean unchanged,
       List<ChangedSentence> changes,
       List<RevertingVersion> undoing,
-      Instant now,
+      LocalDate earliest,
       FormData formData,
       List<FieldError> errors) {
-    LocalDate tomorrow = LondonTime.dayOf(now).plusDays(1);
     return new SubmitDraftPage(
         PolicyUrls.draft(caller) + "/proposal",
         PolicyUrls.draft(caller),
         DraftRevisionToken.of(draft.draft(), draft.draft().revision()),
         UUID.randomUUID().toString(),
-        LondonTime.format(tomorrow),
+        LondonTime.format(earliest),
         Question.Parts.of("from", formData),
         FieldError.messageFor("from", errors),
         formData.text("summary").isEmpty()

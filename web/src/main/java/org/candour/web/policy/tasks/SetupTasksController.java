@@ -15,13 +15,13 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.command.PolicyVersionCommand;
 import org.candour.application.policy.SetupTaskState;
 import org.candour.application.request.Caller;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageCallerResolver;
@@ -35,7 +35,7 @@ import org.candour.web.form.OutcomePage;
 import org.candour.web.policy.tasks.OpenQuestions.Question;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the business unit the decisions that the policy leaves to the partnership. */
+/** Shows the business unit the set-up task list, and what the policy leaves to the partnership. */
 @Path("p/{partnership}/policy/tasks")
 @Controller
 @RequestScoped
@@ -43,6 +43,7 @@ public class SetupTasksController {
   @Inject Casework casework;
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
+  @Inject SetupProgressLoader setup;
 
   @PathParam("partnership")
   String partnership = "";
@@ -56,6 +57,7 @@ public class SetupTasksController {
 
   private Response show(int status, Caller caller, String done, List<FieldError> errors) {
     String base = Urls.of("p", partnership);
+    SetupProgress progress = setup.load(caller, state(caller));
     return pages.show(
         status,
         "policy/tasks.vm",
@@ -65,10 +67,9 @@ public class SetupTasksController {
         new SetupTasksPage(
             base + "/policy/tasks",
             base + "/policy",
-            List.of(
-                Link.to("Add people to your partnership", base + "/people"),
-                Link.to("Refer your first case", base + "/refer"),
-                Link.to("Try your policy in a practice area", base + "/sandbox")),
+            progress.policySteps(),
+            progress.launchSteps(),
+            base + "/refer",
             open(caller),
             ErrorSummary.of(errors)));
   }
@@ -98,8 +99,15 @@ public class SetupTasksController {
     if (caller.closed()) {
       return show(422, caller, "", List.of(FieldError.of(Caller.CLOSED, "")));
     }
-    question.ifPresent(
-        otherQuestion -> casework.setupTasks().dismiss(caller.who(), otherQuestion.sentence()));
+    question
+        .map(Question::sentence)
+        .or(
+            () ->
+                Stream.of(SetupProgress.Part.values())
+                    .map(SetupProgress.Part::hash)
+                    .filter(hash -> formData.is("question", hash.hex()))
+                    .findFirst())
+        .ifPresent(hash -> casework.setupTasks().dismiss(caller.who(), hash));
     return PageResponses.redirectTo(url(), FlashMessage.LEFT_AS_IS);
   }
 
@@ -108,8 +116,10 @@ public class SetupTasksController {
   }
 
   private OpenQuestions open(Caller caller) {
-    SetupTaskState left =
-        casework.setupTasks().of(caller.who()).orElseThrow(NotFoundException::new);
-    return OpenQuestions.of(PlainPolicy.of(caller.framework()), left.acceptedUnchanged());
+    return OpenQuestions.of(PlainPolicy.of(caller.framework()), state(caller).acceptedUnchanged());
+  }
+
+  private SetupTaskState state(Caller caller) {
+    return casework.setupTasks().of(caller.who()).orElseThrow(NotFoundException::new);
   }
 }

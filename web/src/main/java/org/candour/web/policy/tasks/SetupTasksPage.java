@@ -1,7 +1,7 @@
 package org.candour.web.policy.tasks;
 
 import java.util.List;
-import org.candour.web.common.Link;
+import java.util.stream.Stream;
 import org.candour.web.form.ErrorSummary;
 
 /**
@@ -9,11 +9,29 @@ import org.candour.web.form.ErrorSummary;
  *
  * @param here the URL of this page
  * @param policy the URL of the policy page
- * @param first the first things to do
+ * @param policySteps the parts of the policy to check
+ * @param launchSteps what it takes to put the policy into use
+ * @param refer the URL of the referral form
  */
 public record SetupTasksPage(
-    String here, String policy, List<Link> first, OpenQuestions open, ErrorSummary errors) {
+    String here,
+    String policy,
+    List<SetupStep> policySteps,
+    List<SetupStep> launchSteps,
+    String refer,
+    OpenQuestions open,
+    ErrorSummary errors) {
+
   public SetupTasksPage {
-    first = List.copyOf(first);
+    policySteps = List.copyOf(policySteps);
+    launchSteps = List.copyOf(launchSteps);
+  }
+
+  /** Returns the number of tasks that remain, other than optional ones. */
+  public long outstanding() {
+    return Stream.concat(policySteps.stream(), launchSteps.stream())
+        .filter(SetupStep::isOutstanding)
+        .filter(step -> !step.href().isEmpty())
+        .count();
   }
 }

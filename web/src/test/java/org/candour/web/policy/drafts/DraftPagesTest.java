@@ -40,6 +40,7 @@ import org.candour.domain.journal.PolicyEvent.PolicySent;
 import org.candour.domain.journal.Verdict;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.ProposedVersion;
 import org.candour.proof.ByteString;
 import org.candour.web.CasePageFixture;
@@ -393,7 +394,7 @@ class DraftPagesTest {
             unchanged,
             CHANGES,
             UNDOING,
-            NOW,
+            LondonTime.dayOf(NOW).plusDays(1),
             FormData.empty(),
             errors));
   }

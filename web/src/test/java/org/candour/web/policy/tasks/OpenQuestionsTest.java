@@ -4,23 +4,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
 import org.candour.application.policy.SetupTaskState;
+import org.candour.application.request.TemplateParameters;
+import org.candour.config.FrameworkReader;
 import org.candour.config.TemplateCatalogue;
 import org.candour.config.prose.PlainPolicy;
+import org.candour.config.published.YamlPolicyTexts;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Page;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.policy.tasks.OpenQuestions.Question;
+import org.candour.web.policy.tasks.SetupStep.Status;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("What a new policy leaves to its partnership")
 class OpenQuestionsTest {
-  private static final PlainPolicy POLICY =
-      PlainPolicy.of(TemplateCatalogue.all().get(0).framework());
+  private static final Framework TEMPLATE = TemplateCatalogue.all().get(0).framework();
+  private static final PlainPolicy POLICY = PlainPolicy.of(TEMPLATE);
 
   @Test
   void is_what_is_not_set_and_what_was_assumed() {
@@ -32,14 +40,57 @@ class OpenQuestionsTest {
             .contains("Safeguarding partners: Quorum"),
         open::toString);
     assertEquals(POLICY.rulesToConfirm().size(), open.readings().size());
+    SetupProgress fresh = progress(TEMPLATE, Status.CANNOT_START, Set.of());
     String html =
         TestPageRenderer.page(
             "policy/tasks.vm",
             Page.plain("Tasks"),
             new SetupTasksPage(
-                "/here", "/p/a/policy", List.of(), open, ErrorSummary.of(List.of())));
+                "/here",
+                "/p/a/policy",
+                fresh.policySteps(),
+                fresh.launchSteps(),
+                "/refer",
+                open,
+                ErrorSummary.of(List.of())));
     assertTrue(html.contains("name=\"at\" value=\"bodies.safeguarding-partners.quorum\""), html);
     assertTrue(html.contains("Leave it not set"), html);
+    assertTrue(html.contains("You have 6 tasks left"), html);
+    assertTrue(html.contains("/people/invite?what=Business"), html);
+  }
+
+  private static SetupProgress progress(
+      Framework latest, Status approval, Set<ByteString> skipped) {
+    return new SetupProgress(
+        "/p/a", TEMPLATE, latest, approval, Status.TO_DO, false, false, skipped);
+  }
+
+  @Test
+  void a_part_is_completed_when_it_is_changed_or_needs_no_change() {
+    Framework renamed =
+        new FrameworkReader()
+            .read(
+                new YamlPolicyTexts()
+                    .begun(
+                        "children",
+                        new TemplateParameters(
+                            new PartnershipId("north"),
+                            "North",
+                            "england-and-wales",
+                            LocalDate.of(2026, 1, 1)))
+                    .utf8()
+                    .replace("\nposts:\n", "\nposts:\n  zed: { name: Detective }\n")
+                    .getBytes(StandardCharsets.UTF_8))
+            .framework()
+            .orElseThrow();
+
+    assertEquals(
+        List.of(Status.TO_DO, Status.COMPLETED, Status.COMPLETED, Status.TO_DO),
+        progress(renamed, Status.TO_DO, Set.of(SetupProgress.Part.PANELS.hash()))
+            .policySteps()
+            .stream()
+            .map(SetupStep::status)
+            .toList());
   }
 
   @Test

@@ -1,0 +1,130 @@
+package org.candour.web.policy.tasks;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.candour.application.policy.SetupTaskState;
+import org.candour.domain.framework.Framework;
+import org.candour.proof.ByteString;
+import org.candour.web.common.Urls;
+import org.candour.web.policy.tasks.SetupStep.Status;
+
+/**
+ * Works out the set-up task list from what a partnership has done.
+ *
+ * @param base the partnership's URL
+ * @param first its first version
+ * @param latest the newest text that can be read: a draft, or else the latest version
+ * @param approval how far its own first version has come
+ * @param approver whether a second person can approve it
+ * @param hasMembers whether anyone outside the business unit has been added or invited
+ * @param skipped the hashes of the tasks that were marked as needing no change
+ */
+record SetupProgress(
+    String base,
+    Framework first,
+    Framework latest,
+    Status approval,
+    Status approver,
+    boolean hasMembers,
+    boolean hasSandbox,
+    Set<ByteString> skipped) {
+
+  /** A part of the policy to check. Its name is part of a stored key, so do not rename it. */
+  enum Part {
+    ORGANISATIONS(
+        "Check your organisations",
+        "Name your council, police force and health partners, and add any others.",
+        "/policy/draft/part?at=agencies",
+        Framework::agencies),
+    ROLES(
+        "Check your roles",
+        "The jobs that your policy gives tasks to, such as the designated nurse.",
+        "/policy/draft/part?at=posts",
+        Framework::posts),
+    PANELS(
+        "Set up your panels and groups",
+        "Who sits on each, who chairs it and its quorum.",
+        "/policy/draft/part?at=bodies",
+        Framework::bodies),
+    REVIEWS(
+        "Set up your types of review",
+        "The steps, deadlines and forms of each.",
+        "/policy/draft/part?at=reviews",
+        Framework::reviews);
+
+    private final String task;
+    private final String hint;
+    private final String path;
+
+    @SuppressWarnings("ImmutableEnumChecker") // a method reference has no state
+    private final Function<Framework, Map<String, ?>> section;
+
+    Part(String task, String hint, String path, Function<Framework, Map<String, ?>> section) {
+      this.task = task;
+      this.hint = hint;
+      this.path = path;
+      this.section = section;
+    }
+
+    ByteString hash() {
+      return SetupTaskState.sentenceHash("set-up", name());
+    }
+  }
+
+  List<SetupStep> policySteps() {
+    return Stream.of(Part.values()).map(this::step).toList();
+  }
+
+  private SetupStep step(Part part) {
+    boolean done =
+        skipped.contains(part.hash())
+            || approval == Status.COMPLETED
+            || !part.section.apply(first).equals(part.section.apply(latest));
+    return new SetupStep(
+        part.task,
+        part.hint,
+        base + part.path,
+        done ? Status.COMPLETED : Status.TO_DO,
+        done ? "" : part.hash().hex());
+  }
+
+  List<SetupStep> launchSteps() {
+    String approverRole =
+        (first.approving().isEmpty() ? first.businessUnitPosts() : first.approving())
+            .stream().sorted().findFirst().map(first.register()::postName).orElse("");
+    return List.of(
+        new SetupStep(
+            "Invite an approver",
+            "A second person must approve each version. They must not edit the draft.",
+            base + "/people/invite?what=" + Urls.encode(approverRole),
+            approver,
+            ""),
+        new SetupStep(
+            "Try your policy",
+            "Take a fictional case through it in a practice area.",
+            base + "/sandbox",
+            hasSandbox ? Status.COMPLETED : Status.OPTIONAL,
+            ""),
+        new SetupStep(
+            "Send your policy for approval",
+            approval == Status.CANNOT_START
+                ? "The template applies until you change it."
+                : "Until your first case is referred, it can start today.",
+            switch (approval) {
+              case CANNOT_START -> "";
+              case TO_DO -> base + "/policy/draft/proposal";
+              default -> base + "/policy/versions";
+            },
+            approval,
+            ""),
+        new SetupStep(
+            "Invite your members",
+            "You can invite people to the roles in your policy as soon as it is approved.",
+            base + "/people",
+            hasMembers ? Status.COMPLETED : Status.TO_DO,
+            ""));
+  }
+}

@@ -1,0 +1,100 @@
+package org.candour.web.policy.tasks;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.Casework;
+import org.candour.application.admin.sandbox.SandboxService;
+import org.candour.application.people.PeopleView;
+import org.candour.application.policy.DraftView;
+import org.candour.application.policy.SetupTaskState;
+import org.candour.application.policy.VersionView;
+import org.candour.application.request.Caller;
+import org.candour.application.store.policy.PolicyText;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.people.AppointmentStatus;
+import org.candour.web.common.Urls;
+import org.candour.web.policy.parts.DraftLoader;
+import org.candour.web.policy.tasks.SetupStep.Status;
+
+/** Reads what a partnership has done towards its set-up. */
+@ApplicationScoped
+public class SetupProgressLoader {
+  @Inject Casework casework;
+  @Inject DraftLoader drafts;
+  @Inject SandboxService sandboxes;
+
+  SetupProgress load(Caller caller, SetupTaskState state) {
+    List<VersionView> versions = casework.versions().all(caller.who());
+    Optional<DraftView> draft =
+        casework
+            .drafts()
+            .open(caller.who())
+            .filter(open -> !casework.versions().changesNothing(caller.who(), open));
+    List<PolicyText> texts =
+        Stream.concat(
+                draft.map(DraftView::policy).stream(),
+                versions.stream().flatMap(version -> version.policy().stream()))
+            .toList();
+    PeopleView people = casework.people().view(caller.who(), Optional.empty()).orElseThrow();
+    Set<String> unit = caller.framework().businessUnitPosts();
+    List<AppointmentStatus> appointments = people.roster().held();
+    return new SetupProgress(
+        Urls.of("p", caller.who().partnership().value()),
+        read(caller, texts.get(texts.size() - 1)).orElse(caller.framework()),
+        texts.stream()
+            .flatMap(text -> read(caller, text).stream())
+            .findFirst()
+            .orElse(caller.framework()),
+        approval(versions, draft.isPresent()),
+        approver(caller, draft, appointments),
+        appointments.stream().anyMatch(status -> !holdsOneOf(status, unit)),
+        sandboxes.of(caller.who().partnership()).isPresent(),
+        state.acceptedUnchanged());
+  }
+
+  private Optional<Framework> read(Caller caller, PolicyText text) {
+    return drafts.read(caller, text.text()).framework();
+  }
+
+  private static Status approval(List<VersionView> versions, boolean drafted) {
+    List<VersionView.Status> own =
+        versions.stream()
+            .filter(version -> version.proposed().isPresent())
+            .map(VersionView::stands)
+            .toList();
+    if (own.contains(VersionView.Status.IN_FORCE) || own.contains(VersionView.Status.SCHEDULED)) {
+      return Status.COMPLETED;
+    }
+    if (own.contains(VersionView.Status.WAITS)) {
+      return Status.AWAITING_APPROVAL;
+    }
+    return drafted ? Status.TO_DO : Status.CANNOT_START;
+  }
+
+  private Status approver(
+      Caller caller, Optional<DraftView> draft, List<AppointmentStatus> appointments) {
+    Set<PersonId> authors = new HashSet<>(Set.of(caller.who().person()));
+    draft.ifPresent(open -> open.revisions().forEach(revision -> authors.add(revision.by())));
+    if (!casework.versions().approvers(caller.who(), authors).isEmpty()) {
+      return Status.COMPLETED;
+    }
+    Framework current = caller.framework();
+    Set<String> posts =
+        current.approving().isEmpty() ? current.businessUnitPosts() : current.approving();
+    return appointments.stream()
+            .anyMatch(status -> status.awaitsAcceptance() && holdsOneOf(status, posts))
+        ? Status.INVITED
+        : Status.TO_DO;
+  }
+
+  private static boolean holdsOneOf(AppointmentStatus status, Set<String> posts) {
+    return status.appointment().holding() instanceof HoldsPost held && posts.contains(held.post());
+  }
+}
