@@ -10,8 +10,11 @@ documents: { Handbook: Westshire Handbook }
 calendar: { bank holidays: england-and-wales, day of receipt: day 1, assumed: A reading. }
 words: { case panel: Panel }
 tags: { local-authority: the council, police: the police, business-unit: the business unit }
+national documents: [Handbook]
+national rules: [WS-A-01]
+departures: { WS-A-01: The guidance changed. }
 agencies:
-  council: { name: Westshire Council, is: [local-authority], follows: Old Council }
+  council: { name: Westshire Council, is: [local-authority], follows: Old Council, took over: { borough: Westshire Borough } }
   force: { name: Westshire Constabulary, is: police }
 posts:
   manager: { name: Manager, agency: council, is: [business-unit] }

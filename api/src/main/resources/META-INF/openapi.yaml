@@ -604,7 +604,7 @@ paths:
     post:
       operationId: actOnDraft
       tags: [policy]
-      summary: Undo a change, or set aside, resume, update or delete a draft
+      summary: Undo a change, answer questions, merge organisations, or set aside, resume, update or delete a draft
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
@@ -623,6 +623,25 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/NotAFormat" }
         "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/drafts/{draft}/review:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/draft"
+    get:
+      operationId: reviewDraft
+      tags: [policy]
+      summary: Get a draft's changes and the questions for its author
+      description: Runs the draft's examples. The lists are empty while the draft has validation errors.
+      responses:
+        "200":
+          description: The changes and open questions. Answer them with the draft operation `answer`.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/DraftReview" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/drafts/{draft}/text:
     parameters:
@@ -932,6 +951,28 @@ paths:
               schema: { $ref: "#/components/schemas/PolicyVersion" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/proposals/{version}/changes:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - name: version
+        in: path
+        required: true
+        description: The number of a version.
+        schema: { type: string, example: "3" }
+    get:
+      operationId: getProposalChanges
+      tags: [policy]
+      summary: Get what a version changes, riskiest first
+      responses:
+        "200":
+          description: The changes since the version before it. There are no questions.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/DraftReview" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/proposals/{version}/answer:
     parameters:
@@ -6907,6 +6948,8 @@ components:
         - $ref: "#/components/schemas/SetDraftAside"
         - $ref: "#/components/schemas/TakeUpDraft"
         - $ref: "#/components/schemas/UpdateDraft"
+        - $ref: "#/components/schemas/AnswerDraftQuestions"
+        - $ref: "#/components/schemas/MergeOrganisations"
         - $ref: "#/components/schemas/ThrowDraftAway"
       discriminator:
         propertyName: do
@@ -6915,7 +6958,91 @@ components:
           set-aside: "#/components/schemas/SetDraftAside"
           take-up: "#/components/schemas/TakeUpDraft"
           update: "#/components/schemas/UpdateDraft"
+          answer: "#/components/schemas/AnswerDraftQuestions"
+          merge-organisations: "#/components/schemas/MergeOrganisations"
           throw-away: "#/components/schemas/ThrowDraftAway"
+    AnswerDraftQuestions:
+      description: Answers questions from the draft's review, and saves the automatic repairs to its examples.
+      type: object
+      required: [do, revision]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [answer] }
+        revision: { type: integer, minimum: 1, description: The revision that was reviewed. }
+        answers:
+          type: array
+          items:
+            type: object
+            required: [question]
+            additionalProperties: false
+            properties:
+              question: { type: string }
+              choice: { type: string, description: The id of one of the question's choices. }
+              text: { type: string, maxLength: 2000, description: The reason or the new wording. }
+    MergeOrganisations:
+      description: Merges one agency into another, in the policy and its examples.
+      type: object
+      required: [do, revision, organisation, into]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [merge-organisations] }
+        revision: { type: integer, minimum: 1, description: The revision to change. }
+        organisation: { type: string, description: The id of the agency that is closing. }
+        into: { type: string, description: The id of the agency that takes over. }
+    DraftReview:
+      type: object
+      required: [changes, departures, mismatches, questions, examplesRepaired]
+      additionalProperties: false
+      properties:
+        changes: { type: array, items: { $ref: "#/components/schemas/PolicyChangeLine" } }
+        departures: { type: array, items: { $ref: "#/components/schemas/NationalRuleDeparture" } }
+        mismatches: { type: array, items: { $ref: "#/components/schemas/WordingMismatch" } }
+        questions: { type: array, items: { $ref: "#/components/schemas/DraftQuestion" } }
+        examplesRepaired: { type: integer, description: The number of examples that `answer` will update without a question. }
+    PolicyChangeLine:
+      type: object
+      required: [text, risk, effect]
+      additionalProperties: false
+      properties:
+        text: { type: string }
+        risk: { type: string, enum: [national-rule, makes-overdue, removal, affects-cases, setting, addition, wording] }
+        effect: { type: string, description: "What it would do to the first 300 live cases if they were moved, or empty." }
+    NationalRuleDeparture:
+      description: A national rule that is weakened or removed. From API version 2026-12-26, it needs a reason before the draft is sent.
+      type: object
+      required: [rule, says, changes]
+      additionalProperties: false
+      properties:
+        rule: { type: string }
+        says: { type: string }
+        changes: { type: array, items: { type: string } }
+        reason: { type: string }
+    WordingMismatch:
+      type: object
+      required: [rule, says, message]
+      additionalProperties: false
+      properties:
+        rule: { type: string }
+        says: { type: string }
+        message: { type: string }
+    DraftQuestion:
+      type: object
+      required: [question, asks, details, choices, required]
+      additionalProperties: false
+      properties:
+        question: { type: string, description: Its id. }
+        asks: { type: string }
+        details: { type: array, items: { type: string } }
+        choices: { type: array, items: { $ref: "#/components/schemas/DraftQuestionChoice" } }
+        textLabel: { type: string, description: Present if the answer takes `text`. }
+        required: { type: boolean, description: Whether it must be answered before the draft is sent. }
+    DraftQuestionChoice:
+      type: object
+      required: [id, label]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        label: { type: string }
     UndoChange:
       description: Reverts one change.
       type: object

@@ -22,6 +22,9 @@ documents:
   Framework: DSPP Learning and Improvement Framework, 2020
   Working Together: Working Together to Safeguard Children
 
+national documents: [Working Together]
+national rules: [DU-E-02, DU-E-03, DU-H-01, DU-K-01, DU-K-02, DU-K-03]
+
 calendar:
   bank holidays: england-and-wales
   day of receipt: day 0

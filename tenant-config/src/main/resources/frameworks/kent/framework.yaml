@@ -19,6 +19,9 @@ documents:
   Framework: KSCMP Practice Improvement Framework, 2020
   Working Together: Working Together to Safeguard Children
 
+national documents: [Working Together]
+national rules: [KE-E-05, KE-E-06, KE-F-01, KE-H-01, KE-H-07, KE-K-05, KE-K-06]
+
 calendar:
   bank holidays: england-and-wales
   day of receipt: day 1

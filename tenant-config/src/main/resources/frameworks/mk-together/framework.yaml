@@ -20,6 +20,8 @@ documents:
   Handbook: MK Together Partnership Handbook, October 2024
   Thresholds: MK Together Collaborative Learning Threshold and Process Document
 
+national rules: [MK-E-02, MK-H-02, MK-H-06, MK-H-15, MK-K-01, MK-K-04, MK-K-05, MK-K-08, MK-K-09, MK-P-02]
+
 calendar:
   bank holidays: england-and-wales
   day of receipt: day 0
@@ -1163,7 +1165,7 @@ reviews:
         cites: Handbook, Appendix 4
         level: remind
         tells: national-panel
-        limits: [{ rule: MK-H-13, by: day 15, of: referral }]
+        limits: [{ rule: MK-H-13, by: day 15, of: referral, closed office days count: yes }]
       communications-and-legal:
         duty: Communications and Legal teams notified
         task: Notify the Communications and Legal teams

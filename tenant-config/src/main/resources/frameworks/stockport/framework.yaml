@@ -17,6 +17,8 @@ changes: >-
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
 
+national rules: [ST-K-01, ST-K-02]
+
 calendar:
   bank holidays: england-and-wales
   day of receipt: day 0

@@ -19,6 +19,8 @@ documents:
   Domestic Violence Act: "Domestic Violence, Crime and Victims Act 2004"
   Domestic abuse guidance: "Domestic abuse related death reviews, statutory guidance, September 2026"
 
+national documents: [Children Act, Regulations, Working Together, Reporting, Panel, Care Act, Care Act guidance, Domestic Violence Act, Domestic abuse guidance]
+
 calendar:
   bank holidays: england-and-wales
   day of receipt: day 0

@@ -15,6 +15,8 @@ documents:
   Reporting: “Report a serious child safeguarding incident”, GOV.UK
   Panel: Questions and answers of the Child Safeguarding Practice Review Panel, 2026
 
+national documents: [Children Act, Regulations, Working Together, Reporting, Panel]
+
 calendar:
   bank holidays: england-and-wales
   day of receipt: day 0

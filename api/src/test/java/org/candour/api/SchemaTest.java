@@ -78,6 +78,7 @@ import org.candour.api.people.PeopleCommandParser;
 import org.candour.api.people.PeopleResource;
 import org.candour.api.people.PeopleResponse;
 import org.candour.api.policy.DraftResponse;
+import org.candour.api.policy.DraftReviewResponse;
 import org.candour.api.policy.DraftsResource;
 import org.candour.api.policy.PolicyUpdateResource;
 import org.candour.api.policy.PolicyVersionResponse;
@@ -126,6 +127,8 @@ import org.candour.application.store.ReadKind;
 import org.candour.application.store.policy.ChangedSentence;
 import org.candour.application.subjectaccess.BundlePreview;
 import org.candour.application.subjectaccess.SubjectAccessResults;
+import org.candour.config.review.ChangeLine;
+import org.candour.config.review.DraftQuestion;
 import org.candour.document.inspect.TextLocation;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.AttendanceClass;
@@ -187,6 +190,12 @@ class SchemaTest {
           Map.entry("DraftLine", DraftResponse.DraftLine.class),
           Map.entry("Draft", DraftResponse.class),
           Map.entry("DraftSave", DraftResponse.SaveResponse.class),
+          Map.entry("DraftReview", DraftReviewResponse.class),
+          Map.entry("PolicyChangeLine", ChangeLine.class),
+          Map.entry("NationalRuleDeparture", DraftReviewResponse.DepartureResponse.class),
+          Map.entry("WordingMismatch", DraftReviewResponse.MismatchResponse.class),
+          Map.entry("DraftQuestion", DraftReviewResponse.QuestionResponse.class),
+          Map.entry("DraftQuestionChoice", DraftQuestion.Choice.class),
           Map.entry("ChangedSentence", ChangedSentence.class),
           Map.entry("DraftClash", PolicyTextService.MergeConflict.class),
           Map.entry("PolicyVersion", PolicyVersionResponse.class),

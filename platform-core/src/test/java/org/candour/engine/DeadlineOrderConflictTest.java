@@ -3,8 +3,8 @@ package org.candour.engine;
 import static org.candour.engine.TestDates.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.time.Instant;
 import java.time.LocalDate;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.candour.domain.pathway.Step;
@@ -45,11 +45,31 @@ class DeadlineOrderConflictTest {
         false);
   }
 
+  private static WorkingCalendar closed(String day) {
+    return TestDates.CALENDAR.withClosures(
+        "then", 4, Map.of(day(day), "office closed: Staff training"));
+  }
+
+  private static LocalDate assessmentDue(CaseScenario story) {
+    Instant now = story.now().instant();
+    return Engine.assess(story.caseFile().withCalendar(closed("Wed 4 Mar 2026")), now, now)
+        .open()
+        .stream()
+        .filter(due -> due.step().equals("assess"))
+        .findFirst()
+        .orElseThrow()
+        .day()
+        .orElseThrow();
+  }
+
+  @Test
+  void stops_at_the_fixed_limit_of_the_step_that_waits() {
+    assertEquals(day("Mon 9 Mar 2026"), assessmentDue(story(PathwayFixtures.after("assess"))));
+    assertEquals(day("Tue 10 Mar 2026"), assessmentDue(story(StepGuard.none())));
+  }
+
   private static List<String> closing(String day, CaseScenario story) {
-    Map<LocalDate, String> closures = new HashMap<>(TestDates.CALENDAR.closures());
-    closures.put(day(day), "office closed: Staff training");
-    WorkingCalendar then =
-        new WorkingCalendar("then", 4, closures, TestDates.CALENDAR.knownUntil());
+    WorkingCalendar then = closed(day);
     return Engine.movedDates(story.caseFile(), then, story.now().instant()).outOfOrder().stream()
         .map(DeadlineOrderConflict::says)
         .toList();
@@ -60,7 +80,7 @@ class DeadlineOrderConflictTest {
     assertEquals(
         List.of(
             "“Assess it” would be due by 10 March 2026. “Tell the regulator” cannot start"
-                + " until then, but is due by 9 March 2026"),
+                + " until then, but is due by 9 March 2026. “Assess it” will be held at 9 March 2026"),
         closing("Wed 4 Mar 2026", story(PathwayFixtures.after("assess"))));
   }
 

@@ -17,6 +17,7 @@ import org.candour.config.parser.FrameworkDateParser;
 import org.candour.config.parser.FrameworkParseContext;
 import org.candour.config.parser.KeywordSet;
 import org.candour.config.parser.LearningParser;
+import org.candour.config.parser.NationalRuleParser;
 import org.candour.config.parser.OccasionParser;
 import org.candour.config.parser.PaperParser;
 import org.candour.config.parser.RemindersParser;
@@ -54,6 +55,10 @@ final class FrameworkRootParser {
     texts(root, "outside");
     checkReviewDate(root);
     root.has("examples");
+    root.texts(NationalRuleParser.DOCUMENTS)
+        .forEach(id -> context.names().check(SymbolKind.DOCUMENT, id));
+    root.texts(NationalRuleParser.RULES);
+    texts(root, NationalRuleParser.DEPARTURES);
     context.duties().read(root);
     root.items("rules")
         .forEach(node -> YamlSection.read(node, context.frameworkErrors(), context.rules()::of));
@@ -178,7 +183,9 @@ final class FrameworkRootParser {
         section.id(),
         section.text("name"),
         tags(section),
-        section.optionalText("follows").map(YamlNode.Text::text));
+        section.optionalText("follows").map(YamlNode.Text::text),
+        Optional.empty(),
+        texts(section, "took over"));
   }
 
   private Post post(YamlSection section) {

@@ -15,6 +15,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,6 +130,15 @@ public class DraftsResource {
     return RESPONSES.ok(requireDraft(draft)).build();
   }
 
+  /** Returns a draft's changes and open questions. Its examples are run first. */
+  @GET
+  @Path("{draft}/review")
+  @RateLimited(RateLimit.POLICY)
+  public DraftReviewResponse review(@PathParam("draft") String draft) {
+    return new DraftReviewer(casework, callers.tenantUser(partnership), requireDraft(draft))
+        .response();
+  }
+
   /** Executes the command selected by {@code do}, such as undo, set aside or discard. */
   @POST
   @Path("{draft}")
@@ -136,11 +146,15 @@ public class DraftsResource {
   public Response act(
       @PathParam("draft") String draft, JsonRequest json, @Context HttpHeaders headers) {
     TenantUser user = callers.tenantUser(partnership);
-    requireDraft(draft); // a missing draft gives 404 before the body is validated
+    // a missing draft gives 404 before the body is validated
+    DraftReviewer reviewer = new DraftReviewer(casework, user, requireDraft(draft));
+    Map<String, BiFunction<JsonRequest, String, PolicyDraftCommand>> acts = new HashMap<>(ACTS);
+    acts.put("answer", (rest, id) -> reviewer.answer(rest));
+    acts.put("merge-organisations", (rest, id) -> reviewer.merge(rest));
     PolicyDraftCommand command =
         json.oneOf(
                 "do",
-                ACTS,
+                acts,
                 (rest, id) -> {
                   rest.ignoreUnknownFields();
                   return new PolicyDraftCommand.SetDraftAside(id);

@@ -13,12 +13,15 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
+import java.util.Optional;
 import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.filter.CommandOptionsParser;
 import org.candour.api.json.JsonRequest;
 import org.candour.application.Casework;
 import org.candour.application.command.PolicyVersionCommand;
+import org.candour.application.command.TenantUser;
 import org.candour.application.policy.VersionView;
+import org.candour.config.review.DraftComparison;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -71,6 +74,26 @@ public class ProposalsResource {
   public PolicyVersionResponse proposal(@PathParam("version") String version) {
     return PolicyVersionResponse.of(
         requireVersion(version), casework.versions(), callers.tenantUser(partnership));
+  }
+
+  /** Returns what a version changes, for its approver. */
+  @GET
+  @Path("{version}/changes")
+  @RateLimited(RateLimit.POLICY)
+  public DraftReviewResponse changes(@PathParam("version") String version) {
+    TenantUser user = callers.tenantUser(partnership);
+    VersionView view = requireVersion(version);
+    return casework
+        .versions()
+        .find(user, view.basedOn())
+        .flatMap(VersionView::policy)
+        .flatMap(
+            base -> view.policy().flatMap(policy -> DraftComparison.of(base.text(), policy.text())))
+        .map(
+            comparison ->
+                DraftReviewResponse.of(
+                    comparison, casework.trials().preview(user, view), Optional.empty()))
+        .orElse(DraftReviewResponse.none());
   }
 
   /** Approves exactly the text with the given hash, or returns it with a reason. */

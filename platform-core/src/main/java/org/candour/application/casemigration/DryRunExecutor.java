@@ -51,7 +51,7 @@ public record DryRunExecutor(
     List<CaseRow> rows = tx.cases().openAfter(partnership, trial.lastCase(), most);
     Instant now = Clocks.now(clock, partnership, tx);
     PartnershipData data = new PartnershipData(partnership, tx, cache, now);
-    VersionTrial attempt = attempt(partnership, tx, data, trial.policy());
+    VersionTrial attempt = attempt(partnership, tx, data, texts, trial.policy());
     WorkingCalendar calendar = data.calendar(attempt.to());
     List<TrialFindings.OfCase> found =
         data.storedCases(rows).stream()
@@ -72,8 +72,12 @@ public record DryRunExecutor(
   }
 
   /** Treats a published text as its own version, and any other text as a draft. */
-  private VersionTrial attempt(
-      PartnershipId partnership, Store.Tx tx, PartnershipData data, ByteString text) {
+  static VersionTrial attempt(
+      PartnershipId partnership,
+      Store.Tx tx,
+      PartnershipData data,
+      PolicyTextService texts,
+      ByteString text) {
     Optional<Integer> published =
         tx.partnerships().frameworks(partnership).stream()
             .filter(stored -> stored.sha256().equals(text.sha256()))

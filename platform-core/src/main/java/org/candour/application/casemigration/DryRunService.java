@@ -5,10 +5,14 @@ import java.util.Optional;
 import org.candour.application.casemigration.DryRunRepository.TrialRow;
 import org.candour.application.command.TenantUser;
 import org.candour.application.policy.PolicyApprovers;
+import org.candour.application.policy.VersionView;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
+import org.candour.application.store.CaseRow;
 import org.candour.application.store.StoredFramework;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.dryrun.VersionTrial;
 import org.candour.proof.ByteString;
 
 /**
@@ -18,6 +22,9 @@ import org.candour.proof.ByteString;
 public record DryRunService(QueryRunner queries, BackgroundWorkTrigger trigger) {
   private static final int ALL = Integer.MAX_VALUE;
   private static final String VERSION = "version-";
+
+  /** The most cases that are tried while a page waits. */
+  private static final int PREVIEW_CASES = 300;
 
   /** The number of hash characters used to distinguish users. */
   private static final int HASH_LENGTH = 40;
@@ -136,6 +143,46 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger trigger) 
                     .find(requestContext.partnership(), tried))
         .map(
             row -> new DryRunViewBuilder(request, AccessibleCaseFilter.of(request), asked).of(row));
+  }
+
+  /**
+   * Tries a valid policy text on the first live cases at once, and stores nothing. Empty if the
+   * user could not see the dry run of that name.
+   */
+  public Optional<LiveCaseEffects> preview(TenantUser user, String tried, ByteString text) {
+    return queries
+        .read(
+            user,
+            request ->
+                Optional.of(request)
+                    .filter(context -> mayRun(context, tried) || context.caller().scrutineer())
+                    .map(context -> preview(context, text)))
+        .flatMap(found -> found);
+  }
+
+  /** Previews a version that is not yet in force; empty for any other. */
+  public Optional<LiveCaseEffects> preview(TenantUser user, VersionView view) {
+    return view.policy()
+        .filter(policy -> view.isAhead())
+        .flatMap(policy -> preview(user, version(view.version()), ByteString.utf8(policy.text())));
+  }
+
+  private LiveCaseEffects preview(RequestContext request, ByteString text) {
+    List<CaseRow> rows =
+        request.tx().cases().openAfter(request.partnership(), "", PREVIEW_CASES + 1);
+    VersionTrial trial =
+        DryRunExecutor.attempt(
+            request.partnership(), request.tx(), request.data(), queries.cache().texts(), text);
+    WorkingCalendar calendar = request.data().calendar(trial.to());
+    return new LiveCaseEffects(
+        request.data().storedCases(rows.subList(0, Math.min(rows.size(), PREVIEW_CASES))).stream()
+            .map(
+                stored ->
+                    trial
+                        .runOn(stored.caseFile().withCalendar(calendar), request.now())
+                        .differences())
+            .toList(),
+        rows.size() <= PREVIEW_CASES);
   }
 
   /** Stops a dry run, keeping its findings so far. Returns false if it is not running. */

@@ -119,10 +119,7 @@ public record DocumentService(
   private static Optional<String> ownAgency(Caller caller) {
     return caller.inBusinessUnit() || caller.scrutineer()
         ? Optional.empty()
-        : caller.agencies().stream()
-            .filter(caller.framework().agencies()::containsKey)
-            .sorted()
-            .findFirst();
+        : caller.agencies().stream().filter(caller.framework()::knowsAgency).sorted().findFirst();
   }
 
   private static void put(Map<String, Value> answers, String key, String typed) {

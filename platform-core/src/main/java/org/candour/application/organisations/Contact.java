@@ -11,6 +11,7 @@ import org.candour.application.people.PartnershipJournal;
 import org.candour.application.request.RequestContext;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Mergers;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.people.AppointmentStatus;
@@ -39,9 +40,13 @@ public record Contact(
   public static Map<String, List<Contact>> byAgency(RequestContext request) {
     Roster roster = Engine.roster(PartnershipJournal.of(request).journal().entries(), Instant.MAX);
     Map<String, List<Contact>> all = new HashMap<>();
-    for (AppointmentStatus status : roster.held()) {
-      Appointment appointment = status.appointment();
-      if (!status.withdrawn() && appointment.isActiveAt(request.now())) {
+    List<Appointment> recorded =
+        roster.held().stream()
+            .filter(status -> !status.withdrawn())
+            .map(AppointmentStatus::appointment)
+            .toList();
+    for (Appointment appointment : Mergers.appointments(request.data().history(), recorded)) {
+      if (appointment.isActiveAt(request.now())) {
         all.computeIfAbsent(appointment.agency(), agency -> new ArrayList<>())
             .add(of(appointment.person(), roster));
       }

@@ -229,6 +229,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
     int version = queries.request().data().history().newest() + 1;
     PolicyText written = queries.newest(draft);
     requireValid(written.text());
+    requireReasons(draft, written);
     // a version published during drafting may have taken a new rule's number
     PolicyText newest =
         queries
@@ -257,6 +258,19 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
     notifyPeople(
         new PolicyApprovers(queries.request()).eligible(writers), News.APPROVE, version, hash);
     return version;
+  }
+
+  /** Older API clients may leave the reasons out. The approver is then told that none was given. */
+  private void requireReasons(DraftRow draft, PolicyText written) {
+    List<Reason> missing =
+        queries
+            .published(queries.base(draft))
+            .filter(base -> !context.terms().allowsGaps())
+            .map(base -> queries.texts().unexplainedDepartures(base.text(), written.text()))
+            .orElse(List.of());
+    if (!missing.isEmpty()) {
+      throw new RollbackException(new Outcome.Refused<>(missing));
+    }
   }
 
   /** Rejects an invalid text, because its version number and date cannot be set. */

@@ -130,6 +130,11 @@ public interface PolicyTextService {
     return policyText;
   }
 
+  /** Returns a refusal for each national rule that a text weakens or removes without a reason. */
+  default List<Reason> unexplainedDepartures(String base, String text) {
+    return List.of();
+  }
+
   /** Returns the differences between two texts, as sentences. */
   default List<ChangedSentence> changed(String was, String is) {
     return List.of();

@@ -23,6 +23,7 @@ import org.candour.application.store.webhooks.WebhookRepository;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.framework.Mergers;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.tenancy.PartnershipId;
@@ -98,9 +99,11 @@ public class ReferenceDataCache {
         region(history, now),
         calendar(partnership, region(history, now), tx),
         new Appointments(
-            tx.appointments().all(partnership).stream()
-                .map(AppointmentRowMapper::appointment)
-                .toList()),
+            Mergers.appointments(
+                history,
+                tx.appointments().all(partnership).stream()
+                    .map(AppointmentRowMapper::appointment)
+                    .toList())),
         names(people),
         people.stream()
             .filter(personRow -> personRow.address().isPresent())

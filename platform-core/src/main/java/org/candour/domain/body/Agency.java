@@ -1,5 +1,8 @@
 package org.candour.domain.body;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -12,11 +15,24 @@ import java.util.Set;
  *
  * @param follows the predecessor agency whose duties this one took over, if any
  * @param parent for a named organisation, the id of the framework's agency that it is listed under
+ * @param tookOver the names of the former agencies that merged into it, by id
  */
 public record Agency(
-    String id, String name, Set<String> tags, Optional<String> follows, Optional<String> parent) {
+    String id,
+    String name,
+    Set<String> tags,
+    Optional<String> follows,
+    Optional<String> parent,
+    Map<String, String> tookOver) {
   public Agency {
     tags = Set.copyOf(tags);
+    tookOver = Collections.unmodifiableMap(new LinkedHashMap<>(tookOver));
+  }
+
+  /** Creates an agency or organisation into which no other has merged. */
+  public Agency(
+      String id, String name, Set<String> tags, Optional<String> follows, Optional<String> parent) {
+    this(id, name, tags, follows, parent, Map.of());
   }
 
   /** Creates an agency of the framework. */

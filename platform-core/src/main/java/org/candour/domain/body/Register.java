@@ -31,7 +31,18 @@ public record Register(List<Agency> agencies, List<Post> posts) {
     if (id.equals(Appointment.NO_AGENCY)) {
       return "No agency";
     }
-    return agency(id).map(Agency::name).orElseGet(() -> Sentence.ofId(id));
+    return agency(id)
+        .map(Agency::name)
+        .or(
+            () ->
+                successorOf(id)
+                    .map(next -> next.name() + " (formerly " + next.tookOver().get(id) + ")"))
+        .orElseGet(() -> Sentence.ofId(id));
+  }
+
+  /** Returns the agency into which a former agency has merged. */
+  public Optional<Agency> successorOf(String id) {
+    return agencies.stream().filter(agency -> agency.tookOver().containsKey(id)).findFirst();
   }
 
   /** Returns whether an appointment is to a post that is filled review by review. */

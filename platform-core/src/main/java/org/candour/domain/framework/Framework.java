@@ -196,6 +196,17 @@ public record Framework(
     return agencies.values().stream().filter(Agency::isOrganisation).toList();
   }
 
+  /**
+   * Returns whether work can be recorded for this agency, which may since have merged into another.
+   */
+  public boolean knowsAgency(String id) {
+    return agencies.containsKey(id) || register().successorOf(id).isPresent();
+  }
+
+  Framework withAgencies(Map<String, Agency> parties) {
+    return copy(version, inForceFrom, parties);
+  }
+
   private Framework copy(int number, LocalDate from, Map<String, Agency> parties) {
     return new Framework(
         partnership,

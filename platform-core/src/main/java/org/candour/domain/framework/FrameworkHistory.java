@@ -23,9 +23,11 @@ public record FrameworkHistory(
     List<Framework> versions, Optional<Instant> agencyWideUntil, List<Framework> withdrawn) {
   public FrameworkHistory {
     versions =
-        versions.stream()
-            .sorted(Comparator.comparing(Framework::inForceFrom).thenComparing(Framework::version))
-            .toList();
+        Mergers.inferred(
+            versions.stream()
+                .sorted(
+                    Comparator.comparing(Framework::inForceFrom).thenComparing(Framework::version))
+                .toList());
     withdrawn = List.copyOf(withdrawn);
   }
 

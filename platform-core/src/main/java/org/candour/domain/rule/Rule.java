@@ -8,6 +8,8 @@ import java.util.Optional;
  * @param assumed the interpretation used where the source is unclear, for the partnership to
  *     confirm
  * @param setAside who may override it with a reason; if empty, any acting user may
+ * @param national whether it comes from the law or national guidance
+ * @param departure the partnership's reason for having weakened it, if it has
  */
 public record Rule(
     RuleId id,
@@ -15,7 +17,20 @@ public record Rule(
     Enforcement level,
     Citation cites,
     Optional<String> assumed,
-    Optional<OverrideAuthority> setAside) {
+    Optional<OverrideAuthority> setAside,
+    boolean national,
+    Optional<String> departure) {
+
+  /** Creates a local rule. */
+  public Rule(
+      RuleId id,
+      String says,
+      Enforcement level,
+      Citation cites,
+      Optional<String> assumed,
+      Optional<OverrideAuthority> setAside) {
+    this(id, says, level, cites, assumed, setAside, false, Optional.empty());
+  }
 
   /** Creates a rule with no restriction on who may override it. */
   public Rule(RuleId id, String says, Enforcement level, Citation cites, Optional<String> assumed) {
@@ -24,6 +39,6 @@ public record Rule(
 
   /** Returns a copy with another enforcement level. */
   public Rule at(Enforcement other) {
-    return new Rule(id, says, other, cites, assumed, setAside);
+    return new Rule(id, says, other, cites, assumed, setAside, national, departure);
   }
 }

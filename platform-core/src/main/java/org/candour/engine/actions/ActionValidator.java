@@ -243,7 +243,7 @@ public record ActionValidator(
   }
 
   private void validateOwner(String agency, Optional<PersonId> person, LocalDate by) {
-    if (!framework.agencies().containsKey(agency)) {
+    if (!framework.knowsAgency(agency)) {
       String nearest =
           SpellingSuggester.didYouMean(agency, framework.agencies().keySet())
               .map(" "::concat)

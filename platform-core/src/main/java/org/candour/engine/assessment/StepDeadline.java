@@ -146,6 +146,48 @@ public record StepDeadline(
         barred);
   }
 
+  /** Returns a copy that is due earlier than calculated, because another step waits for it. */
+  StepDeadline cappedAt(Instant end, String waiting, Instant now) {
+    State capped = state;
+    if (state == State.OPEN && !now.isBefore(end)) {
+      capped = State.OVERDUE;
+    } else if (state == State.MET && met.filter(when -> !when.start().isBefore(end)).isPresent()) {
+      capped = State.MET_LATE;
+    }
+    String why =
+        LondonTime.format(LondonTime.dayOf(end.minusNanos(1000)))
+            + ", because “"
+            + waiting
+            + "” waits for it and non-working days do not move that deadline. It would otherwise be "
+            + says;
+    return new StepDeadline(
+        review,
+        step,
+        stepName,
+        rule,
+        responsibleParty,
+        owesName,
+        target,
+        capped,
+        calculation,
+        opens,
+        Optional.of(end),
+        why,
+        anchorPlace,
+        extendedFrom,
+        barred,
+        met,
+        unassignedReason);
+  }
+
+  /**
+   * Returns the later deadline that it would have without {@link ClosureCap}; empty if not capped.
+   */
+  public Optional<DeadlineCalculation> uncapped() {
+    return calculation.filter(
+        own -> extendedFrom.isEmpty() && dueBefore.filter(own.tooLateFrom()::isAfter).isPresent());
+  }
+
   /** Returns a copy that notes if the responsible role is vacant. */
   StepDeadline owedBy(OwnerVacancyCheck vacancies) {
     return isOpen() ? with(met, vacancies.vacancyMessage(responsibleParty)) : this;

@@ -174,7 +174,9 @@ record StepDeadlineBuilder(
   }
 
   private String name(String agency) {
-    return Optional.ofNullable(framework.agencies().get(agency)).map(Agency::name).orElse(agency);
+    return Optional.ofNullable(framework.agencies().get(agency))
+        .map(Agency::name)
+        .orElseGet(() -> framework.register().agencyName(agency));
   }
 
   private StepDeadline due(

@@ -1,10 +1,8 @@
 package org.candour.engine.calendar;
 
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,12 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.ClosureCap;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -71,7 +67,8 @@ public record DeadlineOrderConflict(StepDeadline first, StepDeadline next) {
         .filter(
             next ->
                 waits
-                    .computeIfAbsent(next.step(), step -> prerequisites(review.type(), step))
+                    .computeIfAbsent(
+                        next.step(), step -> ClosureCap.prerequisites(review.type(), step))
                     .contains(first.step()))
         .min(Comparator.comparing(DeadlineOrderConflict::before))
         .map(next -> new DeadlineOrderConflict(first, next));
@@ -99,29 +96,9 @@ public record DeadlineOrderConflict(StepDeadline first, StepDeadline next) {
   }
 
   private static Instant before(StepDeadline due) {
-    return due.dueBefore().orElseThrow();
-  }
-
-  /** Returns all transitive prerequisites of a step. One of several alternatives does not count. */
-  private static Set<String> prerequisites(ReviewType type, String step) {
-    Set<String> all = new HashSet<>();
-    Deque<String> left = new ArrayDeque<>(List.of(step));
-    while (!left.isEmpty()) {
-      type.step(left.remove()).stream()
-          .flatMap(DeadlineOrderConflict::prerequisites)
-          .filter(all::add)
-          .forEach(left::add);
-    }
-    return all;
-  }
-
-  private static Stream<String> prerequisites(Step step) {
-    Stream<String> after =
-        Stream.concat(step.guard().after().stream(), step.guard().answered().stream())
-            .map(StepGuard.After::step);
-    return step instanceof Step.Endorsement endorsement
-        ? Stream.concat(after, Stream.of(endorsement.of()))
-        : after;
+    return due.uncapped()
+        .map(DeadlineCalculation::tooLateFrom)
+        .orElseGet(due.dueBefore()::orElseThrow);
   }
 
   /** Describes the conflict, for a preview. */
@@ -129,12 +106,20 @@ public record DeadlineOrderConflict(StepDeadline first, StepDeadline next) {
     return "“"
         + first.stepName()
         + "” would be due by "
-        + formatDueDate(first)
+        + first.uncapped().map(DeadlineCalculation::date).orElseGet(() -> formatDueDate(first))
         + ". “"
         + next.stepName()
         + "” cannot start until then, but is due by "
         + formatDueDate(next)
-        + "";
+        + first
+            .uncapped()
+            .map(
+                moved ->
+                    ". “"
+                        + first.stepName()
+                        + "” will be held at "
+                        + first.day().map(LondonTime::format).orElse(""))
+            .orElse("");
   }
 
   private static String formatDueDate(StepDeadline due) {

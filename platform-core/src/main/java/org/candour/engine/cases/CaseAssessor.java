@@ -15,6 +15,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Assessment.Attention;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
+import org.candour.engine.assessment.ClosureCap;
 import org.candour.engine.assessment.DeemedAnswerResolver;
 import org.candour.engine.assessment.DisagreementBlocks;
 import org.candour.engine.assessment.InvitedReconsideration;
@@ -175,7 +176,7 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
                 (entries, at, silent) ->
                     new StepReader(
                         framework, type, entries, index, caseFile.calendar(), at, silent, ended));
-    List<StepStatus> all = steps.all();
+    List<StepStatus> all = ClosureCap.apply(type, steps.all(), about);
     Optional<ReviewEnding> closed = steps.closed();
     ReviewStatus status =
         new ReviewStatus(

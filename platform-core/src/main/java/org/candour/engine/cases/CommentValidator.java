@@ -108,7 +108,7 @@ record CommentValidator(CaseContext context, CaseFile caseFile, ValidationResult
   }
 
   private void validateAgency(String agency) {
-    if (!context.framework().agencies().containsKey(agency)) {
+    if (!context.framework().knowsAgency(agency)) {
       result.addViolation(
           CaseEventValidator.unknown(
               agency, "agency", context.framework().agencies().keySet(), "agency"));

@@ -210,7 +210,7 @@ final class ObligationValidator {
     Optional<String> agency = stepDone.agency();
     if (agency.isEmpty()) {
       result.addViolation(Reason.input("agency", "Select the agency that this is from."));
-    } else if (!context.framework().agencies().containsKey(agency.get())) {
+    } else if (!context.framework().knowsAgency(agency.get())) {
       result.addViolation(
           CaseEventValidator.unknown(
               agency.get(), "agency", context.framework().agencies().keySet(), "agency"));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
+import org.candour.domain.body.Register;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.Assessment;
@@ -15,17 +16,79 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.dryrun.CaseDifference.Kind;
 
-/** Compares a case's assessments under two framework versions at the same instant. */
-public record AssessmentDiffer(Assessment before, Assessment after) {
+/**
+ * Compares a case's assessments under two framework versions at the same instant.
+ *
+ * @param agencies the agencies of the second version
+ */
+public record AssessmentDiffer(Assessment before, Assessment after, Register agencies) {
 
   /** Returns all differences, by review and in step order. */
   public List<CaseDifference> all() {
-    return Stream.concat(
-            before.all().stream().map(ReviewStatus::review),
-            after.all().stream().map(ReviewStatus::review))
-        .distinct()
-        .flatMap(id -> steps(before.review(id), after.review(id)))
+    Stream<CaseDifference> ofSteps =
+        Stream.concat(
+                before.all().stream().map(ReviewStatus::review),
+                after.all().stream().map(ReviewStatus::review))
+            .distinct()
+            .flatMap(id -> steps(before.review(id), after.review(id)));
+    return Stream.of(
+            ofSteps,
+            after.all().stream().flatMap(this::ofFormerAgencies),
+            actionsOfFormerAgencies())
+        .flatMap(differences -> differences)
         .toList();
+  }
+
+  /** Work keeps the id of an agency that the version lacks, so comparing owners would miss it. */
+  private Stream<CaseDifference> ofFormerAgencies(ReviewStatus review) {
+    String name = review.type().isOfCase() ? "" : review.type().name();
+    return review.due().stream()
+        .filter(StepDeadline::isOpen)
+        .flatMap(
+            due ->
+                due.agency().flatMap(this::heirOf).stream()
+                    .map(
+                        heir ->
+                            new CaseDifference(
+                                Kind.OWED_BY_OTHERS,
+                                name,
+                                due.stepName(),
+                                due.rule().id().value(),
+                                heir,
+                                "",
+                                false,
+                                due.day(),
+                                due.day())));
+  }
+
+  private Stream<CaseDifference> actionsOfFormerAgencies() {
+    return after.plan().actions().stream()
+        .filter(action -> action.state().isOpen())
+        .flatMap(
+            action ->
+                heirOf(action.agency()).stream()
+                    .map(
+                        heir ->
+                            new CaseDifference(
+                                Kind.OWED_BY_OTHERS,
+                                "",
+                                "Open action",
+                                "",
+                                heir,
+                                "",
+                                false,
+                                Optional.of(action.by()),
+                                Optional.of(action.by()))));
+  }
+
+  /** Names who takes on an agency's work. Empty if the version still has that agency. */
+  private Optional<String> heirOf(String agency) {
+    return agencies.agency(agency).isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            agencies.successorOf(agency).isPresent()
+                ? agencies.agencyName(agency)
+                : "an organisation that is no longer in the policy and has no successor");
   }
 
   private static Stream<CaseDifference> steps(
@@ -103,6 +166,12 @@ public record AssessmentDiffer(Assessment before, Assessment after) {
         .forEach(both -> moved(review, both).ifPresent(all::add));
     pair(was, is, AssessmentDiffer::sameRule)
         .forEach(both -> all.add(date(Kind.OWED_BY_OTHERS, review, both)));
+    // A limit that was given its own wording has a new rule id.
+    pair(
+            was,
+            is,
+            (a, b) -> a.target() == b.target() && a.responsibleParty().equals(b.responsibleParty()))
+        .forEach(both -> moved(review, both).ifPresent(all::add));
     was.stream()
         .filter(due -> due.day().isPresent())
         .forEach(

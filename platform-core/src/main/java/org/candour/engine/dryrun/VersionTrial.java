@@ -44,7 +44,7 @@ public record VersionTrial(FrameworkHistory frameworks, Framework to) {
         draft.as(next, LocalDate.MAX).withOrganisations(frameworks.organisations());
     List<Framework> all = new ArrayList<>(frameworks.versions());
     all.add(numbered);
-    return new VersionTrial(new FrameworkHistory(all, frameworks.agencyWideUntil()), numbered);
+    return published(new FrameworkHistory(all, frameworks.agencyWideUntil()), next);
   }
 
   /** Returns what the version would change for this case now. */
@@ -69,7 +69,8 @@ public record VersionTrial(FrameworkHistory frameworks, Framework to) {
             new AssessmentDiffer(
                     before,
                     new CaseAssessor(knowing.plus(entry(migration, now)), now, now)
-                        .assessStatusOnly())
+                        .assessStatusOnly(),
+                    to.register())
                 .all())
         : new CaseTrialResult(false, against, List.of());
   }

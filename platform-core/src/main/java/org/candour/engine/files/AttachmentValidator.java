@@ -107,7 +107,7 @@ public record AttachmentValidator(Authority authority, PersonId person, Validati
     Owner owner = step.owner();
     if (owner instanceof Owner.ByAgency) {
       String agency = fileAttached.agency().orElse("");
-      if (!framework.agencies().containsKey(agency)) {
+      if (!framework.knowsAgency(agency)) {
         result.addViolation(Reason.input("agency", "Select the agency that the file is from."));
         return;
       }

@@ -37,7 +37,7 @@ public record AgencyRequestValidator(
     }
     Set<String> left = new TreeSet<>(agenciesAsked.agencies());
     left.stream()
-        .filter(agency -> !framework.agencies().containsKey(agency))
+        .filter(agency -> !framework.knowsAgency(agency))
         .forEach(
             agency ->
                 result.addViolation(

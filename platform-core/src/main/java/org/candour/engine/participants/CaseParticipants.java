@@ -113,7 +113,7 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
   private Stream<Involvement> of(ReviewStatus review, Framework framework) {
     Stream<Involvement> referred =
         Stream.of(review.agency())
-            .filter(framework.agencies()::containsKey)
+            .filter(framework::knowsAgency)
             .map(a -> agency(a, "referred the case", InvolvementKind.REFERRAL, review, framework));
     Stream<Involvement> named =
         record(review, AgenciesNamed.class)

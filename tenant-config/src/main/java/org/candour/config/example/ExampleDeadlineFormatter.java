@@ -41,7 +41,7 @@ record ExampleDeadlineFormatter(ExampleRun run, Example example) {
 
   private static String format(StepDeadline due) {
     Optional<String> closes =
-        due.extendedFrom().isPresent()
+        due.extendedFrom().isPresent() || due.uncapped().isPresent()
             ? due.day().map(Object::toString)
             : due.calculation()
                 .map(ExampleDeadlineFormatter::format)

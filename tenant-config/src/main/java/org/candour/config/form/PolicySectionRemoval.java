@@ -24,7 +24,7 @@ public record PolicySectionRemoval(
     List<String> kept,
     List<FrameworkError> named,
     List<String> notes) {
-  static final Set<String> RULE_DEFINITION_KEYS =
+  public static final Set<String> RULE_DEFINITION_KEYS =
       Set.of("rule", "says", "cites", "level", "assumed", "set aside by");
 
   public PolicySectionRemoval {
@@ -68,7 +68,7 @@ public record PolicySectionRemoval(
         removedPaths.stream().flatMap(path -> notes(policy, path).stream()).toList());
   }
 
-  private static List<YamlEdit> addToRules(EditablePolicy policy, List<Map<String, Object>> rules) {
+  static List<YamlEdit> addToRules(EditablePolicy policy, List<Map<String, Object>> rules) {
     Optional<Object> existing = policy.layout().value("rules");
     if (existing.isEmpty()) {
       return List.of(new YamlEdit.Add("", Optional.of("rules"), rules));

@@ -8,32 +8,95 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.config.edit.YamlEdit;
+import org.candour.config.edit.YamlEdits;
+import org.candour.config.parser.NationalRuleParser;
 
-/** Creates a review type by copying an existing one. */
+/** Creates a review type from blank, or by copying an existing one. */
 public final class ReviewCopy {
   private static final String PREFIX = "reference prefix";
+  private static final String OWN_DOCUMENT = "Local procedures";
   private static final int PREFIX_LENGTH = 5;
 
   private ReviewCopy() {}
 
+  /** A policy text with a new review type, and that type's id. */
+  public record Added(String text, String id) {}
+
   /**
-   * Returns the edit that adds a copy under a new name. The copy refers to the original's rules
-   * instead of defining them again. A copy of a matter gets its own register and references.
+   * Adds a copy under a new name. It gets its own rules, so that editing it cannot change the
+   * original. A copy of a matter also gets its own register and references.
    */
-  public static YamlEdit.Add of(EditablePolicy policy, String review, String name) {
-    Map<String, Object> copy =
-        new LinkedHashMap<>(withRuleReferences(policy.keys("reviews." + review)));
+  public static Added of(EditablePolicy policy, String review, String name) {
+    OwnRules rules = new OwnRules(policy);
+    Map<String, Object> copy = rules.copy(policy.keys("reviews." + review));
     copy.put("name", name);
     if (copy.containsKey(PREFIX)) {
       copy.put(PREFIX, unusedPrefix(policy, name));
       copy.remove("register");
       copy.remove("holds meeting actions");
     }
-    return new YamlEdit.Add(
-        "reviews", Optional.of(PolicyIdGenerator.of(name, policy.keys("reviews").keySet())), copy);
+    List<Map<String, Object>> carried = rules.undefined();
+    return add(
+        policy,
+        name,
+        copy,
+        carried.isEmpty() ? List.of() : PolicySectionRemoval.addToRules(policy, carried));
+  }
+
+  /**
+   * Adds a review type that has a referral form and no steps, under a rule of the partnership's
+   * own.
+   */
+  public static Added blank(EditablePolicy policy, String name) {
+    Object national = policy.layout().value(NationalRuleParser.DOCUMENTS).orElse(List.of());
+    Optional<String> own =
+        policy.keys("documents").keySet().stream()
+            .filter(
+                document ->
+                    !(national instanceof List<?> all
+                        ? all.contains(document)
+                        : national.equals(document)))
+            .findFirst();
+    String rule = PolicyIdGenerator.rule("LOCAL-00", policy.rules());
+    Map<String, Object> referral = new LinkedHashMap<>();
+    referral.put("rule", rule);
+    List<String> facts =
+        Stream.of("person-name", "born").filter(policy.keys("facts")::containsKey).toList();
+    if (!facts.isEmpty()) {
+      referral.put("facts", facts);
+    }
+    referral.put(
+        "asks",
+        Map.of("what-happened", new TreeMap<>(Map.of("name", "What happened?", "takes", "text"))));
+    Map<String, Object> review = new LinkedHashMap<>();
+    review.put("name", name);
+    review.put("concept", "learning review");
+    review.put("rule", rule);
+    review.put("says", "A case can be referred for: " + name + ".");
+    review.put("cites", own.orElse(OWN_DOCUMENT));
+    review.put("level", "refuse");
+    review.put("referral", referral);
+    return add(
+        policy,
+        name,
+        review,
+        own.isPresent()
+            ? List.of()
+            : List.of(new YamlEdit.Add("documents", Optional.of(OWN_DOCUMENT), OWN_DOCUMENT)));
+  }
+
+  private static Added add(
+      EditablePolicy policy, String name, Map<String, Object> review, List<YamlEdit> first) {
+    String id = PolicyIdGenerator.of(name, policy.keys("reviews").keySet());
+    YamlEdit edit =
+        policy.layout().has("reviews")
+            ? new YamlEdit.Add("reviews", Optional.of(id), review)
+            : new YamlEdit.Add("", Optional.of("reviews"), Map.of(id, review));
+    return new Added(edit.applyTo(YamlEdits.apply(policy.yaml(), first)), id);
   }
 
   /** Takes the first letters of the name, and changes the ending if they are in use. */
@@ -60,28 +123,59 @@ public final class ReviewCopy {
         .orElse(stem);
   }
 
-  private static Map<String, Object> withRuleReferences(Map<?, ?> part) {
-    Map<String, Object> copy = new LinkedHashMap<>();
-    boolean definesRule = part.containsKey("rule") && part.containsKey("says");
-    part.forEach(
-        (key, value) -> {
-          boolean ofRule =
-              definesRule
-                  && !key.equals("rule")
-                  && PolicySectionRemoval.RULE_DEFINITION_KEYS.contains((String) key);
-          if (!ofRule) {
-            copy.put((String) key, withRuleReferences(value));
-          }
-        });
-    return copy;
-  }
+  /** Gives each rule in a copy a new id, and defines it where it is first used. */
+  private static final class OwnRules {
+    private final Map<String, Map<String, Object>> definitions;
+    private final Set<String> taken;
+    private final Map<String, String> ids = new LinkedHashMap<>();
+    private final Set<String> defined = new HashSet<>();
 
-  private static Object withRuleReferences(Object value) {
-    if (value instanceof Map<?, ?> map) {
-      return withRuleReferences(map);
+    OwnRules(EditablePolicy policy) {
+      this.definitions = SharedRule.definitions(policy);
+      this.taken = new HashSet<>(policy.rules());
     }
-    return value instanceof List<?> items
-        ? items.stream().map(ReviewCopy::withRuleReferences).toList()
-        : value;
+
+    Map<String, Object> copy(Map<?, ?> section) {
+      Map<String, Object> keys = new LinkedHashMap<>();
+      section.forEach((key, value) -> keys.put((String) key, value));
+      Map<String, Object> copy =
+          keys.get("rule") instanceof String rule
+              ? SharedRule.withRule(
+                  keys,
+                  idFor(rule),
+                  defined.add(rule) ? definitions.getOrDefault(rule, Map.of()) : Map.of())
+              : keys;
+      copy.replaceAll((key, value) -> copy(value, key.equals("also carries")));
+      return copy;
+    }
+
+    private Object copy(Object value, boolean namesRules) {
+      if (value instanceof List<?> items) {
+        return items.stream().map(item -> copy(item, namesRules)).toList();
+      }
+      if (value instanceof Map<?, ?> section) {
+        return copy(section);
+      }
+      return namesRules ? idFor(value.toString()) : value;
+    }
+
+    private String idFor(String rule) {
+      String id =
+          ids.computeIfAbsent(
+              rule, old -> PolicyIdGenerator.rule(old.startsWith("NA-") ? "LOCAL-00" : old, taken));
+      taken.add(id);
+      return id;
+    }
+
+    /** Returns the definitions of the rules that the copy only carries. */
+    List<Map<String, Object>> undefined() {
+      return ids.entrySet().stream()
+          .filter(rule -> !defined.contains(rule.getKey()))
+          .map(
+              rule ->
+                  SharedRule.withRule(
+                      Map.of(), rule.getValue(), definitions.getOrDefault(rule.getKey(), Map.of())))
+          .toList();
+    }
   }
 }

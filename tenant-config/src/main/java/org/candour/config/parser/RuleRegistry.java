@@ -29,6 +29,7 @@ public final class RuleRegistry {
 
   private final SymbolTable names;
   private final ErrorCollector errors;
+  private final NationalRuleParser national;
   private final Map<String, Definition> definitions = new LinkedHashMap<>();
   private final List<AdditionalRules> beside = new ArrayList<>();
 
@@ -37,6 +38,7 @@ public final class RuleRegistry {
   RuleRegistry(YamlNode.Keys root, SymbolTable names, ErrorCollector errors) {
     this.names = names;
     this.errors = errors;
+    this.national = new NationalRuleParser(root);
     gather(root);
   }
 
@@ -81,7 +83,9 @@ public final class RuleRegistry {
             .map(this::citation)
             .orElse(new Citation("", "")),
         section.optionalText("assumed").map(YamlNode.Text::text),
-        setAside(section));
+        setAside(section),
+        national.isNational(id, section.optionalText("cites").map(YamlNode.Text::text).orElse("")),
+        national.departure(id));
   }
 
   /**

@@ -109,6 +109,7 @@ record GlossaryBuilder(FrameworkDisplayNames displayNames) {
   private String agency(Agency agency) {
     List<String> parts = new ArrayList<>(tags(agency.tags(), "Included in: "));
     agency.follows().ifPresent(former -> parts.add("Replaced " + former));
+    agency.tookOver().values().forEach(former -> parts.add("Took over " + former));
     return parts.isEmpty() ? "A partner organisation" : String.join(". ", parts);
   }
 

@@ -127,7 +127,8 @@ public record PolicyChanges(List<Changed> all) {
     }
   }
 
-  private static final String THE_RULE = "The rule";
+  /** The topic of a change to a rule's own wording, source or level. */
+  public static final String THE_RULE = "The rule";
 
   /** The longest list that is always shown in full. */
   private static final int MAX_FULL_LIST = 6;
@@ -313,7 +314,7 @@ public record PolicyChanges(List<Changed> all) {
   private static List<String> rule(Rule rule) {
     return Stream.of(
             Stream.of(
-                "“" + rule.says() + "” " + rule.cites().words(),
+                "“" + rule.says() + "” " + PolicyClause.describeSource(rule),
                 PolicyClause.describeEnforcement(rule)),
             rule.assumed().map(reading -> "Assumption: " + reading).stream())
         .flatMap(lines -> lines)

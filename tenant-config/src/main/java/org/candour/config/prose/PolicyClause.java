@@ -34,4 +34,11 @@ public record PolicyClause(
       case INFORM -> "For information";
     };
   }
+
+  /** Describes where a rule comes from, and any reason for departing from it. */
+  public static String describeSource(Rule rule) {
+    return (rule.national() ? "National rule. " : "")
+        + rule.departure().map(reason -> "Changed locally: “" + reason + "” ").orElse("")
+        + rule.cites().words();
+  }
 }

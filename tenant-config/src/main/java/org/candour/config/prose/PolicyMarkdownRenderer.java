@@ -87,7 +87,7 @@ public final class PolicyMarkdownRenderer {
             + "): "
             + escape(rule.says())
             + " *"
-            + escape(rule.cites().words())
+            + escape(PolicyClause.describeSource(rule))
             + "*"
             + rule.assumed().map(r -> " **Assumption to confirm:** " + escape(r)).orElse(""));
   }

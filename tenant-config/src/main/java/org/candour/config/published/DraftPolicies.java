@@ -23,6 +23,7 @@ import org.candour.config.form.ParsedDraft;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyChanges;
 import org.candour.config.prose.PolicyStatement;
+import org.candour.config.repair.DraftExampleRunner;
 import org.candour.config.repair.ExampleProblems;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
@@ -32,8 +33,6 @@ import org.candour.domain.rule.Reason;
  * rendered as sentences.
  */
 public final class DraftPolicies {
-  /** A date before the examples start, which by default is March 2026. */
-  private static final LocalDate BEFORE_EXAMPLES = LocalDate.of(2026, 1, 1);
 
   /** The maximum number of changes in a summary. */
   private static final int MAX_SUMMARY_CHANGES = 6;
@@ -122,7 +121,7 @@ public final class DraftPolicies {
 
   /** Backdates a draft to {@code since}, or to before the examples start if that is earlier. */
   public static Framework backdated(Framework draft, LocalDate since) {
-    return draft.as(draft.version(), since.isAfter(BEFORE_EXAMPLES) ? BEFORE_EXAMPLES : since);
+    return DraftExampleRunner.backdated(draft, since);
   }
 
   /** Returns the validation errors of a text, ignoring its separate examples. */

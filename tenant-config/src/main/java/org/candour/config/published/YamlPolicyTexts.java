@@ -36,6 +36,8 @@ import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.form.IdCollisionResolver;
 import org.candour.config.form.RuleNumberCollisionResolver;
 import org.candour.config.repair.ExampleChanges;
+import org.candour.config.review.Departure;
+import org.candour.config.review.DraftComparison;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
@@ -174,6 +176,15 @@ public class YamlPolicyTexts implements PolicyTextService {
   @Override
   public List<ChangedSentence> changed(String was, String is) {
     return DraftPolicies.between(was, is);
+  }
+
+  @Override
+  public List<Reason> unexplainedDepartures(String base, String text) {
+    return DraftComparison.of(base, text).stream()
+        .flatMap(comparison -> comparison.departures().stream())
+        .filter(departure -> departure.reason().isEmpty())
+        .map(Departure::refusal)
+        .toList();
   }
 
   @Override

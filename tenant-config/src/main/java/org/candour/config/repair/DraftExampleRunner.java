@@ -2,6 +2,7 @@ package org.candour.config.repair;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -28,8 +29,16 @@ public record DraftExampleRunner(
     WorkingCalendar calendar) {
   private static final Duration TIME_LIMIT = Duration.ofMinutes(3);
 
+  /** A date before the examples start, which by default is March 2026. */
+  private static final LocalDate BEFORE_EXAMPLES = LocalDate.of(2026, 1, 1);
+
   public DraftExampleRunner {
     frameworkErrors = List.copyOf(frameworkErrors);
+  }
+
+  /** Backdates a draft to {@code since}, or to before the examples start if that is earlier. */
+  public static Framework backdated(Framework draft, LocalDate since) {
+    return draft.as(draft.version(), since.isAfter(BEFORE_EXAMPLES) ? BEFORE_EXAMPLES : since);
   }
 
   /** Parses the examples in a text. */
@@ -79,7 +88,7 @@ public record DraftExampleRunner(
   }
 
   /** Returns the failures among the examples with these ids. */
-  List<ExampleResult> failingOf(Collection<String> ids) {
+  public List<ExampleResult> failingOf(Collection<String> ids) {
     return examples.all().stream()
         .filter(example -> ids.contains(example.id()))
         .map(examples.runner(framework, calendar)::result)

@@ -175,7 +175,10 @@ class DryRunForecastTest {
     return new CaseTrialResult(
         false,
         List.<Reason>of(),
-        new AssessmentDiffer(stood, Engine.assess(moved, exampleCase.now(), exampleCase.now()))
+        new AssessmentDiffer(
+                stood,
+                Engine.assess(moved, exampleCase.now(), exampleCase.now()),
+                moved.frameworks().version(moved.frameworks().newest()).orElseThrow().register())
             .all());
   }
 }

@@ -34,9 +34,7 @@ class MultiSectionEditTest {
                     .limit(2)
                     .forEach(
                         review -> {
-                          String copy =
-                              ReviewCopy.of(policy, review, "Learning circle")
-                                  .applyTo(policy.yaml());
+                          String copy = ReviewCopy.of(policy, review, "Learning circle").text();
                           ParsedDraft.of(copy, UploadContext.unknown())
                               .frameworkErrors()
                               .forEach(error -> wrong.add(review + ": " + error.describe()));

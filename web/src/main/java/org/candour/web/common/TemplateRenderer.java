@@ -82,6 +82,7 @@ public class TemplateRenderer {
             ROOT + "returns/parts.vm",
             ROOT + "policy/parts/fields.vm",
             ROOT + "policy/drafts/parts.vm",
+            ROOT + "policy/drafts/review.vm",
             ROOT + "packs/blocks.vm",
             ROOT + "publication/parts.vm",
             ROOT + "casemigration/trial.vm"));

@@ -156,7 +156,7 @@ public record PolicyPage(
         anchor,
         RuleLink.to(id),
         rule.says(),
-        rule.cites().words(),
+        PolicyClause.describeSource(rule),
         PolicyClause.describeEnforcement(rule),
         colour(rule),
         rule.assumed().orElse(""));

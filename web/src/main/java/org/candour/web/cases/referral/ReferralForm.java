@@ -258,9 +258,9 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
 
   private String agency() {
     String sent = formData.text("agency");
-    return sent.isEmpty() && caller.agencies().size() == 1 && !caller.inBusinessUnit()
-        ? caller.agencies().iterator().next()
-        : sent;
+    List<String> own =
+        caller.agencies().stream().filter(caller.framework().agencies()::containsKey).toList();
+    return sent.isEmpty() && own.size() == 1 && !caller.inBusinessUnit() ? own.get(0) : sent;
   }
 
   List<FieldError> errors() {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -236,9 +235,8 @@ final class StepForm {
         .filter(StepDeadline::isOpen)
         .map(d -> d.responsibleParty().replaceFirst("^agency:", ""))
         .distinct()
-        .map(view.framework().agencies()::get)
-        .filter(Objects::nonNull)
-        .map(a -> new Question.Pick(a.id(), a.name(), picked(a.id())))
+        .filter(view.framework()::knowsAgency)
+        .map(id -> new Question.Pick(id, view.framework().register().agencyName(id), picked(id)))
         .toList();
   }
 

@@ -21,6 +21,7 @@ import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.application.request.Caller;
 import org.candour.application.store.policy.PolicyText;
+import org.candour.config.review.DraftComparison;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.FlashMessage;
@@ -30,6 +31,7 @@ import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
+import org.candour.web.policy.ChangeSummary;
 import org.jspecify.annotations.Nullable;
 
 /** Shows what a version awaiting approval changes, and records a second person's response. */
@@ -124,6 +126,12 @@ public class ProposalController {
             .flatMap(was -> view.policy().map(is -> versions.examplesChanged(was, is)))
             .orElse(List.of()),
         versions.inheritedChanges(caller.who(), view),
-        versions.revertingVersions(caller.who(), view));
+        versions.revertingVersions(caller.who(), view),
+        before
+            .flatMap(was -> view.policy().flatMap(is -> DraftComparison.of(was.text(), is.text())))
+            .map(
+                comparison ->
+                    ChangeSummary.of(comparison, casework.trials().preview(caller.who(), view)))
+            .orElse(ChangeSummary.none()));
   }
 }

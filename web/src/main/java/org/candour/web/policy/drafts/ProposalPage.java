@@ -22,6 +22,7 @@ import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.policy.ApprovalResponseFormatter;
+import org.candour.web.policy.ChangeSummary;
 import org.candour.web.policy.PolicyPage;
 
 /**
@@ -67,7 +68,13 @@ public record ProposalPage(
     List<RevertingVersionView> undoing,
     List<SentenceChangeView> changes,
     List<String> examples,
+    ChangeSummary overview,
     ErrorSummary errors) {
+
+  /** Returns whether the author's summary says anything other than the list of changes. */
+  public boolean hasOwnSummary() {
+    return !summary.replaceAll("\\s", "").equals(overview.suggestion().replaceAll("\\s", ""));
+  }
 
   /**
    * A version's effect on the policy.
@@ -81,7 +88,8 @@ public record ProposalPage(
       List<ChangedSentence> changes,
       List<String> examples,
       Optional<InheritedChanges> kept,
-      List<RevertingVersion> undoing) {}
+      List<RevertingVersion> undoing,
+      ChangeSummary overview) {}
 
   static ProposalPage of(
       Caller caller,
@@ -130,6 +138,7 @@ public record ProposalPage(
         RevertingVersionView.all(told.undoing()),
         SentenceChangeView.all(told.changes()),
         told.examples(),
+        told.overview(),
         ErrorSummary.of(errors));
   }
 

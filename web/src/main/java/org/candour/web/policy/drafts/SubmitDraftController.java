@@ -15,14 +15,19 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.PolicyDraftCommand;
 import org.candour.application.command.PolicyVersionCommand;
 import org.candour.application.policy.DraftView;
 import org.candour.application.request.Caller;
+import org.candour.application.store.policy.PolicyText;
 import org.candour.application.store.policy.RevisionRow;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
@@ -38,6 +43,10 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
 import org.candour.web.policy.DraftRevisionToken;
+import org.candour.web.policy.parts.DraftLoader;
+import org.candour.web.policy.parts.DraftReviewer;
+import org.candour.web.policy.parts.OpenDraft;
+import org.candour.web.policy.parts.QuestionView;
 
 /** Sends the draft for approval, with its effective date and a summary of the changes. */
 @Path("p/{partnership}/policy/draft/proposal")
@@ -52,6 +61,8 @@ public class SubmitDraftController {
   @Inject Casework casework;
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
+  @Inject DraftLoader drafts;
+  @Inject DraftReviewer reviewer;
 
   @PathParam("partnership")
   String partnership = "";
@@ -65,8 +76,8 @@ public class SubmitDraftController {
     FormData previous = ResubmissionDefaults.of(draft, earliest);
     return show(
         200,
-        caller,
-        draft,
+        drafts.open(partnership, security),
+        Map.of(),
         previous.fields().isEmpty() && earliest.equals(LondonTime.dayOf(casework.now()))
             ? ResubmissionDefaults.startingOn(earliest)
             : previous,
@@ -81,23 +92,50 @@ public class SubmitDraftController {
     FormData formData = new FormData(sent);
     DateInput from = DateInput.read("from", formData);
     List<FieldError> errors = validate(formData, from);
-    if (!errors.isEmpty()) {
-      return show(422, caller, draft, formData, errors);
+    OpenDraft open = drafts.open(partnership, security);
+    int seen = DraftRevisionToken.parse(formData.text("revision"), draft.draft());
+    DraftReviewer.Answered answered =
+        seen == draft.draft().revision()
+            ? reviewer.answer(open, formData, true)
+            : new DraftReviewer.Answered(draft.policy(), Map.of());
+    if (!errors.isEmpty() || !answered.errors().isEmpty()) {
+      return show(422, open, answered.errors(), formData, errors);
     }
     LocalDate day = from.when().orElseThrow().day();
-    int seen = DraftRevisionToken.parse(formData.text("revision"), draft.draft());
     return OutcomePage.of(
         casework
             .versions()
             .execute(
                 caller.who(),
                 new PolicyVersionCommand.SendDraft(
-                    draft.draft().id(), seen, day, formData.text("summary")),
+                    draft.draft().id(),
+                    save(open, seen, answered.policy()),
+                    day,
+                    formData.text("summary")),
                 CommandOptionFields.options(formData)),
         view ->
             PageResponses.redirectTo(
                 PolicyUrls.proposal(caller, view.version()), FlashMessage.SENT_FOR_APPROVAL),
-        (status, reasons) -> show(status, caller, draft, formData, errors(reasons)));
+        (status, reasons) ->
+            show(status, drafts.open(partnership, security), Map.of(), formData, errors(reasons)));
+  }
+
+  /**
+   * Saves the answers and returns the revision to send. If another edit came in between, that is
+   * the revision that was seen, so that sending is refused.
+   */
+  private int save(OpenDraft open, int seen, PolicyText answered) {
+    if (answered.equals(open.draft().policy())) {
+      return seen;
+    }
+    PolicyDraftCommand revise =
+        new PolicyDraftCommand.ReviseDraft(
+            open.draft().draft().id(), seen, answered.text(), answered.examples());
+    return casework.drafts().execute(open.caller().who(), revise, CommandOptions.now())
+                instanceof Outcome.Done<DraftView> done
+            && done.result().draft().revision() == seen + 1
+        ? seen + 1
+        : seen;
   }
 
   /**
@@ -171,7 +209,16 @@ public class SubmitDraftController {
   }
 
   private Response show(
-      int status, Caller caller, DraftView draft, FormData formData, List<FieldError> errors) {
+      int status,
+      OpenDraft open,
+      Map<String, String> wrongAnswers,
+      FormData formData,
+      List<FieldError> others) {
+    Caller caller = open.caller();
+    DraftView draft = open.draft();
+    DraftReviewer.View review = reviewer.view(open, formData, wrongAnswers);
+    List<FieldError> errors =
+        Stream.concat(QuestionView.errors(review.questions()).stream(), others.stream()).toList();
     return pages.show(
         status,
         "policy/drafts/send.vm",
@@ -183,6 +230,7 @@ public class SubmitDraftController {
             casework.versions().changesNothing(caller.who(), draft),
             casework.versions().changes(caller.who(), draft),
             casework.versions().revertingVersions(caller.who(), draft),
+            review,
             casework.versions().earliestStart(caller.who()),
             formData,
             errors));

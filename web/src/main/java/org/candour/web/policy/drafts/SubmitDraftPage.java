@@ -16,6 +16,7 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.Question;
 import org.candour.web.policy.DraftRevisionToken;
+import org.candour.web.policy.parts.DraftReviewer;
 
 /**
  * View model of the form that sends a draft for approval.
@@ -46,6 +47,7 @@ public record SubmitDraftPage(
     int withdrawn,
     List<RevertingVersionView> undoing,
     List<SentenceChangeView> changes,
+    DraftReviewer.View review,
     ErrorSummary errors) {
   /** The id of the link to the draft's checks page. */
   static final String CHECKS = "checks";
@@ -57,6 +59,7 @@ public record SubmitDraftPage(
       boolean unchanged,
       List<ChangedSentence> changes,
       List<RevertingVersion> undoing,
+      DraftReviewer.View review,
       LocalDate earliest,
       FormData formData,
       List<FieldError> errors) {
@@ -69,7 +72,9 @@ public record SubmitDraftPage(
         Question.Parts.of("from", formData),
         FieldError.messageFor("from", errors),
         formData.text("summary").isEmpty()
-            ? DraftPolicies.summary(changes)
+            ? (review.changes().lines().isEmpty()
+                ? DraftPolicies.summary(changes)
+                : review.changes().suggestion())
             : formData.text("summary"),
         FieldError.messageFor("summary", errors),
         approvers(caller, left),
@@ -79,6 +84,7 @@ public record SubmitDraftPage(
         draft.keepsWithdrawn() ? draft.draft().basedOn() : 0,
         RevertingVersionView.all(undoing),
         SentenceChangeView.all(changes),
+        review,
         ErrorSummary.of(errors));
   }
 

@@ -8,7 +8,6 @@ import org.candour.config.prose.PolicyChanges.Changed;
  *
  * @param undo the URL for undoing it
  * @param again the URL of the form in which it was made
- * @param failing the examples of the changed rules that now fail
  */
 public record ChangeSavedPage(
     String undo,
@@ -17,11 +16,9 @@ public record ChangeSavedPage(
     String back,
     String checks,
     List<Changed> changes,
-    List<String> errors,
-    List<String> failing) {
+    List<String> errors) {
   public ChangeSavedPage {
     changes = List.copyOf(changes);
     errors = List.copyOf(errors);
-    failing = List.copyOf(failing);
   }
 }

@@ -7,13 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.store.policy.PolicyText;
-import org.candour.config.example.ExampleResult;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.prose.PolicyChanges;
 import org.candour.config.prose.PolicyChanges.Changed;
-import org.candour.config.published.DraftPolicies;
-import org.candour.config.repair.DraftExampleRunner;
 
 /**
  * Builds the page shown after a change to the draft: the old and new sentences, and any problems.
@@ -31,7 +28,6 @@ public class ChangeSavedPageFactory {
         is.policy().isPresent() && was.policy().isPresent()
             ? PolicyChanges.between(was.policy().get(), is.policy().get()).all()
             : List.of();
-    List<String> rules = changes.stream().map(Changed::rule).distinct().toList();
     return new ChangeSavedPage(
         draft.url() + "/undo",
         draft.revisionToken(saved),
@@ -39,22 +35,7 @@ public class ChangeSavedPageFactory {
         PolicySectionPageFactory.chapterUrl(draft, request.at()),
         draft.url() + "/checks",
         changes,
-        is.frameworkErrors().stream().map(FormErrorFormatter.of(is, was)::line).toList(),
-        is
-            .framework()
-            .map(
-                read ->
-                    DraftPolicies.backdated(
-                        read, casework.versions().firstEffectiveDate(draft.caller().who())))
-            .map(
-                framework ->
-                    DraftExampleRunner.of(framework, draft.draft().policy().examples())
-                        .failing(rules))
-            .orElse(List.of())
-            .stream()
-            .map(ExampleResult::name)
-            .distinct()
-            .toList());
+        is.frameworkErrors().stream().map(FormErrorFormatter.of(is, was)::line).toList());
   }
 
   /** Returns the URL of the form that was used or, after an addition, of the new section's form. */

@@ -14,7 +14,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.candour.config.edit.YamlEdit;
+import java.util.stream.Stream;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormOption;
@@ -24,13 +24,16 @@ import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 
-/** Adds a review type to the draft by copying an existing one. */
+/** Adds a review type to the draft from blank, or by copying an existing one. */
 @Path("p/{partnership}/policy/draft/another-review")
 @Controller
 @RequestScoped
 public class CopyReviewTypeController {
   private static final String LIKE = "like";
   private static final String NAME = "name";
+
+  /** No review type can have this id. */
+  private static final String BLANK = "_blank";
 
   @Inject DraftLoader drafts;
   @Inject DraftSaver saver;
@@ -58,8 +61,10 @@ public class CopyReviewTypeController {
     FormData formData = new FormData(sent);
     EditablePolicy policy = saver.text(draft, DraftSaver.baseRevision(draft, formData));
     List<PolicyFieldError> errors = new ArrayList<>();
-    if (!policy.layout().has("reviews." + formData.text(LIKE)) || formData.text(LIKE).isEmpty()) {
-      errors.add(new PolicyFieldError(LIKE, "Select the type of review to copy"));
+    boolean blank = formData.is(LIKE, BLANK);
+    if (!blank && !policy.keys("reviews").containsKey(formData.text(LIKE))) {
+      errors.add(
+          new PolicyFieldError(LIKE, "Select a type of review to copy, or start from blank"));
     }
     if (formData.text(NAME).isEmpty()) {
       errors.add(new PolicyFieldError(NAME, "Enter a name for the new type of review"));
@@ -76,12 +81,15 @@ public class CopyReviewTypeController {
                           PolicyFieldView.id(policyFieldError.name()), policyFieldError.says()))
               .toList());
     }
-    YamlEdit.Add copy = ReviewCopy.of(policy, formData.text(LIKE), formData.text(NAME));
+    ReviewCopy.Added copy =
+        blank
+            ? ReviewCopy.blank(policy, formData.text(NAME))
+            : ReviewCopy.of(policy, formData.text(LIKE), formData.text(NAME));
     return saver.save(
         draft,
         formData,
-        copy.applyTo(policy.yaml()),
-        revision -> draft.chaptersUrl() + "/review-" + copy.key().orElse(""),
+        copy.text(),
+        revision -> draft.chaptersUrl() + "/review-" + copy.id(),
         (status, against) -> show(status, drafts.open(partnership, security), formData, against));
   }
 
@@ -110,7 +118,17 @@ public class CopyReviewTypeController {
             draft.revisionToken(draft.draft().draft().revision()),
             List.of(
                 maker.customField(
-                    LIKE, "radios", "Which type of review do you want to copy?", reviews),
+                    LIKE,
+                    "radios",
+                    "What do you want to start from?",
+                    Stream.concat(
+                            Stream.of(new PolicyFormOption(BLANK, "Start from blank", "")),
+                            reviews.stream()
+                                .map(
+                                    review ->
+                                        new PolicyFormOption(
+                                            review.value(), "A copy of: " + review.label(), "")))
+                        .toList()),
                 maker.customField(NAME, "text", "Name of the new type of review", List.of())),
             ErrorSummary.of(errors));
     return pages.show(

@@ -4,7 +4,6 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -12,16 +11,13 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.command.TenantUser;
 import org.candour.application.policy.VersionView;
-import org.candour.application.store.policy.PolicyText;
-import org.candour.config.form.ParsedDraft;
-import org.candour.config.published.DraftPolicies;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.Link;
@@ -30,14 +26,14 @@ import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 
-/** Shows the draft's validation errors, warnings and failing examples, each with its fix. */
+/** Shows the draft's validation errors, warnings and open questions, each with its fix. */
 @Path("p/{partnership}/policy/draft/checks")
 @Controller
 @RequestScoped
 public class DraftChecksController {
   @Inject DraftLoader drafts;
   @Inject DraftSaver saver;
-  @Inject DraftExamplePlayer player;
+  @Inject DraftReviewer reviewer;
   @Inject Casework casework;
   @Inject PageResponses pages;
 
@@ -47,60 +43,37 @@ public class DraftChecksController {
   @GET
   @RateLimited(RateLimit.POLICY)
   public Response look(@Context SecurityContext security) {
-    return show(200, drafts.open(partnership, security), List.of());
+    return show(200, drafts.open(partnership, security), FormData.empty(), Map.of(), List.of());
   }
 
-  /** Applies one fix to a whole group of examples. */
+  /** Applies the answer to one question, with the automatic repairs to the examples. */
   @POST
   @RateLimited(RateLimit.POLICY)
   public Response fix(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
     OpenDraft draft = drafts.openForWrite(partnership, security);
     FormData formData = new FormData(sent);
-    PolicyText policy = saver.policy(draft, DraftSaver.baseRevision(draft, formData));
-    ExampleGroup.Results asked =
-        exampleResults(draft, policy, DraftExamplePlayer.FIX_TIMEOUT)
-            .orElseThrow(NotFoundException::new);
-    String examples =
-        asked.applyFix(formData.text("group"), formData.text("mend"), formData.text("instead"));
-    if (examples.equals(policy.examples())) {
+    if (DraftSaver.baseRevision(draft, formData) != draft.draft().draft().revision()) {
       return show(
-          422,
+          409,
           draft,
+          formData,
+          Map.of(),
           List.of(
               FieldError.input(
                   "",
-                  formData.is("mend", "instead")
-                      ? "Select a replacement"
-                      : "These examples cannot be fixed that way. Choose another option, or change"
-                          + " the policy again.")));
+                  "The draft has changed since you opened this page. Check the questions and answer again")));
     }
-    return saver.save(
+    DraftReviewer.Answered answered = reviewer.answer(draft, formData, false);
+    if (!answered.errors().isEmpty()) {
+      return show(422, draft, formData, answered.errors(), List.of());
+    }
+    return saver.saveAnswers(
         draft,
         formData,
-        new PolicyText(policy.text(), examples),
+        answered.policy(),
         revision -> draft.url() + "/checks",
-        (status, errors) -> show(status, drafts.open(partnership, security), errors));
-  }
-
-  /**
-   * Returns the results of the examples, or empty while they are running or if they cannot be run.
-   */
-  private Optional<ExampleGroup.Results> exampleResults(
-      OpenDraft draft, PolicyText policy, Duration timeout) {
-    ParsedDraft read = drafts.read(draft.caller(), policy.text());
-    return read.framework()
-        .map(
-            framework ->
-                DraftPolicies.backdated(
-                    framework, casework.versions().firstEffectiveDate(draft.caller().who())))
-        .flatMap(
-            framework ->
-                player
-                    .faults(framework, read.examples(), policy, timeout)
-                    .map(
-                        problems ->
-                            new ExampleGroup.Results(
-                                draft, framework, policy.examples(), problems)));
+        (status, errors) ->
+            show(status, drafts.open(partnership, security), formData, Map.of(), errors));
   }
 
   /** Returns what blocks the draft from being sent, apart from errors in its text. */
@@ -137,18 +110,26 @@ public class DraftChecksController {
     return blockers;
   }
 
-  private Response show(int status, OpenDraft draft, List<FieldError> errors) {
-    Optional<ExampleGroup.Results> asked =
-        exampleResults(draft, draft.draft().policy(), DraftExamplePlayer.PAGE_TIMEOUT);
+  private Response show(
+      int status,
+      OpenDraft draft,
+      FormData formData,
+      Map<String, String> wrong,
+      List<FieldError> others) {
+    DraftReviewer.View review = reviewer.view(draft, formData, wrong);
+    List<FieldError> errors =
+        Stream.concat(others.stream(), QuestionView.errors(review.questions()).stream()).toList();
+    List<Link> blockers = blockers(draft);
+    if (review.needsTextEditor()) {
+      blockers.add(
+          Link.to(
+              "Some examples cannot be read or run. Fix them in the text editor.",
+              draft.url() + "/text?what=examples"));
+    }
     return pages.show(
         status,
         "policy/parts/checks.vm",
         draft.page("Check the draft").failing(!errors.isEmpty()),
-        DraftChecksPage.of(
-            draft,
-            blockers(draft),
-            asked.isEmpty() && draft.read().framework().isPresent(),
-            asked.map(ExampleGroup.Results::all).orElse(List.of()),
-            ErrorSummary.of(errors)));
+        DraftChecksPage.of(draft, blockers, review, ErrorSummary.of(errors)));
   }
 }

@@ -11,7 +11,7 @@ import org.candour.web.form.ErrorSummary;
  * it is sent.
  *
  * @param blockers the problems with the draft as a whole, each with a link
- * @param examplesRunning whether its examples are still running
+ * @param review its changes and open questions
  */
 public record DraftChecksPage(
     String action,
@@ -20,19 +20,14 @@ public record DraftChecksPage(
     List<Link> blockers,
     List<ProblemView> frameworkErrors,
     List<ProblemView> warnings,
-    boolean examplesRunning,
-    List<ExampleGroup> groups,
+    DraftReviewer.View review,
     ErrorSummary errors) {
 
   /** One problem, with a link to where it can be fixed. */
   public record ProblemView(String where, String says, String fix, String href) {}
 
   static DraftChecksPage of(
-      OpenDraft draft,
-      List<Link> blockers,
-      boolean examplesRunning,
-      List<ExampleGroup> groups,
-      ErrorSummary errors) {
+      OpenDraft draft, List<Link> blockers, DraftReviewer.View review, ErrorSummary errors) {
     FormErrorFormatter formatter = draft.plainChecks();
     return new DraftChecksPage(
         draft.url() + "/checks",
@@ -40,9 +35,11 @@ public record DraftChecksPage(
         draft.revisionToken(draft.draft().draft().revision()),
         blockers,
         draft.frameworkErrors().stream().map(error -> errors(draft, formatter, error)).toList(),
-        draft.read().warnings().stream().map(error -> errors(draft, formatter, error)).toList(),
-        examplesRunning,
-        groups,
+        draft.read().warnings().stream()
+            .filter(warning -> warning.kind() != FrameworkError.Kind.DROPPED_WHEN_CLOSED)
+            .map(error -> errors(draft, formatter, error))
+            .toList(),
+        review,
         errors);
   }
 

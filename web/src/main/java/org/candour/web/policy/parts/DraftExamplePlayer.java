@@ -10,21 +10,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.candour.application.store.policy.PolicyText;
-import org.candour.config.example.ExampleSuite;
-import org.candour.config.repair.ExampleProblems;
-import org.candour.domain.framework.Framework;
+import org.candour.config.review.DraftReview;
 
 /**
  * Runs the examples of drafts on one background thread. Hundreds of examples take seconds, so pages
- * wait only briefly. Recent results are cached by text.
+ * wait for a limited time. Recent results are cached by text.
  */
 @ApplicationScoped
 public class DraftExamplePlayer {
-  private static final int CACHE_SIZE = 16;
+  private static final int CACHE_SIZE = 8;
 
   /** How long a page waits for the results. A fix, which needs them, waits longer. */
-  static final Duration PAGE_TIMEOUT = Duration.ofMillis(1500);
+  static final Duration PAGE_TIMEOUT = Duration.ofSeconds(15);
 
   static final Duration FIX_TIMEOUT = Duration.ofSeconds(45);
 
@@ -36,33 +35,30 @@ public class DraftExamplePlayer {
             return thread;
           });
 
-  private final Map<PolicyText, CompletableFuture<ExampleProblems>> results =
+  private final Map<Run, CompletableFuture<DraftReview>> results =
       new LinkedHashMap<>(CACHE_SIZE, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(
-            Map.Entry<PolicyText, CompletableFuture<ExampleProblems>> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Run, CompletableFuture<DraftReview>> eldest) {
           return size() > CACHE_SIZE;
         }
       };
 
+  private record Run(String base, PolicyText policy) {}
+
   /**
-   * Returns the problems with a policy's examples, or empty if they are still running after the
-   * timeout.
+   * Returns the review of a draft, or empty if its examples are still running after the timeout.
    *
-   * @param own the examples embedded in the policy text
+   * @param base the text of the version that it amends
    */
-  Optional<ExampleProblems> faults(
-      Framework framework, ExampleSuite own, PolicyText policy, Duration timeout) {
-    CompletableFuture<ExampleProblems> run;
+  Optional<DraftReview> review(
+      String base, PolicyText policy, Supplier<DraftReview> review, Duration timeout) {
+    CompletableFuture<DraftReview> run;
     synchronized (results) {
       run =
           results.computeIfAbsent(
-              policy,
-              policyText ->
-                  CompletableFuture.supplyAsync(
-                      () -> ExampleProblems.of(framework, own, policyText), executor));
+              new Run(base, policy), key -> CompletableFuture.supplyAsync(review, executor));
     }
     return run.thenApply(Optional::of)
         .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS)

@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
@@ -16,7 +17,10 @@ import org.candour.application.request.PolicyTextService;
 import org.candour.application.store.policy.PolicyText;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
+import org.candour.config.form.ParsedDraft;
+import org.candour.config.form.SharedRule;
 import org.candour.config.prose.PlainPolicy;
+import org.candour.config.review.DraftQuestions;
 import org.candour.web.common.PageResponses;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
@@ -66,12 +70,58 @@ public class DraftSaver {
   }
 
   /**
-   * Saves the policy and its examples.
+   * Saves the policy and its examples. New wording for a shared rule applies only to the section
+   * that was edited. If the edit raises questions, the author is asked them before going on.
    *
    * @param done returns the redirect URL for the new revision
    * @param again shows the form again with the given status and errors
    */
   public Response save(
+      OpenDraft draft,
+      FormData formData,
+      PolicyText policy,
+      IntFunction<String> done,
+      BiFunction<Integer, List<FieldError>, Response> again) {
+    ParsedDraft seen =
+        drafts.read(draft.caller(), policy(draft, baseRevision(draft, formData)).text());
+    SharedRule.Confined edit =
+        seen.text()
+            .flatMap(
+                before ->
+                    EditablePolicy.of(policy.text())
+                        .map(after -> SharedRule.confine(before, after, formData.text("at"))))
+            .orElse(new SharedRule.Confined(policy.text(), Map.of()));
+    return saveAnswers(
+        draft,
+        formData,
+        new PolicyText(edit.text(), policy.examples()),
+        revision -> {
+          RaisedQuestions raised =
+              new RaisedQuestions(revision, edit.detached(), done.apply(revision));
+          return revision > draft.draft().draft().revision()
+                  && !questions(draft, raised).all().isEmpty()
+              ? raised.url(draft)
+              : raised.next();
+        },
+        again);
+  }
+
+  /** Returns the questions that one save raised. */
+  DraftQuestions questions(OpenDraft draft, RaisedQuestions raised) {
+    ParsedDraft after = drafts.read(draft.caller(), policy(draft, raised.revision()).text());
+    DraftQuestions questions =
+        DraftQuestions.raisedBy(
+            draft.base(),
+            drafts.read(draft.caller(), policy(draft, raised.revision() - 1).text()),
+            after);
+    return after
+        .text()
+        .map(text -> questions.withSharedRules(text, raised.detached()))
+        .orElse(questions);
+  }
+
+  /** Saves exactly these texts, and asks nothing further. */
+  Response saveAnswers(
       OpenDraft draft,
       FormData formData,
       PolicyText policy,

@@ -94,6 +94,11 @@ public class SectionRemovalController {
             meetings(draft, at),
             out.kept(),
             out.notes(),
+            at.matches("agencies\\.[^.]+")
+                ? draft.url()
+                    + "/merge?organisation="
+                    + Urls.encode(at.substring(at.indexOf('.') + 1))
+                : "",
             ErrorSummary.of(errors));
     return pages.show(
         status, "policy/parts/removal.vm", draft.page("Remove").failing(!errors.isEmpty()), page);

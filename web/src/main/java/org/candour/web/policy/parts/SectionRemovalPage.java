@@ -12,6 +12,7 @@ import org.candour.web.form.ErrorSummary;
  * @param meetings its scheduled meetings
  * @param kept the rules that remain because other sections use them
  * @param notes the comments in the text that are removed with it
+ * @param merge the URL for merging it instead; empty unless it is an organisation
  */
 public record SectionRemovalPage(
     String action,
@@ -25,4 +26,5 @@ public record SectionRemovalPage(
     List<Link> meetings,
     List<String> kept,
     List<String> notes,
+    String merge,
     ErrorSummary errors) {}

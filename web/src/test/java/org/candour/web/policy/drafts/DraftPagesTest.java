@@ -31,6 +31,9 @@ import org.candour.application.store.policy.DraftRow;
 import org.candour.application.store.policy.PolicyText;
 import org.candour.application.store.policy.RevisionRow;
 import org.candour.config.BundledFrameworks;
+import org.candour.config.review.ChangeLine;
+import org.candour.config.review.Departure;
+import org.candour.config.review.WordingMismatch;
 import org.candour.domain.body.Actor;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryMetadata;
@@ -49,7 +52,9 @@ import org.candour.web.common.Link;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
+import org.candour.web.policy.ChangeSummary;
 import org.candour.web.policy.DraftRevisionToken;
+import org.candour.web.policy.parts.DraftReviewer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -303,6 +308,51 @@ class DraftPagesTest {
   }
 
   @Test
+  void head_the_approval_page_with_a_weakened_national_rule() {
+    ChangeSummary summary =
+        new ChangeSummary(
+            List.of(
+                new Departure(
+                    "KE-H-01",
+                    "Notify within 5 working days.",
+                    "",
+                    List.of("Notice: 5 → 50 working days"),
+                    Optional.empty(),
+                    false)),
+            List.of(
+                new ChangeLine(
+                    "Returns: 10 → 7 working days",
+                    ChangeLine.Risk.MAKES_OVERDUE,
+                    "1 live case becomes overdue")),
+            List.of(
+                new WordingMismatch(
+                    "KE-H-02", "", "Your document says 10.", "Within 10 days.", "")),
+            "");
+    String html =
+        page(
+            "proposal.vm",
+            ProposalPage.of(
+                caller(),
+                version(Status.WAITS, true),
+                false,
+                new ProposalPage.Impact(CHANGES, List.of(), Optional.empty(), List.of(), summary),
+                FormData.empty(),
+                List.of()));
+
+    org.assertj.core.api.Assertions.assertThat(html)
+        .containsSubsequence(
+            "This version changes a national rule",
+            "5 → 50 working days",
+            "No reason was given",
+            "Returns: 10 → 7 working days",
+            "1 live case becomes overdue",
+            "Your document says 10.",
+            "Sent by",
+            "<details",
+            "Checksum (SHA-256)");
+  }
+
+  @Test
   void offer_approval_only_to_approvers() {
     String may =
         page(
@@ -312,7 +362,11 @@ class DraftPagesTest {
                 version(Status.WAITS, true),
                 false,
                 new ProposalPage.Impact(
-                    CHANGES, List.of("“Three are enough” is new."), Optional.of(KEPT), UNDOING),
+                    CHANGES,
+                    List.of("“Three are enough” is new."),
+                    Optional.of(KEPT),
+                    UNDOING,
+                    ChangeSummary.none()),
                 FormData.empty(),
                 List.of()));
     assertTrue(may.contains("value=\"approve\""), may);
@@ -328,7 +382,8 @@ class DraftPagesTest {
                 caller(),
                 version(Status.WAITS, false),
                 true,
-                new ProposalPage.Impact(CHANGES, List.of(), Optional.empty(), List.of()),
+                new ProposalPage.Impact(
+                    CHANGES, List.of(), Optional.empty(), List.of(), ChangeSummary.none()),
                 FormData.empty(),
                 List.of()));
     assertFalse(not.contains("value=\"approve\""), not);
@@ -394,6 +449,7 @@ class DraftPagesTest {
             unchanged,
             CHANGES,
             UNDOING,
+            DraftReviewer.View.none(),
             LondonTime.dayOf(NOW).plusDays(1),
             FormData.empty(),
             errors));

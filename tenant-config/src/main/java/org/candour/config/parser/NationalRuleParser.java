@@ -1,0 +1,35 @@
+package org.candour.config.parser;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.config.yaml.YamlNode;
+
+/**
+ * Reads which rules are national, and the reasons for departing from them. The ids need not
+ * resolve, because a removed rule keeps its mark and its reason.
+ */
+public record NationalRuleParser(YamlNode.Keys root) {
+  public static final String DOCUMENTS = "national documents";
+  public static final String RULES = "national rules";
+  public static final String DEPARTURES = "departures";
+
+  boolean isNational(String rule, String cites) {
+    return texts(RULES).anyMatch(rule::equals)
+        || texts(DOCUMENTS).anyMatch(cites.split(",", -1)[0]::equals);
+  }
+
+  Optional<String> departure(String rule) {
+    return root.at(DEPARTURES).orElse(null) instanceof YamlNode.Keys reasons
+            && reasons.at(rule).orElse(null) instanceof YamlNode.Text reason
+        ? Optional.of(reason.text())
+        : Optional.empty();
+  }
+
+  private Stream<String> texts(String key) {
+    return root.at(key).stream()
+        .flatMap(
+            node -> node instanceof YamlNode.Items items ? items.items().stream() : Stream.of(node))
+        .flatMap(
+            node -> node instanceof YamlNode.Text text ? Stream.of(text.text()) : Stream.empty());
+  }
+}

@@ -1,0 +1,102 @@
+package org.candour.config.review;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.candour.application.casemigration.LiveCaseEffects;
+import org.candour.engine.dryrun.CaseDifference;
+
+/**
+ * One change that a draft makes, for its approver.
+ *
+ * @param effect what it would do to live cases that were moved to the new version; empty if nothing
+ */
+public record ChangeLine(String text, Risk risk, String effect) {
+  private static final int MAX_SUMMARY_LINES = 12;
+
+  /** Why a change deserves attention, most serious first. */
+  public enum Risk {
+    NATIONAL_RULE,
+    MAKES_OVERDUE,
+    REMOVAL,
+    AFFECTS_CASES,
+    SETTING,
+    ADDITION,
+    WORDING
+  }
+
+  /**
+   * A change before its effect is known.
+   *
+   * @param causes tests whether a difference in a live case is due to it
+   */
+  record Found(String text, Risk risk, Predicate<CaseDifference> causes) {}
+
+  static List<ChangeLine> ranked(List<Found> changes, Optional<LiveCaseEffects> effects) {
+    List<List<CaseDifference>> cases = effects.map(LiveCaseEffects::cases).orElse(List.of());
+    List<Found> all = new ArrayList<>(changes);
+    cases.stream()
+        .flatMap(List::stream)
+        .filter(
+            difference -> changes.stream().noneMatch(change -> change.causes().test(difference)))
+        .map(CaseDifference::step)
+        .distinct()
+        .forEach(
+            step ->
+                all.add(
+                    new Found(
+                        "“" + step + "” is affected by the other changes",
+                        Risk.AFFECTS_CASES,
+                        difference ->
+                            difference.step().equals(step)
+                                && changes.stream()
+                                    .noneMatch(change -> change.causes().test(difference)))));
+    return all.stream()
+        .map(change -> of(change, cases))
+        .sorted(Comparator.comparing(ChangeLine::risk))
+        .toList();
+  }
+
+  private static ChangeLine of(Found change, List<List<CaseDifference>> cases) {
+    long affected = count(cases, change.causes());
+    long overdue = count(cases, change.causes().and(CaseDifference::overdue));
+    List<String> effect = new ArrayList<>();
+    Risk risk = affected > 0 ? Risk.AFFECTS_CASES : change.risk();
+    if (overdue > 0) {
+      risk = Risk.MAKES_OVERDUE;
+      effect.add(
+          overdue + (overdue == 1 ? " live case becomes" : " live cases become") + " overdue");
+    }
+    if (affected > overdue) {
+      long others = affected - overdue;
+      effect.add(
+          others
+              + (overdue > 0 ? " more" : "")
+              + (others == 1 ? " live case changes" : " live cases change"));
+    }
+    return new ChangeLine(
+        change.text(), Collections.min(List.of(risk, change.risk())), String.join(" and ", effect));
+  }
+
+  private static long count(List<List<CaseDifference>> cases, Predicate<CaseDifference> test) {
+    return cases.stream().filter(differences -> differences.stream().anyMatch(test)).count();
+  }
+
+  /**
+   * Returns the suggested summary of a version. Effects are left out, because they soon go stale.
+   */
+  public static String summary(List<ChangeLine> lines) {
+    String listed =
+        lines.stream()
+            .limit(MAX_SUMMARY_LINES)
+            .map(line -> line.text().replaceFirst("\\.?$", "."))
+            .collect(Collectors.joining("\n"));
+    return lines.size() > MAX_SUMMARY_LINES
+        ? listed + "\nAnd " + (lines.size() - MAX_SUMMARY_LINES) + " more changes."
+        : listed;
+  }
+}

@@ -1,0 +1,38 @@
+package org.candour.config.review;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.config.parser.NationalRuleParser;
+import org.candour.domain.rule.Reason;
+
+/**
+ * A national rule that a draft weakens or removes.
+ *
+ * @param says the rule's wording in the base version
+ * @param at the document path of the first section affected
+ * @param changes what was done to it, one line each
+ * @param reason the author's reason; empty if none has been given in this draft
+ * @param ownerOnly whether it only passes to a different person or group
+ */
+public record Departure(
+    String rule,
+    String says,
+    String at,
+    List<String> changes,
+    Optional<String> reason,
+    boolean ownerOnly) {
+  public Departure {
+    changes = List.copyOf(changes);
+  }
+
+  /** Returns the refusal for sending the draft with no reason. */
+  public Reason refusal() {
+    return Reason.input(
+            NationalRuleParser.DEPARTURES,
+            "A national rule is weakened without a reason. " + String.join(". ", changes) + ".")
+        .withRemedy(
+            "Give the reason in the editor, or add it to the text under “departures” as “"
+                + rule
+                + "”.");
+  }
+}

@@ -1,0 +1,99 @@
+package org.candour.config.review;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.casemigration.LiveCaseEffects;
+import org.candour.config.UploadContext;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.ParsedDraft;
+import org.candour.config.prose.PolicyChanges;
+import org.candour.domain.framework.Framework;
+import org.jspecify.annotations.Nullable;
+
+/** A valid draft beside the version that it amends. */
+public final class DraftComparison {
+  private final ParsedDraft base;
+  private final ParsedDraft draft;
+  private final ParsedDraft merged;
+  private @Nullable List<PolicyChanges.Changed> sentences;
+
+  private DraftComparison(ParsedDraft base, ParsedDraft draft) {
+    this.base = base;
+    this.draft = draft;
+    EditablePolicy old = base.text().orElseThrow();
+    this.merged =
+        Optional.of(OrganisationMerge.applyAll(old, text()).yaml())
+            .filter(yaml -> !yaml.equals(old.yaml()))
+            .map(yaml -> ParsedDraft.of(yaml, UploadContext.unknown()))
+            .filter(DraftComparison::isValid)
+            .orElse(base);
+  }
+
+  /** Compares two parsed texts; empty while either has errors. */
+  public static Optional<DraftComparison> of(ParsedDraft base, ParsedDraft draft) {
+    return isValid(base) && isValid(draft)
+        ? Optional.of(new DraftComparison(base, draft))
+        : Optional.empty();
+  }
+
+  public static Optional<DraftComparison> of(String base, String draft) {
+    return of(
+        ParsedDraft.of(base, UploadContext.unknown()),
+        ParsedDraft.of(draft, UploadContext.unknown()));
+  }
+
+  private static boolean isValid(ParsedDraft parsed) {
+    return parsed.framework().isPresent()
+        && parsed.policy().isPresent()
+        && parsed.text().isPresent();
+  }
+
+  /** Returns the national rules that the draft weakens or removes. */
+  public List<Departure> departures() {
+    return new NationalRules(oldFramework(), oldText(), framework(), text()).departures();
+  }
+
+  /** Returns the rules whose wording the draft leaves at odds with their settings. */
+  public List<WordingMismatch> mismatches() {
+    return WordingMismatch.between(
+        merged.policy().orElseThrow(), draft.policy().orElseThrow(), text(), sentences());
+  }
+
+  /** Returns one line for each change, riskiest first. */
+  public List<ChangeLine> lines(Optional<LiveCaseEffects> effects) {
+    return ChangeLine.ranked(new ChangeFinder(this).all(), effects);
+  }
+
+  List<PolicyChanges.Changed> sentences() {
+    if (sentences == null) {
+      sentences =
+          PolicyChanges.between(merged.policy().orElseThrow(), draft.policy().orElseThrow()).all();
+    }
+    return sentences;
+  }
+
+  ParsedDraft base() {
+    return base;
+  }
+
+  ParsedDraft draft() {
+    return draft;
+  }
+
+  Framework framework() {
+    return draft.framework().orElseThrow();
+  }
+
+  EditablePolicy text() {
+    return draft.text().orElseThrow();
+  }
+
+  /** Returns the base version after the draft's mergers, which are reported separately. */
+  Framework oldFramework() {
+    return merged.framework().orElseThrow();
+  }
+
+  EditablePolicy oldText() {
+    return merged.text().orElseThrow();
+  }
+}

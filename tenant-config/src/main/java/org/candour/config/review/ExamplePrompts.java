@@ -1,0 +1,346 @@
+package org.candour.config.review;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.config.edit.YamlLayout;
+import org.candour.config.error.FrameworkError;
+import org.candour.config.example.ExampleResult;
+import org.candour.config.form.FormErrorFormatter;
+import org.candour.config.prose.PolicyChanges;
+import org.candour.config.repair.BrokenExampleGroup;
+import org.candour.config.repair.DraftExampleRunner;
+import org.candour.config.repair.ExampleFixer;
+import org.candour.config.repair.ExampleProblems;
+import org.candour.config.repair.ExampleRemoval;
+import org.candour.config.repair.FailingExampleGroup;
+import org.candour.config.repair.ReferenceReplacement;
+import org.candour.config.review.DraftQuestion.Choice;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.LondonTime;
+
+/** Asks one question for each result of the examples that a draft changes. */
+final class ExamplePrompts {
+  static final String NO = "no";
+  private static final String YES = "yes";
+  private static final String REPLACE = "replace:";
+  private static final Choice NOT_INTENDED = new Choice(NO, "No, I will change the policy");
+  private static final Pattern DAY = Pattern.compile("\\d{4}-\\d{2}-\\d{2}");
+  private static final Map<String, String> STATES =
+      Map.of(
+          "open",
+          "ready to start",
+          "waits",
+          "waiting for an earlier step",
+          "met",
+          "completed",
+          "not asked",
+          "not needed");
+
+  private final DraftComparison comparison;
+  private final ExampleRepair repair;
+  private final Framework framework;
+  private final FormErrorFormatter names;
+  private final Optional<YamlLayout> layout;
+
+  ExamplePrompts(DraftComparison comparison, ExampleRepair repair) {
+    this.comparison = comparison;
+    this.repair = repair;
+    this.framework = repair.framework();
+    this.names = FormErrorFormatter.of(comparison.draft(), comparison.base());
+    this.layout =
+        repair.problems().equals(ExampleProblems.none())
+            ? Optional.empty()
+            : YamlLayout.of(repair.examples());
+  }
+
+  List<Prompt> all() {
+    if (layout.isEmpty()) {
+      return List.of();
+    }
+    List<BrokenExampleGroup> broken =
+        broken(repair.examples(), repair.problems().frameworkErrors());
+    Set<String> lost =
+        broken.stream().flatMap(group -> group.examples().stream()).collect(Collectors.toSet());
+    Map<String, List<ExampleResult>> groups = new LinkedHashMap<>();
+    Set<String> changed =
+        comparison.sentences().stream()
+            .map(PolicyChanges.Changed::rule)
+            .collect(Collectors.toSet());
+    for (ExampleResult result : repair.problems().failing()) {
+      String path = result.place().path();
+      boolean fixedWithAnother =
+          lost.stream()
+              .anyMatch(
+                  at ->
+                      PolicyTree.within(path, at)
+                          || PolicyTree.within(result.barred().orElse(""), at));
+      if (!fixedWithAnother && layout.get().has(path)) {
+        groups.computeIfAbsent(cause(result, changed), cause -> new ArrayList<>()).add(result);
+      }
+    }
+    return Stream.concat(
+            broken.stream().filter(group -> !group.examples().isEmpty()).map(this::prompt),
+            groups.entrySet().stream().map(group -> prompt(group.getKey(), group.getValue())))
+        .toList();
+  }
+
+  private List<BrokenExampleGroup> broken(String examples, List<FrameworkError> errors) {
+    return BrokenExampleGroup.groups(errors, examples, comparison.base().text(), comparison.text());
+  }
+
+  /** Steps that now wait are one result. Anything else is put down to a rule. */
+  private static String cause(ExampleResult result, Set<String> changed) {
+    boolean order =
+        !result.now().isEmpty()
+            && result.now().keySet().stream()
+                .allMatch(key -> key.size() == 2 && key.get(0).equals("steps"));
+    return order ? "order" : FailingExampleGroup.groups(List.of(result), changed).get(0).rule();
+  }
+
+  private Prompt prompt(String cause, List<ExampleResult> results) {
+    ExampleResult clearest =
+        results.stream().min(Comparator.comparing(ExamplePrompts::obscurity)).orElseThrow();
+    FailingExampleGroup group = new FailingExampleGroup(cause, results);
+    List<String> unfixable =
+        results.stream()
+            .filter(result -> !group.acceptable().contains(result))
+            .map(result -> result.place().path())
+            .toList();
+    int removed =
+        ExampleRemoval.of(repair.examples(), unfixable).map(ExampleRemoval::count).orElse(0);
+    int updated = results.size() - unfixable.size();
+    String effect =
+        Stream.of(
+                updated == 0 ? "" : "update " + count(updated),
+                removed == 0 ? "" : "remove " + count(removed) + " that can no longer run")
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining(" and "));
+    Stream<String> others =
+        results.stream()
+            .filter(result -> cause.equals("order"))
+            .map(this::describe)
+            .distinct()
+            .filter(line -> !line.equals(describe(clearest)))
+            .limit(5);
+    Set<String> ids = results.stream().map(ExampleResult::id).collect(Collectors.toSet());
+    return new Prompt(
+        new DraftQuestion(
+            "result:" + cause,
+            DraftQuestion.Kind.EXAMPLES,
+            describe(clearest) + " Is that intended?",
+            Stream.concat(
+                    Stream.of("From the example “" + clearest.name() + "”.")
+                        .filter(line -> !describe(clearest).contains(clearest.name())),
+                    others)
+                .toList(),
+            comparison.text().ruleDefinitionPath(cause).orElse(""),
+            List.of(new Choice(YES, "Yes, " + effect), NOT_INTENDED),
+            "",
+            "",
+            true),
+        (examples, answer) -> accept(examples, cause, ids));
+  }
+
+  private static int obscurity(ExampleResult result) {
+    List<String> kinds = List.of("due", "quorum", "steps", "refused");
+    return result.now().keySet().stream()
+        .filter(key -> !key.isEmpty() && kinds.contains(key.get(0)))
+        .mapToInt(key -> kinds.indexOf(key.get(0)))
+        .min()
+        .orElse(result.now().isEmpty() ? kinds.size() + 1 : kinds.size());
+  }
+
+  /**
+   * A meeting that was meant to be quorate gets its missing members, so that it still tests that.
+   */
+  private String accept(String examples, String cause, Set<String> ids) {
+    if (examples.isBlank()) {
+      return examples;
+    }
+    Function<String, FailingExampleGroup> failing =
+        text ->
+            new FailingExampleGroup(cause, DraftExampleRunner.of(framework, text).failingOf(ids));
+    String attended = examples;
+    FailingExampleGroup group = failing.apply(examples);
+    if (new ExampleFixer(framework, examples).hasQuorumFailure(group)) {
+      attended = new ExampleFixer(framework, examples).addMissingAttendees(group);
+      group = failing.apply(attended);
+    }
+    String accepted = new ExampleFixer(framework, attended).acceptOutcomes(group);
+    return without(accepted, failing.apply(accepted).paths());
+  }
+
+  private static String without(String examples, List<String> paths) {
+    return paths.isEmpty()
+        ? examples
+        : ExampleRemoval.of(examples, paths).map(ExampleRemoval::text).orElse(examples);
+  }
+
+  private String describe(ExampleResult result) {
+    String then = ExampleEdits.expectations(layout.orElseThrow(), result);
+    Map<List<String>, Object> now =
+        new TreeMap<>(Comparator.comparing(key -> String.join(".", key)));
+    now.putAll(result.now());
+    for (Map.Entry<List<String>, Object> entry : now.entrySet()) {
+      List<String> key = entry.getKey();
+      String was =
+          layout
+              .orElseThrow()
+              .value(then + "." + String.join(".", key))
+              .map(Object::toString)
+              .orElse("");
+      String is = entry.getValue().toString();
+      switch (key.isEmpty() ? "" : key.get(0)) {
+        case "due" -> {
+          return limitOf(key.get(1)) + ": due " + dates(was) + " before, " + dates(is) + " now.";
+        }
+        case "quorum" -> {
+          return bodyOf(result)
+              + "The same meeting "
+              + (was.equals("not set") ? "needed no quorum" : "was " + was)
+              + " before, and "
+              + (is.equals("not set") ? "needs no quorum" : "is " + is)
+              + " now.";
+        }
+        case "steps" -> {
+          return "“"
+              + names.value(key.get(1))
+              + "” was "
+              + STATES.getOrDefault(was, was)
+              + " before, and is "
+              + STATES.getOrDefault(is, is)
+              + " now.";
+        }
+        case "refused" -> {
+          return is.equals("[]")
+              ? "“" + result.name() + "”: this was refused before, and is allowed now."
+              : "“"
+                  + result.name()
+                  + "”: this is now refused"
+                  + (was.isEmpty() ? "." : " for a different reason.")
+                  + reason(result);
+        }
+        default -> {
+          // A later difference may be easier to explain.
+        }
+      }
+    }
+    return now.isEmpty()
+        ? "“" + result.name() + "” can no longer happen." + reason(result)
+        : names
+            .withDisplayNames(result.differences().get(0))
+            .replaceFirst(": expected (.*), but it is (.*)\\.$", ": $1 before, $2 now.");
+  }
+
+  private String reason(ExampleResult result) {
+    String difference = result.differences().get(0);
+    return " "
+        + names.withDisplayNames(
+            difference
+                .substring(difference.indexOf(": ") + 1)
+                .strip()
+                .replaceFirst("(?s)(?<=\\.) [A-Z“].*", ""));
+  }
+
+  private String bodyOf(ExampleResult result) {
+    return framework.bodies().values().stream()
+        .filter(
+            body ->
+                body.quorumRule()
+                    .filter(rule -> result.about().contains(rule.id().value()))
+                    .isPresent())
+        .findFirst()
+        .map(body -> body.body().name() + ". ")
+        .orElse("");
+  }
+
+  private String limitOf(String rule) {
+    return Stream.of(framework, comparison.oldFramework())
+        .flatMap(version -> version.pathways().stream())
+        .flatMap(review -> review.steps().stream())
+        .filter(
+            step ->
+                step.limits().stream().anyMatch(limit -> limit.rule().id().value().equals(rule)))
+        .findFirst()
+        .map(Step::name)
+        .orElse("A deadline");
+  }
+
+  private static String dates(String written) {
+    return written.isEmpty()
+        ? "on no date"
+        : DAY.matcher(written).replaceAll(day -> LondonTime.format(LocalDate.parse(day.group())));
+  }
+
+  private static String count(int examples) {
+    return examples == 1 ? "1 example" : examples + " examples";
+  }
+
+  private Prompt prompt(BrokenExampleGroup group) {
+    List<Choice> choices = new ArrayList<>();
+    group
+        .replacements(comparison.text())
+        .forEach(
+            option ->
+                choices.add(
+                    new Choice(
+                        REPLACE + option.value(),
+                        "Yes, use “" + option.label() + "” in its examples")));
+    int removed =
+        ExampleRemoval.of(repair.examples(), group.places()).map(ExampleRemoval::count).orElse(0);
+    choices.add(new Choice(YES, "Yes, remove " + count(removed)));
+    choices.add(NOT_INTENDED);
+    String what =
+        group.kind().isEmpty()
+            ? "An example no longer fits the policy."
+            : group.id().isEmpty()
+                ? "A rule that the examples test is no longer in the policy."
+                : "“" + names.value(group.id()) + "” is no longer in the policy.";
+    String id = group.kind().isEmpty() ? group.places().get(0) : group.kind() + ":" + group.id();
+    return new Prompt(
+        new DraftQuestion(
+            "removed:" + id,
+            DraftQuestion.Kind.EXAMPLES,
+            what + " Is that intended?",
+            group.kind().isEmpty()
+                ? group.frameworkErrors().stream().limit(1).map(names::message).toList()
+                : List.of(),
+            "",
+            choices,
+            "",
+            "",
+            true),
+        (examples, answer) ->
+            examples.isBlank()
+                ? examples
+                : broken(examples, DraftExampleRunner.of(framework, examples).frameworkErrors())
+                    .stream()
+                    .filter(now -> now.kind().equals(group.kind()) && now.id().equals(group.id()))
+                    .findFirst()
+                    .map(
+                        now ->
+                            answer.choice().equals(YES)
+                                ? without(examples, now.places())
+                                : now.withReplacement(
+                                    examples,
+                                    ReferenceReplacement.of(
+                                        comparison.base().text(),
+                                        comparison.text(),
+                                        now.list(),
+                                        now.id(),
+                                        answer.choice().substring(REPLACE.length()))))
+                    .orElse(examples));
+  }
+}

@@ -1,0 +1,219 @@
+package org.candour.config.review;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.SharedRule;
+import org.candour.config.lint.UnreachableSteps;
+import org.candour.config.parser.NationalRuleParser;
+import org.candour.config.review.DraftQuestion.Choice;
+import org.candour.config.review.DraftQuestion.Kind;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+
+/** Builds the questions about a draft's rules and steps. */
+final class PolicyPrompts {
+  private static final String EVERYWHERE = "everywhere";
+  private static final String HERE = "here";
+  private static final String KEEP = "keep";
+  private static final int MAX_LISTED = 8;
+
+  private PolicyPrompts() {}
+
+  /**
+   * Returns the questions, those about national rules first.
+   *
+   * @param withOwners whether to ask about national rules that only pass to another person or group
+   */
+  static List<Prompt> of(DraftComparison comparison, boolean withOwners) {
+    return Stream.of(
+            comparison.departures().stream()
+                .filter(
+                    departure ->
+                        departure.reason().isEmpty() && (withOwners || !departure.ownerOnly()))
+                .map(departure -> national(comparison, departure)),
+            comparison.framework().pathways().stream().flatMap(PolicyPrompts::dropped),
+            comparison.mismatches().stream().map(mismatch -> wording(comparison.text(), mismatch)))
+        .flatMap(prompts -> prompts)
+        .toList();
+  }
+
+  private static Prompt national(DraftComparison comparison, Departure departure) {
+    return new Prompt(
+        new DraftQuestion(
+            "national:" + departure.rule(),
+            Kind.NATIONAL_RULE,
+            departure.ownerOnly()
+                ? "This changes who carries out a national rule"
+                : "This weakens or removes a national rule",
+            Stream.concat(
+                    departure.changes().stream().limit(MAX_LISTED),
+                    Stream.of("The rule says: “" + departure.says() + "”"))
+                .toList(),
+            comparison.text().layout().has(departure.at()) ? departure.at() : "",
+            List.of(),
+            "Why is this change needed? The approver will see your reason first.",
+            "",
+            true),
+        (text, answer) -> {
+          Map<String, Object> reasons =
+              EditablePolicy.of(text).orElseThrow().keys(NationalRuleParser.DEPARTURES);
+          reasons.put(departure.rule(), answer.text());
+          return answer.text().isEmpty()
+              ? text
+              : PolicyTree.set(text, "", NationalRuleParser.DEPARTURES, reasons);
+        });
+  }
+
+  private static Stream<Prompt> dropped(ReviewType review) {
+    return UnreachableSteps.in(review).values().stream()
+        .flatMap(
+            finding ->
+                finding
+                    .closedBy()
+                    .flatMap(review::step)
+                    .map(closer -> dropped(review, finding, closer))
+                    .stream());
+  }
+
+  private static Prompt dropped(ReviewType review, UnreachableSteps.Finding finding, Step closer) {
+    String at = PolicyTree.pathOf(review, finding.step());
+    Step step = review.step(finding.step()).orElseThrow();
+    List<String> continuing =
+        UnreachableSteps.outcomes(closer).stream()
+            .filter(
+                outcome ->
+                    !closer.effect(outcome).closes()
+                        && UnreachableSteps.follows(review, step, closer, outcome))
+            .toList();
+    List<Choice> choices =
+        new ArrayList<>(List.of(new Choice(KEEP, "Yes, ask for it even when the review ends")));
+    if (!finding.never() && !continuing.isEmpty()) {
+      choices.add(new Choice("skip", "No, only when the review continues"));
+    }
+    return new Prompt(
+        new DraftQuestion(
+            "dropped:" + at,
+            Kind.DROPPED_STEP,
+            "Is “" + step.name() + "” still needed when the review ends?",
+            List.of(
+                "It will "
+                    + (finding.never() ? "never" : "not")
+                    + " be asked for, because "
+                    + finding.why()
+                    + "."),
+            at,
+            choices,
+            "",
+            "",
+            false),
+        (text, answer) ->
+            answer.choice().equals(KEEP)
+                ? PolicyTree.set(text, at, "even when closed", "yes")
+                : following(text, at, closer.id(), continuing));
+  }
+
+  /** Makes a step follow only these outcomes of an earlier one. */
+  private static String following(String text, String at, String earlier, List<String> outcomes) {
+    Map<String, Object> step = EditablePolicy.of(text).orElseThrow().keys(at);
+    String changed = text;
+    for (String key : List.of("after", "after one of")) {
+      if (step.get(key) != null) {
+        changed =
+            PolicyTree.set(
+                changed,
+                at,
+                key,
+                PolicyTree.items(step.get(key)).stream()
+                    .map(
+                        way ->
+                            way.equals(earlier) || PolicyTree.keys(way).containsKey(earlier)
+                                ? Map.of(earlier, outcomes)
+                                : way)
+                    .toList());
+      }
+    }
+    return changed;
+  }
+
+  private static Prompt wording(EditablePolicy policy, WordingMismatch mismatch) {
+    SharedRule rule = new SharedRule(policy, mismatch.rule());
+    int places = rule.places().size();
+    List<Choice> choices = new ArrayList<>();
+    boolean shared = places > rule.placesAt(mismatch.at()).size();
+    choices.add(
+        new Choice(
+            HERE, shared ? "Yes, use the wording below only here" : "Yes, use the wording below"));
+    if (shared) {
+      choices.add(
+          new Choice(EVERYWHERE, "Yes, use it in all " + places + " places that share this rule"));
+    }
+    choices.add(new Choice(KEEP, "No, keep the wording. The approver will see that they differ"));
+    return new Prompt(
+        new DraftQuestion(
+            "wording:" + mismatch.rule() + ":" + mismatch.at(),
+            Kind.WORDING,
+            mismatch.message() + " Has your document changed?",
+            List.of("The rule says: “" + mismatch.says() + "”"),
+            mismatch.at(),
+            choices,
+            "New wording",
+            mismatch.suggested(),
+            false),
+        (text, answer) -> {
+          String says = answer.text().isEmpty() ? mismatch.suggested() : answer.text();
+          SharedRule current =
+              new SharedRule(EditablePolicy.of(text).orElseThrow(), mismatch.rule());
+          if (answer.choice().equals(KEEP)
+              || says.equals(mismatch.says())
+              || current.places().isEmpty()) {
+            return text;
+          }
+          return answer.choice().equals(EVERYWHERE)
+              ? current.reword(says)
+              : current.rewordAt(mismatch.at(), says);
+        });
+  }
+
+  /**
+   * Asks whether wording that was confined to one place should apply wherever the rule is used.
+   *
+   * @param at the path of the section that got its own rule
+   */
+  static Optional<Prompt> shared(EditablePolicy policy, String rule, String at) {
+    List<String> others = new SharedRule(policy, rule).places();
+    if (others.isEmpty()
+        || policy.ruleDefinitionPath(rule).isEmpty()
+        || !policy.keys(at).containsKey("says")
+        || !(policy.keys(at).get("rule") instanceof String own)
+        || own.equals(rule)) {
+      return Optional.empty();
+    }
+    int all = others.size() + new SharedRule(policy, own).places().size();
+    return Optional.of(
+        new Prompt(
+            new DraftQuestion(
+                "shared:" + rule,
+                Kind.SHARED_RULE,
+                "This rule is shared. Change it only here, or in all " + all + " places?",
+                others.stream()
+                    .map(path -> "Also used in: " + policy.breadcrumb(path))
+                    .distinct()
+                    .limit(MAX_LISTED)
+                    .toList(),
+                "",
+                List.of(
+                    new Choice(HERE, "Only here: " + policy.breadcrumb(at)),
+                    new Choice(EVERYWHERE, "In all " + all + " places")),
+                "",
+                "",
+                false),
+            (text, answer) ->
+                answer.choice().equals(EVERYWHERE)
+                    ? new SharedRule(EditablePolicy.of(text).orElseThrow(), own).mergeInto(rule)
+                    : text));
+  }
+}

@@ -1,0 +1,72 @@
+package org.candour.config.review;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Shows how a phrase changed, without repeating what did not: "10 → 7 working days". */
+final class WordDiff {
+  private static final int CONTEXT = 2;
+
+  /** The most words, in both phrases together, that are shown in full. */
+  private static final int SHORT = 12;
+
+  private static final int MAX_LENGTH = 160;
+
+  private WordDiff() {}
+
+  static String of(String before, String after) {
+    List<String> was = words(before);
+    List<String> is = words(after);
+    int shortest = Math.min(was.size(), is.size());
+    int start = 0;
+    while (start < shortest && was.get(start).equals(is.get(start))) {
+      start++;
+    }
+    int end = 0;
+    while (end < shortest - start
+        && was.get(was.size() - 1 - end).equals(is.get(is.size() - 1 - end))) {
+      end++;
+    }
+    String gone = String.join(" ", was.subList(start, was.size() - end));
+    String added = String.join(" ", is.subList(start, is.size() - end));
+    if (gone.isEmpty() || added.isEmpty()) {
+      return gone.isEmpty() ? "adds “" + shorten(added) + "”" : "removes “" + shorten(gone) + "”";
+    }
+    List<String> onlyNew = without(added, gone);
+    List<String> onlyOld = without(gone, added);
+    if (onlyNew.isEmpty() != onlyOld.isEmpty() && was.size() + is.size() > SHORT) {
+      return onlyOld.isEmpty()
+          ? "adds “" + shorten(String.join(" ", onlyNew)) + "”"
+          : "removes “" + shorten(String.join(" ", onlyOld)) + "”";
+    }
+    boolean number = gone.matches("\\d+") && added.matches("\\d+");
+    if (!number) {
+      return was.size() + is.size() <= SHORT
+          ? String.join(" ", was) + " → " + String.join(" ", is)
+          : shorten(gone) + " → " + shorten(added);
+    }
+    return Stream.of(
+            is.subList(end == 0 ? Math.max(0, start - 1) : start, start),
+            List.of(gone, "→", added),
+            is.subList(is.size() - end, is.size() - end + Math.min(end, CONTEXT)))
+        .flatMap(List::stream)
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Returns the words that the other phrase lacks, ignoring those that only join a list. */
+  private static List<String> without(String phrase, String other) {
+    List<String> left = new ArrayList<>(List.of(phrase.split("[,;.]?(\\s+|$)", 0)));
+    List.of(other.split("[,;.]?(\\s+|$)", 0)).forEach(left::remove);
+    return left.equals(List.of("and")) ? List.of() : left;
+  }
+
+  private static List<String> words(String phrase) {
+    return List.of(phrase.strip().replaceFirst("\\.$", "").split("\\s+", -1));
+  }
+
+  static String shorten(String text) {
+    return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH).stripTrailing() + "…" : text;
+  }
+}

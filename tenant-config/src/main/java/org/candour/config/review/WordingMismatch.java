@@ -1,0 +1,222 @@
+package org.candour.config.review;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.config.prose.PolicyChanges;
+import org.candour.config.prose.PolicyClause;
+import org.candour.config.prose.PolicyStatement;
+import org.candour.domain.rule.Rule;
+
+/**
+ * A rule whose wording no longer agrees with what the draft sets.
+ *
+ * @param at the document path of the setting
+ * @param message the disagreement, as a sentence
+ * @param suggested the wording with the new number in it, or unchanged if there is no one number
+ */
+public record WordingMismatch(
+    String rule, String at, String message, String says, String suggested) {
+  private static final List<String> WORDS =
+      List.of(
+          "zero",
+          "one",
+          "two",
+          "three",
+          "four",
+          "five",
+          "six",
+          "seven",
+          "eight",
+          "nine",
+          "ten",
+          "eleven",
+          "twelve",
+          "thirteen",
+          "fourteen",
+          "fifteen",
+          "sixteen",
+          "seventeen",
+          "eighteen",
+          "nineteen",
+          "twenty");
+  private static final Pattern AMOUNT =
+      Pattern.compile(
+          "(?i)(?<![\\w.-])(\\d{1,4}|"
+              + String.join("|", WORDS)
+              + ")\\b(?! unchanged)(?:[ -](working day|day|week|month|hour|year)s?\\b)?");
+
+  /** A number as written, with its unit of time if it has one. */
+  private record Amount(int number, String unit, String written) {
+    static List<Amount> in(String text) {
+      return AMOUNT
+          .matcher(text)
+          .results()
+          .map(
+              found -> {
+                String number = found.group(1).toLowerCase(Locale.UK);
+                return new Amount(
+                    WORDS.contains(number) ? WORDS.indexOf(number) : Integer.parseInt(number),
+                    Objects.requireNonNullElse(found.group(2), "").toLowerCase(Locale.UK),
+                    found.group());
+              })
+          .distinct()
+          .toList();
+    }
+
+    boolean isIn(List<Amount> others) {
+      return others.stream()
+          .anyMatch(
+              other ->
+                  number == other.number
+                      && (unit.isEmpty() || other.unit.isEmpty() || unit.equals(other.unit)));
+    }
+  }
+
+  /**
+   * Returns the disagreements that a draft introduces. Those in its base version are left alone.
+   */
+  static List<WordingMismatch> between(
+      PlainPolicy base,
+      PlainPolicy draft,
+      EditablePolicy text,
+      List<PolicyChanges.Changed> changes) {
+    Map<String, String> before = wording(base);
+    Map<String, String> now = wording(draft);
+    List<WordingMismatch> found = new ArrayList<>();
+    for (PolicyChanges.Changed change : changes) {
+      String says = now.get(change.rule());
+      if (says != null
+          && !change.topic().equals(PolicyChanges.THE_RULE)
+          && !change.was().isEmpty()
+          && !change.is().isEmpty()) {
+        inChange(change, says, says.equals(before.get(change.rule())), text).ifPresent(found::add);
+      }
+    }
+    Set<List<List<Amount>>> known =
+        base.clauses()
+            .map(clause -> List.of(Amount.in(clause.rule().says()), times(clause)))
+            .collect(Collectors.toSet());
+    for (PolicyClause clause : draft.clauses().toList()) {
+      if (!known.contains(List.of(Amount.in(clause.rule().says()), times(clause)))) {
+        inClause(clause, text)
+            .filter(other -> found.stream().noneMatch(other::isSameAs))
+            .ifPresent(found::add);
+      }
+    }
+    return List.copyOf(found);
+  }
+
+  private boolean isSameAs(WordingMismatch other) {
+    return rule.equals(other.rule) && at.equals(other.at);
+  }
+
+  private static Map<String, String> wording(PlainPolicy policy) {
+    return policy.rules().stream().collect(Collectors.toMap(rule -> rule.id().value(), Rule::says));
+  }
+
+  /**
+   * Finds a number that left the setting but is still in the wording, or a quorum that changed
+   * alone.
+   */
+  private static Optional<WordingMismatch> inChange(
+      PolicyChanges.Changed change, String says, boolean sameWording, EditablePolicy text) {
+    List<Amount> was = Amount.in(String.join(" ", change.was()));
+    List<Amount> is = Amount.in(String.join(" ", change.is()));
+    List<Amount> written = Amount.in(says);
+    List<Amount> fresh = is.stream().filter(amount -> !amount.isIn(was)).toList();
+    Optional<Amount> stale =
+        written.stream().filter(amount -> amount.isIn(was) && !amount.isIn(is)).findFirst();
+    if (stale.isPresent()
+        && !fresh.isEmpty()
+        && fresh.stream().noneMatch(amount -> amount.isIn(written))) {
+      return Optional.of(of(change.rule(), change.at(), says, stale.get(), fresh.get(0), text));
+    }
+    boolean quorum =
+        sameWording
+            && change.at().contains(".quorum")
+            && (fresh.isEmpty() || fresh.stream().noneMatch(amount -> amount.isIn(written)))
+            && (change.was().size() != change.is().size()
+                || !fresh.isEmpty()
+                || commas(change.was()) != commas(change.is()));
+    return quorum
+        ? Optional.of(
+            new WordingMismatch(
+                change.rule(),
+                change.at(),
+                "The quorum of “"
+                    + text.breadcrumb(change.at())
+                    + "” has changed, but the wording of its rule has not.",
+                says,
+                says))
+        : Optional.empty();
+  }
+
+  /**
+   * A list that gains or loses an organisation changes its punctuation, unlike one that is renamed.
+   */
+  private static long commas(List<String> lines) {
+    return Pattern.compile(",| and | or ").matcher(String.join(" ", lines)).results().count();
+  }
+
+  /** Finds wording that gives a length of time which none of the rule's settings here has. */
+  private static Optional<WordingMismatch> inClause(PolicyClause clause, EditablePolicy text) {
+    String says = clause.rule().says();
+    List<Amount> set = times(clause);
+    List<Amount> written = Amount.in(says);
+    if (set.isEmpty() || set.stream().anyMatch(amount -> amount.isIn(written))) {
+      return Optional.empty();
+    }
+    String at =
+        clause.statements().stream()
+            .filter(statement -> !times(statement).isEmpty())
+            .findFirst()
+            .orElseThrow()
+            .at();
+    return written.stream()
+        .filter(amount -> !amount.unit().isEmpty())
+        .findFirst()
+        .map(amount -> of(clause.rule().id().value(), at, says, amount, set.get(0), text));
+  }
+
+  private static List<Amount> times(PolicyClause clause) {
+    return clause.statements().stream().flatMap(statement -> times(statement).stream()).toList();
+  }
+
+  private static List<Amount> times(PolicyStatement statement) {
+    return Amount.in(String.join(" ", statement.lines().toList())).stream()
+        .filter(amount -> !amount.unit().isEmpty())
+        .toList();
+  }
+
+  private static WordingMismatch of(
+      String rule, String at, String says, Amount written, Amount set, EditablePolicy text) {
+    String replacement =
+        written.unit().isEmpty() || set.unit().isEmpty()
+            ? written.written().replaceFirst("\\w+", Integer.toString(set.number()))
+            : set.written();
+    return new WordingMismatch(
+        rule,
+        at,
+        "Your document says "
+            + written.written()
+            + ", but “"
+            + text.breadcrumb(at)
+            + "” is set to "
+            + set.written()
+            + ".",
+        says,
+        says.replaceFirst(
+            "\\b" + Pattern.quote(written.written()) + "\\b",
+            Matcher.quoteReplacement(replacement)));
+  }
+}

@@ -1,0 +1,187 @@
+package org.candour.config.review;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.config.review.Drafts.compare;
+import static org.candour.config.review.Drafts.editable;
+import static org.candour.config.review.Drafts.lines;
+import static org.candour.config.review.Drafts.parsed;
+import static org.candour.config.review.Drafts.put;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.candour.application.store.policy.PolicyText;
+import org.candour.config.BundledFrameworks;
+import org.candour.config.PolicyFixtures;
+import org.candour.config.form.ReviewCopy;
+import org.candour.config.form.SharedRule;
+import org.candour.domain.rule.Rule;
+import org.junit.jupiter.api.Test;
+
+class DraftQuestionsTest {
+  private static final String BASE = PolicyFixtures.template("children").text();
+  private static final String STEPS = "reviews.rapid-review.steps.";
+
+  private static String answer(DraftQuestions questions, String text, String choice) {
+    return questions
+        .apply(
+            new PolicyText(text, ""),
+            Map.of(questions.all().get(0).id(), new DraftQuestion.Answer(choice, "")))
+        .text();
+  }
+
+  private static Map<String, Rule> rules(String text) {
+    return parsed(text).framework().orElseThrow().rules();
+  }
+
+  @Test
+  void aDroppedStepIsFixedByEitherAnswer() {
+    String base =
+        put(
+            BASE,
+            STEPS + "triage",
+            Map.of(
+                "decision",
+                "Triage",
+                "who",
+                "business-manager",
+                "rule",
+                "NA-C-10",
+                "if they disagree",
+                "not set",
+                "options",
+                Map.of(
+                    "go",
+                    Map.of("name", "Review", "counts as", "learning-review"),
+                    "stop",
+                    Map.of("name", "Stop", "closes", "yes"))));
+    String draft =
+        put(
+            base,
+            STEPS + "told",
+            Map.of(
+                "duty",
+                "Referrer told",
+                "who",
+                "business-manager",
+                "rule",
+                "NA-C-10",
+                "after",
+                "triage"));
+    DraftQuestions questions = DraftQuestions.raisedBy(parsed(BASE), parsed(base), parsed(draft));
+
+    assertThat(questions.all())
+        .extracting(DraftQuestion::asks)
+        .containsExactly("Is “Referrer told” still needed when the review ends?");
+    for (String choice : List.of("keep", "skip")) {
+      assertThat(DraftQuestions.about(compare(BASE, answer(questions, draft, choice))).all())
+          .isEmpty();
+    }
+  }
+
+  @Test
+  void wordingThatContradictsItsSettingIsPointedOutAndCorrected() {
+    String draft = put(BASE, STEPS + "panel-notified.limits[0].within", "3 working days");
+    DraftQuestions questions = DraftQuestions.about(compare(BASE, draft));
+
+    assertThat(questions.all())
+        .singleElement()
+        .extracting(DraftQuestion::asks)
+        .asString()
+        .startsWith("Your document says 5 working days, but")
+        .contains("is set to 3 working days.");
+    assertThat(answer(questions, draft, "keep")).isEqualTo(draft);
+    String reworded = answer(questions, draft, "here");
+    assertThat(rules(reworded).get("NA-C-02").says()).contains("within 3 working days");
+    assertThat(compare(BASE, reworded).mismatches()).isEmpty();
+  }
+
+  @Test
+  void soIsNewWordingOverAnOldSetting() {
+    assertThat(
+            compare(
+                    BASE,
+                    BASE.replace(
+                        "national Panel within 5 working days of",
+                        "national Panel within two working days of"))
+                .mismatches())
+        .extracting(WordingMismatch::rule)
+        .containsExactly("NA-C-02");
+  }
+
+  @Test
+  void aSharedRuleChangesOnlyHereUntilTheAuthorSaysEverywhere() {
+    String old = rules(BASE).get("NA-C-05").says();
+    for (String at : List.of("reviews.death-notice", "case duties.care-death-notice")) {
+      SharedRule.Confined edit =
+          SharedRule.confine(editable(BASE), editable(BASE.replace(old, "Our own sentence.")), at);
+
+      assertThat(rules(edit.text()).get("NA-C-05").says()).isEqualTo(old);
+      assertThat(editable(edit.text()).keys(at)).containsEntry("says", "Our own sentence.");
+      DraftQuestions questions =
+          DraftQuestions.none().withSharedRules(editable(edit.text()), edit.detached());
+      assertThat(questions.all())
+          .singleElement()
+          .extracting(DraftQuestion::asks)
+          .asString()
+          .matches(".*only here, or in all \\d+ places\\?");
+      Map<String, Rule> everywhere = rules(answer(questions, edit.text(), "everywhere"));
+      assertThat(everywhere.get("NA-C-05").says()).isEqualTo("Our own sentence.");
+      assertThat(everywhere.keySet()).isEqualTo(rules(BASE).keySet());
+    }
+  }
+
+  @Test
+  void aCopySharesNoRuleWithItsOriginal() {
+    ReviewCopy.Added copy = ReviewCopy.of(editable(BASE), "rapid-review", "Second look");
+    String source = editable(copy.text()).layout().text("reviews." + copy.id()).orElseThrow();
+
+    assertThat(rules(BASE).keySet()).noneMatch(source::contains);
+    assertThat(DraftQuestions.about(compare(BASE, copy.text())).all()).isEmpty();
+    assertThat(lines(compare(BASE, copy.text())))
+        .singleElement()
+        .asString()
+        .startsWith("New type of review “Second look”");
+  }
+
+  @Test
+  void aBlankReviewIsValidInEveryPolicy() {
+    Stream.concat(
+            Stream.of(BASE),
+            BundledFrameworks.partnerships().stream()
+                .map(id -> PolicyFixtures.bundled(id.value()).text()))
+        .forEach(
+            text ->
+                assertThat(
+                        parsed(ReviewCopy.blank(editable(text), "Near miss").text())
+                            .framework()
+                            .orElseThrow()
+                            .reviews()
+                            .get("near-miss")
+                            .rule()
+                            .national())
+                    .isFalse());
+  }
+
+  @Test
+  void anAnswerMustFitItsQuestion() {
+    DraftQuestions questions =
+        DraftQuestions.about(
+            compare(BASE, put(BASE, STEPS + "panel-notified.limits[0].within", "9 working days")));
+    String wording = questions.all().get(1).id();
+
+    assertThat(
+            questions.validate(
+                Map.of(
+                    "national:NA-C-02",
+                    new DraftQuestion.Answer("", "x".repeat(3000)),
+                    wording,
+                    new DraftQuestion.Answer("perhaps", ""),
+                    "other",
+                    new DraftQuestion.Answer("yes", ""))))
+        .hasSize(3);
+    assertThat(questions.unanswered(Map.of()))
+        .extracting(DraftQuestion::id)
+        .containsExactly("national:NA-C-02");
+  }
+}

@@ -1,0 +1,51 @@
+package org.candour.config.review;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.store.policy.PolicyText;
+import org.candour.config.UploadContext;
+import org.candour.config.error.FrameworkError;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.ParsedDraft;
+import org.candour.config.form.PolicySectionRemoval;
+
+/** Builds drafts for tests by editing a policy's text. */
+final class Drafts {
+  private Drafts() {}
+
+  static String put(String text, String path, Object value) {
+    return PolicyTree.set(
+        text, EditablePolicy.parentPath(path), path.substring(path.lastIndexOf('.') + 1), value);
+  }
+
+  static String remove(String text, String path) {
+    return PolicySectionRemoval.of(editable(text), path).text();
+  }
+
+  static EditablePolicy editable(String text) {
+    return EditablePolicy.of(text).orElseThrow();
+  }
+
+  static ParsedDraft parsed(String text) {
+    ParsedDraft parsed = ParsedDraft.of(text, UploadContext.unknown());
+    assertThat(parsed.frameworkErrors()).extracting(FrameworkError::describe).isEmpty();
+    return parsed;
+  }
+
+  static DraftComparison compare(String base, String draft) {
+    return DraftComparison.of(parsed(base), parsed(draft)).orElseThrow();
+  }
+
+  static DraftReview review(PolicyText base, PolicyText draft) {
+    return DraftReview.of(
+        compare(base.text(), draft.text()),
+        draft.examples(),
+        parsed(base.text()).framework().orElseThrow().inForceFrom());
+  }
+
+  static List<String> lines(DraftComparison comparison) {
+    return comparison.lines(Optional.empty()).stream().map(ChangeLine::text).toList();
+  }
+}

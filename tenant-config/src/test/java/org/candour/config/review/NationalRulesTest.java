@@ -1,0 +1,122 @@
+package org.candour.config.review;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.config.review.Drafts.compare;
+import static org.candour.config.review.Drafts.editable;
+import static org.candour.config.review.Drafts.parsed;
+import static org.candour.config.review.Drafts.put;
+import static org.candour.config.review.Drafts.remove;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.store.policy.PolicyText;
+import org.candour.config.BundledFrameworks;
+import org.candour.config.PolicyFixtures;
+import org.candour.config.form.ParsedDraft;
+import org.candour.config.published.YamlPolicyTexts;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.tenancy.PartnershipId;
+import org.junit.jupiter.api.Test;
+
+class NationalRulesTest {
+  private static final String BASE = PolicyFixtures.template("children").text();
+  private static final ParsedDraft PARSED = parsed(BASE);
+  private static final String NOTICE = "reviews.rapid-review.steps.panel-notified";
+  private static final String LIMIT = NOTICE + ".limits[0]";
+
+  private static List<Departure> departures(String draft) {
+    return DraftComparison.of(PARSED, parsed(draft)).orElseThrow().departures();
+  }
+
+  private static void assertWeakened(String draft, String how) {
+    assertThat(departures(draft))
+        .singleElement()
+        .satisfies(found -> assertThat(found.changes()).singleElement().asString().endsWith(how));
+  }
+
+  @Test
+  void everyWayOfRelaxingALimitIsFound() {
+    assertWeakened(put(BASE, LIMIT + ".within", "50 working days"), "5 → 50 working days");
+    assertWeakened(
+        put(BASE, LIMIT + ".closed office days count", "no"),
+        "office closures now move the deadline");
+    assertWeakened(put(BASE, LIMIT + ".of", "referral"), "counted from a different event");
+    assertWeakened(put(BASE, LIMIT + ".level", "inform"), "Reminders only → For information");
+    assertWeakened(remove(BASE, NOTICE + ".limits"), "the time limit has been removed");
+  }
+
+  @Test
+  void soIsEveryWayOfRelaxingAStep() {
+    assertWeakened(put(BASE, NOTICE + ".when", Map.of("fact", "died")), "applies in fewer cases");
+    assertWeakened(put(BASE, NOTICE + ".tells", List.of("safeguarding-partners")), "changed");
+    assertWeakened(
+        remove(BASE, "reviews.rapid-review.steps.decision.after"),
+        "no longer waits for “National Panel notified”");
+    assertWeakened(remove(BASE, "reviews.rapid-review.steps.decision.asks.panel-view"), "removed");
+    assertWeakened(remove(BASE, "reviews.death-notice"), "removed");
+  }
+
+  @Test
+  void stricterSettingsAndWordingNeedNoReason() {
+    String draft = put(BASE, LIMIT + ".within", "3 working days");
+    draft = put(draft, NOTICE + ".duty", "Panel told");
+    draft =
+        put(draft, NOTICE + ".tells", List.of("national-panel", "safeguarding-partners", "ofsted"));
+    draft = put(draft, "agencies.council.name", "Northshire Council");
+    draft = put(draft, "facts.council-aware.event", "the council knew");
+
+    assertThat(departures(draft)).isEmpty();
+  }
+
+  @Test
+  void aReasonCountsOnlyInTheDraftThatGivesIt() {
+    String relaxed = put(BASE, LIMIT + ".within", "6 working days");
+    assertThat(new YamlPolicyTexts().unexplainedDepartures(BASE, relaxed)).hasSize(1);
+
+    String explained =
+        DraftQuestions.about(compare(BASE, relaxed))
+            .apply(
+                new PolicyText(relaxed, ""),
+                Map.of(
+                    "national:NA-C-02",
+                    new DraftQuestion.Answer("", "The guidance changed: see June.")))
+            .text();
+
+    assertThat(departures(explained))
+        .extracting(Departure::reason)
+        .containsExactly(Optional.of("The guidance changed: see June."));
+    assertThat(
+            new YamlPolicyTexts()
+                .unexplainedDepartures(
+                    explained, put(explained, LIMIT + ".within", "9 working days")))
+        .hasSize(1);
+  }
+
+  @Test
+  void aVersionWithNoMarksIsProtectedByItsFixedLimits() {
+    String old =
+        new String(BundledFrameworks.text(new PartnershipId("kent"), 3), StandardCharsets.UTF_8);
+
+    assertThat(
+            compare(old, old.replace("within: 5 working days", "within: 50 working days"))
+                .departures())
+        .extracting(Departure::rule)
+        .contains("KE-H-01");
+  }
+
+  @Test
+  void everyBundledPolicyMarksRulesThatExist() {
+    for (PartnershipId partnership : BundledFrameworks.partnerships()) {
+      Map<String, Rule> rules = BundledFrameworks.framework(partnership).rules();
+      Object marked =
+          editable(PolicyFixtures.bundled(partnership.value()).text())
+              .layout()
+              .value("national rules")
+              .orElseThrow();
+      assertThat(PolicyTree.items(marked))
+          .allMatch(id -> rules.containsKey(id) && rules.get(id).national());
+    }
+  }
+}
