@@ -29,7 +29,7 @@
   partnership: mk-together
   person: imran-qureshi
   picture: comparison
-  waiting: has a panel's recommendation to agree or challenge, and can compare his 2 partnerships.
+  waiting: has a panel's recommendation to agree or challenge, and can compare his 4 partnerships.
 - role: Independent reviewer
   partnership: mk-together
   person: miriam-aldous

@@ -18,6 +18,7 @@ import org.candour.application.cdi.SingletonBean;
 import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.request.PolicyTextService;
 import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.request.TemplateParameters;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredPartnership;
 import org.candour.domain.framework.Framework;
@@ -102,6 +103,19 @@ public class PartnershipProvisioner {
           boolean open = tx.partnerships().find(partnership).isPresent();
           if (!open) {
             TenantProvisioner.open(tx, partnership, framework, text, now);
+          }
+          return !open;
+        });
+  }
+
+  /** Provisions a partnership from a template unless it exists. Returns true if it was created. */
+  public boolean openFromTemplate(String template, TemplateParameters parameters) {
+    Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
+    return store.inTransactionWithRetry(
+        tx -> {
+          boolean open = tx.partnerships().find(parameters.partnership()).isPresent();
+          if (!open) {
+            TenantProvisioner.openFromTemplate(tx, policies, template, parameters, now);
           }
           return !open;
         });

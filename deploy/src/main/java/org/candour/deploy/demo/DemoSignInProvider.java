@@ -4,6 +4,7 @@ import jakarta.inject.Inject;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.candour.api.auth.TokenIssuer;
 import org.candour.application.Casework;
@@ -23,6 +24,7 @@ public class DemoSignInProvider implements DemoSignIns {
   private final DemoSeeder seeder;
   private final Casework casework;
   private final InstantSource clock;
+  private final AtomicInteger listings = new AtomicInteger();
 
   @Inject
   public DemoSignInProvider(
@@ -40,12 +42,31 @@ public class DemoSignInProvider implements DemoSignIns {
 
   @Override
   public List<Person> people() {
-    return demonstration()
-        ? Stream.concat(
-                DemoUser.all().stream().flatMap(i -> toPerson(i).stream()),
-                DemoServiceUsers.all().stream())
-            .toList()
-        : List.of();
+    if (!demonstration()) {
+      return List.of();
+    }
+    Stream<DemoUser> users =
+        Stream.concat(
+            DemoUser.all().stream(), DemoUser.fictional().stream().filter(this::isAppointed));
+    List<Person> people =
+        Stream.concat(users.flatMap(i -> toPerson(i).stream()), DemoServiceUsers.all().stream())
+            .toList();
+    listings.updateAndGet(count -> Math.min(2, count + 1));
+    return people;
+  }
+
+  /**
+   * Returns whether the first page has been served. It lists the users, and the launcher lists them
+   * again as soon as it has received that page.
+   */
+  public boolean hasServedFirstPage() {
+    return listings.get() > 1;
+  }
+
+  /** A fictional partnership does not exist until shortly after the first start. */
+  private boolean isAppointed(DemoUser user) {
+    return casework.partnerships().of(user.person()).stream()
+        .anyMatch(membership -> membership.partnership().equals(user.partnership().value()));
   }
 
   @Override
@@ -85,7 +106,8 @@ public class DemoSignInProvider implements DemoSignIns {
   public boolean isDemoUser(String personId) {
     return demonstration()
         && Stream.concat(
-                DemoUser.all().stream().map(i -> i.person().value()),
+                Stream.concat(DemoUser.all().stream(), DemoUser.fictional().stream())
+                    .map(i -> i.person().value()),
                 DemoServiceUsers.all().stream().map(Person::id))
             .anyMatch(personId::equals);
   }

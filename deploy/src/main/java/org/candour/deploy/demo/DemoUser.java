@@ -20,10 +20,19 @@ record DemoUser(
     holds = List.copyOf(holds);
   }
 
-  /** Returns all demo users in data file order. */
+  /** Returns the users of the bundled partnerships, in data file order. */
   static List<DemoUser> all() {
+    return in("people");
+  }
+
+  /** Returns the users of the fictional partnerships. */
+  static List<DemoUser> fictional() {
+    return in("fictional");
+  }
+
+  private static List<DemoUser> in(String file) {
     List<DemoUser> all = new ArrayList<>();
-    for (JsonNode partnership : DemoDataFiles.read("people")) {
+    for (JsonNode partnership : DemoDataFiles.read(file)) {
       PartnershipId id = new PartnershipId(partnership.path("partnership").asText());
       partnership.path("people").forEach(personNode -> all.add(of(id, personNode)));
     }

@@ -32,6 +32,7 @@ public class StartupInitialiser {
   private final Config config;
   private final PartnershipProvisioner provisioner;
   private final DemoSeeder seeder;
+  private final DemoHistoryJob demoHistory;
   private final HourlyMaintenanceJob hourly;
   private final JobScheduler scheduler;
   private final Instance<Job> jobs;
@@ -43,6 +44,7 @@ public class StartupInitialiser {
       Config config,
       PartnershipProvisioner provisioner,
       DemoSeeder seeder,
+      DemoHistoryJob demoHistory,
       HourlyMaintenanceJob hourly,
       JobScheduler scheduler,
       Instance<Job> jobs,
@@ -51,6 +53,7 @@ public class StartupInitialiser {
     this.config = config;
     this.provisioner = provisioner;
     this.seeder = seeder;
+    this.demoHistory = demoHistory;
     this.hourly = hourly;
     this.scheduler = scheduler;
     this.jobs = jobs;
@@ -64,6 +67,9 @@ public class StartupInitialiser {
     }
     provisioner.upgrade();
     if (seeder.isEnabled()) {
+      if (provisioner.all().isEmpty()) {
+        demoHistory.request();
+      }
       seeder.open();
     } else {
       provisionWithRetry();

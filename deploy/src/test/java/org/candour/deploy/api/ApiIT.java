@@ -1,5 +1,6 @@
 package org.candour.deploy.api;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -471,9 +472,9 @@ class ApiIT {
   }
 
   @Test
-  void one_person_may_serve_two_partnerships() {
+  void one_person_may_serve_several_partnerships() {
     assertEquals(
-        2, scrutineer.get("/partnerships", "Partnerships").body().path("partnerships").size());
+        4, scrutineer.get("/partnerships", "Partnerships").body().path("partnerships").size());
   }
 
   @Test
@@ -484,7 +485,9 @@ class ApiIT {
         .body()
         .path("rows")
         .forEach(row -> compared.add(row.path("partnership").asText()));
-    assertEquals(Set.of("kent", "mk-together"), compared);
+    assertThat(compared)
+        .contains("kent", "mk-together")
+        .isSubsetOf("kent", "mk-together", "wrenfield", "carrowby");
     String reference =
         scrutineer
             .get(MK + "/scrutiny", "ScrutinyReviews")

@@ -53,6 +53,9 @@ class PagesIT extends BrowserTest {
                 "/people/seats",
                 "/people/readings",
                 "/refusals",
+                "/history",
+                "/history/import/actions",
+                "/history/removal",
                 "/policy",
                 "/scrutiny",
                 "/scrutiny/samples"));
@@ -69,6 +72,8 @@ class PagesIT extends BrowserTest {
       page.navigate(first + "/papers");
       page.locator("a[href*='/papers/']").all().forEach(a -> all.add(a.getAttribute("href")));
     }
+    page.navigate(base + "/history");
+    all.add(page.locator("tbody th a").last().getAttribute("href"));
     page.navigate(base + "/meetings");
     page.locator(".app-rows a").all().forEach(a -> all.add(a.getAttribute("href")));
     page.locator("a[href*='/bodies/']").all().forEach(a -> all.add(a.getAttribute("href")));
@@ -147,7 +152,8 @@ class PagesIT extends BrowserTest {
    */
   private static boolean shouldCheck(String path, Map<String, Integer> seen) {
     String kind =
-        path.replaceAll("/(cases|bodies|duties|refer|steps|meetings|reviews)/[^/]+", "/$1/x");
+        path.replaceAll(
+            "/(cases|bodies|duties|refer|steps|meetings|reviews|history)/[^/]+", "/$1/x");
     return !path.matches(".*/(policy|people|ask-access|scrutiny|cases)")
         && seen.merge(kind, 1, Integer::sum) <= 1;
   }

@@ -31,15 +31,20 @@ import org.candour.application.publication.PublicPageService;
 import org.candour.application.publication.PublicationService;
 import org.candour.application.publication.ReleaseView;
 import org.candour.application.request.ListRows;
+import org.candour.application.request.QueryRunner;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.returns.ReturnLocator;
+import org.candour.application.summary.ReviewSummaryQuery;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.document.pdf.FrontSection;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.publication.PublicationChecklist;
+import org.candour.engine.summary.ActionSummary;
+import org.candour.engine.summary.ReviewSummary;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -64,6 +69,7 @@ class DemoContentTest {
 
   private static InstallationFixture own;
   private static Casework casework;
+  private static QueryRunner queries;
   private static AttachmentService attachments;
   private static PublicationService publications;
   private static PublicPageService publicPage;
@@ -94,9 +100,78 @@ class DemoContentTest {
                 CLOCK)
             .open();
     assertEquals(List.of(), stoppedEarly);
+    new DemoHistory(provisioner, casework).seed();
+    queries = new QueryRunner(own.store(), cache, CLOCK);
     generator = new PackPdfGenerator(own.store(), cache, CLOCK, storage, trigger);
     generator.run("node", true);
     theCase = reference("Kayla Brennan");
+  }
+
+  private static List<ReviewSummary> history(String partnership, String manager) {
+    return queries
+        .read(
+            new TenantUser(new PartnershipId(partnership), new PersonId(manager)),
+            request -> new ReviewSummaryQuery(request).read())
+        .orElseThrow()
+        .reviews()
+        .stream()
+        .filter(ReviewSummary::imported)
+        .toList();
+  }
+
+  private static long lateDecisions(List<ReviewSummary> reviews) {
+    return reviews.stream()
+        .filter(review -> !review.limit().flatMap(FirstLimit::onTime).orElse(true))
+        .count();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mk-together, grace-adeyemi",
+    "kent, diane-whitlock",
+    "dudley, angela-dunn",
+    "stockport, ben-yardley"
+  })
+  void a_real_partnership_has_three_unremarkable_years_of_history(
+      String partnership, String manager) {
+    List<ReviewSummary> reviews = history(partnership, manager);
+    List<ActionSummary> actions =
+        reviews.stream().flatMap(review -> review.actions().stream()).toList();
+
+    assertThat(reviews.get(0).received()).isBefore(LondonTime.dayOf(casework.now()).minusYears(3));
+    assertThat(reviews)
+        .allMatch(review -> review.decided().isPresent())
+        .anyMatch(review -> review.published().isPresent());
+    assertThat(lateDecisions(reviews)).isZero();
+    assertThat(actions).anyMatch(action -> action.effect().isPresent());
+    assertThat(actions.stream().filter(action -> !action.onTime().orElse(true)))
+        .hasSizeLessThan(actions.size() / 5);
+  }
+
+  @Test
+  void the_scrutineer_serves_four_partnerships_and_only_a_fictional_one_is_slow() {
+    assertThat(casework.partnerships().of(new PersonId("imran-qureshi")))
+        .hasSize(4)
+        .filteredOn(membership -> membership.name().endsWith("(fictional)"))
+        .hasSize(2);
+    assertThat(lateDecisions(history("carrowby", "tobias-renwick"))).isGreaterThan(5);
+  }
+
+  @Test
+  void a_live_review_is_summarised_with_its_limit_outcome_and_publication() {
+    assertThat(
+            queries
+                .read(who("grace-adeyemi"), request -> new ReviewSummaryQuery(request).read())
+                .orElseThrow()
+                .reviews())
+        .filteredOn(review -> !review.imported() && review.published().isPresent())
+        .isNotEmpty()
+        .allSatisfy(
+            review -> {
+              assertThat(review.limit().flatMap(FirstLimit::met)).isPresent();
+              assertThat(review.decided()).isPresent();
+              assertThat(review.signedOff()).isPresent();
+            });
   }
 
   @AfterAll

@@ -9,6 +9,8 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** The packaged service, started with its own command in a separate process. */
@@ -25,6 +28,8 @@ public final class RunningService implements AutoCloseable {
 
   /** The last line of the startup output, after the list of demo users. */
   private static final String STARTED = "  stop it with ";
+
+  private static final String HISTORY = "s history ";
 
   private final Process process;
   private final Path home;
@@ -38,6 +43,21 @@ public final class RunningService implements AutoCloseable {
     this.metrics = metrics;
     this.address = awaitReady();
     drainInBackground();
+    awaitDemoHistory();
+  }
+
+  /** A new demo adds its history after it is ready. Waiting keeps every test's data the same. */
+  private void awaitDemoHistory() {
+    Instant deadline = Instant.now().plus(Duration.ofMinutes(3));
+    for (String log = log();
+        log.contains(HISTORY + "will be") && !log.contains(HISTORY + "has been");
+        log = log()) {
+      if (log.contains(HISTORY + "could not") || Instant.now().isAfter(deadline)) {
+        close();
+        throw new IllegalStateException(log);
+      }
+      LockSupport.parkNanos(Duration.ofMillis(250).toNanos());
+    }
   }
 
   /** Starts a demo in a fresh data directory, with monitoring enabled. */

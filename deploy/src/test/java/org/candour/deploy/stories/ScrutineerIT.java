@@ -36,7 +36,7 @@ class ScrutineerIT extends AbstractUserStory {
   }
 
   private void comparesPartnerships(StoryUser imran) {
-    imran.reads("Choose a partnership", "MK Together", "Kent");
+    imran.reads("Choose a partnership", "MK Together", "Kent", "Wrenfield", "Carrowby");
     imran.readsNothingOf("Dudley");
     job("Compare partnerships");
     imran.follows("Compare your partnerships");

@@ -23,14 +23,12 @@ import org.candour.application.store.admin.ClosingRow;
 import org.candour.application.store.admin.InvitationRow;
 import org.candour.application.store.admin.ProvisioningRepository;
 import org.candour.application.store.admin.SandboxId;
-import org.candour.application.store.policy.DraftRepository;
 import org.candour.domain.body.Post;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
-import org.candour.proof.ByteString;
 
 /**
  * Opens and closes partnerships on behalf of one operator. It sees their names but has no access to
@@ -120,15 +118,7 @@ public record TenantAdminService(
     TemplateParameters templateParameters =
         new TemplateParameters(
             partnership, details.name(), details.region(), LondonTime.dayOf(now));
-    ByteString text = texts.begun(details.template(), templateParameters);
-    Framework framework = texts.framework(text);
-    TenantProvisioner.open(tx, partnership, framework, text, now);
-    tx.repository(DraftRepository.class)
-        .saveExamples(
-            partnership,
-            framework.version(),
-            texts.examplesFromTemplate(details.template(), templateParameters));
-    tx.repository(ProvisioningRepository.class).saveTemplate(partnership, details.template());
+    TenantProvisioner.openFromTemplate(tx, texts, details.template(), templateParameters, now);
     return issueLink(tx, partnership, details.first(), now);
   }
 

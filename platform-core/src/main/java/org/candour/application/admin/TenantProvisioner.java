@@ -1,9 +1,13 @@
 package org.candour.application.admin;
 
 import java.time.Instant;
+import org.candour.application.request.PolicyTextService;
+import org.candour.application.request.TemplateParameters;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredCalendar;
 import org.candour.application.store.StoredFramework;
+import org.candour.application.store.admin.ProvisioningRepository;
+import org.candour.application.store.policy.DraftRepository;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
@@ -29,6 +33,23 @@ public final class TenantProvisioner {
     tx.partnerships().open(partnership, framework.name(), now);
     tx.partnerships().publish(partnership, toStored(framework, text, now));
     tx.partnerships().saveCalendar(partnership, new StoredCalendar(1, now, closures));
+  }
+
+  /** Creates the partnership with a template's framework and examples. */
+  public static void openFromTemplate(
+      Store.Tx tx,
+      PolicyTextService texts,
+      String template,
+      TemplateParameters parameters,
+      Instant now) {
+    PartnershipId partnership = parameters.partnership();
+    ByteString text = texts.begun(template, parameters);
+    Framework framework = texts.framework(text);
+    open(tx, partnership, framework, text, now);
+    tx.repository(DraftRepository.class)
+        .saveExamples(
+            partnership, framework.version(), texts.examplesFromTemplate(template, parameters));
+    tx.repository(ProvisioningRepository.class).saveTemplate(partnership, template);
   }
 
   /** Converts a framework's text to its stored form. */

@@ -1,0 +1,106 @@
+package org.candour.deploy.demo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import jakarta.inject.Inject;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.Casework;
+import org.candour.application.cdi.SingletonBean;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.PeopleCommand;
+import org.candour.application.command.PersonCommand;
+import org.candour.application.command.TenantUser;
+import org.candour.application.imports.ImportChoices;
+import org.candour.application.imports.ImportPreview;
+import org.candour.application.imports.ImportResult;
+import org.candour.application.request.Caller;
+import org.candour.application.request.TemplateParameters;
+import org.candour.config.calendar.BankHolidays;
+import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * The part of the demo that is added after its first page is served: two fictional partnerships,
+ * and three years of imported history for every partnership.
+ */
+@SingletonBean
+public class DemoHistory {
+  private final PartnershipProvisioner provisioner;
+  private final Casework casework;
+
+  @Inject
+  public DemoHistory(PartnershipProvisioner provisioner, Casework casework) {
+    this.provisioner = provisioner;
+    this.casework = casework;
+  }
+
+  /** Adds it all. Throws if a row is not imported. */
+  public void seed() {
+    DemoDataFiles.read("fictional").forEach(this::open);
+    JsonNode data = DemoDataFiles.read("history");
+    data.path("partnerships").forEach(own -> importHistory(data, own));
+  }
+
+  private void open(JsonNode fictional) {
+    PartnershipId partnership = new PartnershipId(fictional.path("partnership").asText());
+    LocalDate today = LondonTime.dayOf(casework.now());
+    TemplateParameters parameters =
+        new TemplateParameters(
+            partnership, fictional.path("name").asText(), BankHolidays.ENGLAND_AND_WALES, today);
+    if (!provisioner.openFromTemplate(fictional.path("template").asText(), parameters)) {
+      return;
+    }
+    List<DemoUser> users =
+        DemoUser.fictional().stream()
+            .filter(user -> user.partnership().equals(partnership))
+            .toList();
+    provisioner.appoint(partnership, users.get(0).holds(), today);
+    TenantUser manager = new TenantUser(partnership, users.get(0).person());
+    for (DemoUser user : users.subList(1, users.size())) {
+      execute(manager, new PersonCommand.NamePerson(user.person(), user.name()));
+      user.holds().forEach(role -> execute(manager, role.toCommand(today)));
+    }
+  }
+
+  private void execute(TenantUser manager, PeopleCommand command) {
+    DemoScriptRunner.requireSuccess(
+        casework.people().execute(manager, command, CommandOptions.now()));
+  }
+
+  private void importHistory(JsonNode data, JsonNode own) {
+    Caller manager = manager(new PartnershipId(own.path("partnership").asText()));
+    new DemoHistoryTables(data, own, manager.framework(), LondonTime.dayOf(casework.now()))
+        .files()
+        .forEach(
+            (contents, file) -> {
+              Outcome<ImportResult> outcome =
+                  casework
+                      .history()
+                      .importer(manager.who(), contents)
+                      .orElseThrow()
+                      .confirm(file, ImportChoices.NONE);
+              DemoScriptRunner.requireSuccess(outcome);
+              ImportPreview<?> preview = ((Outcome.Done<ImportResult>) outcome).result().preview();
+              if (preview.leftOut().size() > 1) { // the headings
+                throw new IllegalStateException(
+                    manager.who().partnership() + ": " + preview.leftOut());
+              }
+            });
+  }
+
+  private Caller manager(PartnershipId partnership) {
+    return Stream.concat(DemoUser.all().stream(), DemoUser.fictional().stream())
+        .filter(user -> user.partnership().equals(partnership))
+        .map(
+            user ->
+                casework.partnerships().resolveCaller(new TenantUser(partnership, user.person())))
+        .flatMap(Optional::stream)
+        .filter(Caller::inBusinessUnit)
+        .findFirst()
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,55 @@
+package org.candour.deploy.jobs;
+
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.candour.application.Casework;
+import org.candour.application.cdi.SingletonBean;
+import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.domain.tenancy.PartnershipId;
+
+/**
+ * Rebuilds the summaries of cases that have changed, so that few are left for the next reader of a
+ * chart or report. Nodes may overlap, because a rebuild is idempotent.
+ */
+@SingletonBean
+public class SummaryJob implements Job {
+  private static final Logger LOG = Logger.getLogger(SummaryJob.class.getName());
+
+  private final PartnershipProvisioner provisioner;
+  private final Casework casework;
+
+  @Inject
+  public SummaryJob(PartnershipProvisioner provisioner, Casework casework) {
+    this.provisioner = provisioner;
+    this.casework = casework;
+  }
+
+  @Override
+  public String name() {
+    return "case-summaries";
+  }
+
+  @Override
+  public Duration interval() {
+    return Duration.ofHours(1);
+  }
+
+  @Override
+  public Duration initialDelay() {
+    return Duration.ofMinutes(2);
+  }
+
+  @Override
+  public void run() {
+    for (PartnershipId partnership : provisioner.all()) {
+      try {
+        casework.partnerships().backfillSummaries(partnership);
+      } catch (RuntimeException e) {
+        LOG.log(
+            Level.WARNING, e, () -> "Rebuilding the case summaries of " + partnership + " failed");
+      }
+    }
+  }
+}
