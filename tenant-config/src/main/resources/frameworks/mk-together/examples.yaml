@@ -1412,7 +1412,7 @@ examples:
     name: The panel's papers are owed once the returns are in, until it has met
     rules: [MK-M-05]
     from: child-referred
-    given: [{ involve: [tvp] }, { do: begin }]
+    given: [{ involve: [tvp] }, { reach: begin }, { do: begin }]
     rows:
       - { then: { steps: { papers-sent: waits } } }
       - { when: { do: agency-information, agency: tvp }, then: { steps: { papers-sent: open } } }
